@@ -1,3 +1,4 @@
 subdir('explain')
 subdir('guided')
 subdir('shrink')
+subdir('view')

@@ -16,7 +16,6 @@
 #include "model/causes/stale_coordinator.h"
 #include "model/causes/tiered/tier_detector.h"
 #include "model/cluster/cluster.h"
-#include "model/cluster/process.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka::explain {
@@ -210,7 +209,7 @@ Detection detect_incidents(FailedRun const& run, std::vector<std::string> const&
     if (with_notes)
         cluster.listen([&](sim::StoryEvent const& event) {
             if (!event.node.empty())
-                for (sim::Note const& note : cluster.engine().notes()) {
+                for (sim::Note const& note : cluster.notes()) {
                     clients.see(event.time, event.node, note);
                     coordinators.see(event.time, event.node, note);
                 }

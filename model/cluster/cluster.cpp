@@ -133,6 +133,35 @@ Broker const& Cluster::broker(BrokerId id) const
     return *engine_->process(*broker_node(id)).as<Broker>();
 }
 Admin const& Cluster::admin() const { return *engine_->process(roster_.admin()).as<Admin>(); }
+std::vector<AdminResult> const& Cluster::admin_results() const { return admin().results(); }
+
+std::uint64_t Cluster::events_handled() const { return engine_->events_handled(); }
+std::size_t Cluster::events_pending() const { return engine_->events_pending(); }
+sim::Digest const& Cluster::event_digest() const { return engine_->digest(); }
+sim::Happening const& Cluster::last() const { return engine_->last(); }
+std::vector<Observation> const& Cluster::observations() const { return engine_->observations(); }
+std::vector<sim::Note> const& Cluster::notes() { return engine_->notes(); }
+
+std::size_t Cluster::node_count() const { return engine_->node_count(); }
+std::string const& Cluster::name(NodeId node) const { return engine_->name_of_node(node); }
+bool Cluster::running(NodeId node) const { return engine_->running(node); }
+bool Cluster::paused(NodeId node) const
+{
+    return engine_->state(node) == sim::ProcessState::paused;
+}
+bool Cluster::has_power(NodeId node) const { return engine_->has_power(engine_->host_of(node)); }
+std::uint32_t Cluster::incarnation(NodeId node) const { return engine_->incarnation(node); }
+std::string Cluster::rack(NodeId node) const
+{
+    return engine_->network().rack_of(engine_->host_of(node));
+}
+sim::Disk const& Cluster::disk(NodeId node) const { return engine_->disk(engine_->host_of(node)); }
+sim::Clock const& Cluster::clock(NodeId node) const
+{
+    return engine().clock(engine_->host_of(node));
+}
+sim::Instant Cluster::wall(NodeId node) const { return engine_->wall(engine_->host_of(node)); }
+std::uint64_t Cluster::network_bytes() const { return engine_->network().bytes_sent(); }
 
 check::ClusterEnd Cluster::state() const
 {

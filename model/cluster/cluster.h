@@ -19,7 +19,7 @@
 #include "model/base/external/program_event.h"
 #include "model/base/process/names.h"
 #include "model/check/judges.h"
-#include "model/client/admin/admin.h"
+#include "model/client/admin/admin_request.h"
 #include "model/cluster/deed.h"
 #include "model/cluster/docket.h"
 #include "model/cluster/engine.h"
@@ -30,15 +30,19 @@
 #include "sim/containers/boxed.h"
 #include "sim/containers/cloned.h"
 #include "sim/disk/disk.h"
-#include "sim/engine/event.h"
+#include "sim/engine/happening.h"
+#include "sim/trace/note.h"
 #include "sim/trace/story.h"
 
 namespace odradek::sim {
+class Clock;
+class Digest;
 class Storage;
 }  // namespace odradek::sim
 
 namespace odradek::kafka {
 
+class Admin;
 class Broker;
 class Operator;
 class OutageFigures;
@@ -114,8 +118,6 @@ public:
 
     // -- Looking
     Scenario const& scenario() const { return *scenario_; }
-    Engine& engine() { return *engine_; }
-    Engine const& engine() const { return *engine_; }
     Names const& names() const { return names_; }
     // What the judges say so far; ask again after a step.
     std::vector<check::Violation> const& violations() const { return judges().violations(); }
@@ -133,8 +135,7 @@ public:
     // By Kafka's id; nothing when there is no such broker.
     std::optional<NodeId> broker_node(BrokerId id) const { return roster_.broker_node(id); }
     BrokerId broker_id(NodeId node) const { return roster_.broker_id(node); }  // no_broker: others.
-    Broker const& broker(BrokerId id) const;
-    Admin const& admin() const;
+    std::vector<AdminResult> const& admin_results() const;  // In the order of the requests.
     check::ClusterEnd state() const;  // Of every partition and replica now.
     // What the timeline and chaos have done so far, in order; and what came of the last at once.
     std::vector<Deed> const& deeds() const;
@@ -148,6 +149,34 @@ public:
     std::uint64_t seen(std::size_t number) const;
     void unwatch(std::size_t number);  // Its condition may then be destroyed.
 
+    // -- Events
+    std::uint64_t events_handled() const;
+    std::size_t events_pending() const;
+    sim::Digest const& event_digest() const;
+    sim::Happening const& last() const;
+    std::vector<Observation> const& observations() const;  // From the last event.
+    std::vector<sim::Note> const& notes();                 // From the last event.
+
+    // -- Processes and their hosts. For the state of their roles, see group_view.h and
+    // model/analysis/view/.
+    std::size_t node_count() const;
+    std::string const& name(NodeId node) const;
+    bool running(NodeId node) const;  // Also true while it is paused.
+    bool paused(NodeId node) const;
+    bool has_power(NodeId node) const;
+    std::uint32_t incarnation(NodeId node) const;
+    std::string rack(NodeId node) const;
+    sim::Disk const& disk(NodeId node) const;
+    sim::Clock const& clock(NodeId node) const;
+    sim::Instant wall(NodeId node) const;
+    std::uint64_t network_bytes() const;
+
+    // -- The state machines, for the model and its tests. Callers include process.h.
+    Engine& engine() { return *engine_; }
+    Engine const& engine() const { return *engine_; }
+    Broker const& broker(BrokerId id) const;
+    Admin const& admin() const;
+
     // -- Doing, as a step of the timeline would
     // More steps, from now on: `longer` is the scenario with them at the end of its timeline (and
     // behind those added before). Everything else of it is as it was. They begin only before the
@@ -157,7 +186,7 @@ public:
     void start(NodeId node);
     void cut(NodeId from, NodeId to);  // One direction; counted.
     void mend(NodeId from, NodeId to);
-    // The cluster's own admin asks for something; its results() tell what came of it.
+    // The cluster's own admin asks for something; admin_results() tell what came of it.
     void ask(AdminRequest request);
     // The run is over, and somebody will look at the files that it leaves.
     void unmount_disks();

@@ -34,6 +34,7 @@ public:
     bool is_in_dual_write() const;
     // It is the active one in its own eyes.
     bool believes_to_be(NodeId node) const;
+    Epoch epoch_of(NodeId node) const;
     // Of those that keep the metadata so many may fail at a time, and it goes on.
     std::size_t expendable() const { return (roster_.quorum().size() - 1) / 2; }
     // -- Of a KRaft quorum
@@ -55,7 +56,6 @@ private:
         return has_zookeeper() ? roster_.brokers() : roster_.controllers();
     }
     bool has_zookeeper() const { return !roster_.zookeepers().empty() && !is_migrated(); }
-    Epoch epoch_of(NodeId node) const;
     MetadataImage const& image_with_zookeeper() const;
 
     Engine const& engine_;

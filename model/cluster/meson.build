@@ -6,6 +6,7 @@ sources += files(
   'differences.cpp',
   'docket.cpp',
   'end_of_run.cpp',
+  'group_view.cpp',
   'machine_updater.cpp',
   'observation_dispatch.cpp',
   'process.cpp',

@@ -18,6 +18,7 @@ ExternalWorkload const* Situation::program(Roster::Client const& client) const
     return external != nullptr && external->is_program ? external : nullptr;
 }
 
+std::size_t Situation::node_count() const { return engine.node_count(); }
 std::string const& Situation::name(NodeId node) const { return engine.name_of_node(node); }
 
 }  // namespace odradek::kafka

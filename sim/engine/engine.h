@@ -33,6 +33,7 @@
 #include "sim/engine/budget.h"
 #include "sim/engine/clock.h"
 #include "sim/engine/engine_failure.h"
+#include "sim/engine/happening.h"
 #include "sim/engine/machine.h"
 #include "sim/engine/node.h"
 #include "sim/engine/timers.h"
@@ -50,18 +51,6 @@ enum class ProcessState : std::uint8_t {
     down,  // No process; its host may be up.
     running,
     paused,  // Stopped by a fault (a long garbage collection): inputs wait.
-};
-
-// What the last step was about, for stories, judges and reports. Texts are made only for listeners.
-struct Happening {
-    Event event;
-    bool to_process{false};  // A process was given an input.
-    NodeId node;             // Which.
-    bool is_message{false};  // It was a request or an answer to one.
-    std::string what;        // "fetch request from broker 2", when listening.
-    // Set for a message, after Outbox::track_coverage().
-    NodeId sender;
-    char const* message_name{""};
 };
 
 template <class Model>

@@ -155,10 +155,6 @@ struct Wish {
     std::uint64_t from{0};  // load: the first byte
 };
 
-// How much is told: nothing; what was decided and why; or routine too (every high tide of a
-// counter).
-enum class Telling : std::uint8_t { nothing, decisions, everything };
-
 // The wishes of one handler call. `Message` and `Observation` are the model's own variants.
 template <class Message, class Observation>
 class Outbox {

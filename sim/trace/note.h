@@ -95,4 +95,8 @@ Note note_of(Fact const& fact, Who const& who)
     return note;
 }
 
+// How much is told: nothing; what was decided and why; or routine too (every high tide of a
+// counter).
+enum class Telling : std::uint8_t { nothing, decisions, everything };
+
 }  // namespace odradek::sim

@@ -9,7 +9,6 @@
 #include "model/base/observations/groups.h"
 #include "model/base/observations/replicas.h"
 #include "model/base/observations/tiered.h"
-#include "model/cluster/process.h"
 
 namespace odradek::kafka::explain {
 
@@ -43,7 +42,7 @@ void Chronicle::run()
     bool const to_the_end = question_.to_the_end || awaited_.empty();
     cluster_.listen([this](sim::StoryEvent const& told) {
         // What the process says of its input comes first; then what came of several answers.
-        bool const is_own = taken_ != told.number && !cluster_.engine().notes().empty();
+        bool const is_own = taken_ != told.number && !cluster_.notes().empty();
         if (told.node.empty())
             take_deed();
         else if (is_program_event(told))
@@ -51,21 +50,20 @@ void Chronicle::run()
         else if (told.what == "supervisor")
             take_supervisor_event(told);
         else if (is_own)
-            take(told.what, cluster_.engine().notes());
+            take(told.what, cluster_.notes());
         else
             take(told.what, {told.notes.begin(), told.notes.end()});
     });
-    Engine const& engine = cluster_.engine();
     bool goes_on = true;
     while (goes_on && (to_the_end || !awaited_.empty())) {
-        std::uint64_t const before = engine.events_handled();
+        std::uint64_t const before = cluster_.events_handled();
         goes_on = cluster_.step();
-        if (engine.events_handled() == before)
+        if (cluster_.events_handled() == before)
             continue;  // The run is over.
-        sim::Happening const& last = engine.last();
+        sim::Happening const& last = cluster_.last();
         // Facts of which there is nothing to tell.
         if (taken_ != last.event.seq && last.to_process &&
-            (!engine.observations().empty() || last.event.seq == question_.watched))
+            (!cluster_.observations().empty() || last.event.seq == question_.watched))
             take(last.what, {});
         if (taken_ != last.event.seq && last.to_process)
             take_late();
@@ -78,30 +76,27 @@ void Chronicle::run()
     cluster_.listen({});
 }
 
-sim::Instant Chronicle::last_was_sent() const
-{
-    return origins_.begun(cluster_.engine().last().event);
-}
+sim::Instant Chronicle::last_was_sent() const { return origins_.begun(cluster_.last().event); }
 
 bool Chronicle::is_one_of(std::vector<NodeId> const& nodes) const
 {
-    return std::find(nodes.begin(), nodes.end(), cluster_.engine().last().node) != nodes.end();
+    return std::find(nodes.begin(), nodes.end(), cluster_.last().node) != nodes.end();
 }
 
 void Chronicle::take(std::string const& what, std::vector<sim::Note> const& notes)
 {
-    sim::Happening const& last = cluster_.engine().last();
+    sim::Happening const& last = cluster_.last();
     auto const proof =
         std::find_if(question_.proof.begin(), question_.proof.end(),
                      [&](Question::Proof const& one) { return one.event == last.event.seq; });
     bool const proves = proof != question_.proof.end();
     Step step;
-    step.process = cluster_.engine().name_of_node(last.node);
+    step.process = cluster_.name(last.node);
     step.what = what;
     step.by_client = is_one_of(cluster_.clients());
     step.proof = proves;
     Bearing bearing;
-    for (Observation const& fact : cluster_.engine().observations())
+    for (Observation const& fact : cluster_.observations())
         bearings_.add(fact, step.process, cluster_, proves ? &question_.about : nullptr, bearing);
     // Several facts may be about one matter.
     std::sort(bearing.changes.begin(), bearing.changes.end());
@@ -190,7 +185,7 @@ void Chronicle::say_what_proves_it(Question::Proof const& proof, bool speaks_of_
     // A client has much to say that is not about the record; what it says of its group is.
     bool const is_about_it = !step.by_client || (proof.is_remark && speaks_of_group);
     // One round of a tiered storage task can handle many segments; the proof names the right one.
-    auto const& facts = cluster_.engine().observations();
+    auto const& facts = cluster_.observations();
     bool const is_tiering = std::any_of(facts.begin(), facts.end(), [](Observation const& fact) {
         return holds_alternative<TieredLogChanged>(fact) ||
                holds_alternative<RemoteSegmentChanged>(fact);
@@ -222,16 +217,16 @@ void Chronicle::remark(std::vector<sim::Subject> const& about, std::string const
 // A message that was long under way is worth a step even if nobody has anything to say about it.
 void Chronicle::take_late()
 {
-    Engine const& engine = cluster_.engine();
-    if (!engine.last().is_message || origins_.begun(engine.last().event) + late >= cluster_.now())
+    if (!cluster_.last().is_message ||
+        origins_.begun(cluster_.last().event) + late >= cluster_.now())
         return;
     Step step;
-    step.process = engine.name_of_node(engine.last().node);
-    step.what = engine.last().what;
+    step.process = cluster_.name(cluster_.last().node);
+    step.what = cluster_.last().what;
     step.by_client = is_one_of(cluster_.clients());
     Number const number = add(std::move(step));
     feel(number);
-    for (Observation const& fact : engine.observations())
+    for (Observation const& fact : cluster_.observations())
         if (auto const* const appended = get_if<RecordsAppended>(&fact))
             provenance_.notice({Kind::leader, cluster_.names().partition(appended->partition), {}},
                                number);
@@ -239,7 +234,7 @@ void Chronicle::take_late()
 
 Chronicle::Number Chronicle::add(Step step)
 {
-    sim::Happening const& last = cluster_.engine().last();
+    sim::Happening const& last = cluster_.last();
     sim::Event const& event = last.event;
     step.event = event.seq;
     step.time = cluster_.now();
@@ -377,7 +372,7 @@ void Chronicle::conclude()
             for (Number const step : steps)
                 graph_.add_cause(effect, step);
     Step step;
-    step.event = cluster_.engine().last().event.seq;
+    step.event = cluster_.last().event.seq;
     step.time = cluster_.now();
     step.what = question_.text;
     steps_.push_back(std::move(step));
@@ -390,9 +385,7 @@ bool Chronicle::is_asked_about(Matter const& matter) const
     if (matter.kind == Kind::condition)
         return is_asked(subject(Kind::quorum)) &&
                std::any_of(cluster_.controllers().begin(), cluster_.controllers().end(),
-                           [&](NodeId node) {
-                               return cluster_.engine().name_of_node(node) == matter.name;
-                           });
+                           [&](NodeId node) { return cluster_.name(node) == matter.name; });
     if (!is_asked(owner_of(matter)))
         return false;
     bool const names_any =

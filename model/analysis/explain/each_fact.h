@@ -5,7 +5,6 @@
 
 #include "model/base/observations/any.h"
 #include "model/cluster/cluster.h"
-#include "model/cluster/process.h"
 #include "sim/trace/story.h"
 
 namespace odradek::kafka::explain {
@@ -17,9 +16,9 @@ void for_each_event(Cluster& cluster, Each&& each)
     // Somebody has to listen, or nobody says why.
     cluster.listen([](sim::StoryEvent const&) {});
     for (bool goes_on = true; goes_on;) {
-        std::uint64_t const before = cluster.engine().events_handled();
+        std::uint64_t const before = cluster.events_handled();
         goes_on = cluster.step();
-        if (cluster.engine().events_handled() != before)
+        if (cluster.events_handled() != before)
             each();
     }
     cluster.listen({});
@@ -30,8 +29,8 @@ template <class See>
 void for_each_fact(Cluster& cluster, See&& see)
 {
     for_each_event(cluster, [&] {
-        if (cluster.engine().last().to_process)
-            for (Observation const& fact : cluster.engine().observations())
+        if (cluster.last().to_process)
+            for (Observation const& fact : cluster.observations())
                 see(fact);
     });
 }

@@ -87,9 +87,8 @@ private:
     template <class... Parts>
     Fact now(fmt::format_string<Parts...> text, Parts&&... parts) const
     {
-        return {cluster_.engine().last().event.seq,
-                fmt::format(text, std::forward<Parts>(parts)...),
-                cluster_.engine().events_handled(), false, cluster_.now()};
+        return {cluster_.last().event.seq, fmt::format(text, std::forward<Parts>(parts)...),
+                cluster_.events_handled(), false, cluster_.now()};
     }
 
     void processed(RecordsProcessed const& now_done)
@@ -145,8 +144,8 @@ RepeatedWork first_repeated(Cluster& cluster, std::string const& group)
     Watch watch(cluster, group);
     for_each_event(cluster, [&] {
         watch.take_deeds();
-        if (cluster.engine().last().to_process)
-            for (Observation const& fact : cluster.engine().observations())
+        if (cluster.last().to_process)
+            for (Observation const& fact : cluster.observations())
                 watch.see(fact);
     });
     return watch.found();

@@ -5,7 +5,6 @@
 
 #include "model/cluster/actions/sequencer.h"
 #include "model/cluster/faults/chaos_budget.h"
-#include "model/cluster/process.h"
 #include "model/cluster/steps/selection.h"
 
 namespace odradek::kafka::guided {
@@ -30,7 +29,7 @@ bool fits_budget(Move const& move, std::vector<Move> const& earlier, Cluster con
                  Scenario const& searched)
 {
     Situation const now = cluster.situation();
-    ChaosBudget budget(now.engine.node_count());
+    ChaosBudget budget(now.node_count());
     for (NodeId const node : nodes_with_discarded_data(cluster))
         budget.lost_power(node);
     std::multimap<sim::Instant, Impact const*> ends;

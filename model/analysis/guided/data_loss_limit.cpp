@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "model/cluster/faults/chaos_budget.h"
-#include "model/cluster/process.h"
 #include "model/cluster/steps/selection.h"
 #include "model/kafka/controller/decision.h"
 

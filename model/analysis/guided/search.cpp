@@ -5,7 +5,6 @@
 
 #include "model/analysis/guided/branch.h"
 #include "model/base/observations/controller.h"
-#include "model/cluster/process.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka::guided {
@@ -74,10 +73,10 @@ std::shared_ptr<Cluster const> Search::State::keep_snapshot(Cluster const& clust
     constexpr std::size_t max_count = 128;
     constexpr std::uint64_t max_events = 3'000'000;
     while (snapshots.size() >= max_count || snapshot_events > max_events) {
-        snapshot_events -= snapshots.front()->engine().events_handled();
+        snapshot_events -= snapshots.front()->events_handled();
         snapshots.pop_front();
     }
-    snapshot_events += cluster.engine().events_handled();
+    snapshot_events += cluster.events_handled();
     return snapshots.emplace_back(std::make_shared<Cluster const>(cluster));
 }
 
@@ -85,7 +84,7 @@ bool Search::State::run(Branch& branch, Plan const& plan, Trial& trial)
 {
     constexpr std::uint64_t events_worth_a_snapshot = 1500;
     Cluster& cluster = branch.cluster();
-    std::uint64_t const restored = cluster.engine().events_handled();
+    std::uint64_t const restored = cluster.events_handled();
     if (!has_begun)  // An earlier fault would only keep the scenario's topics from being created.
         cluster.listen_to_facts([this](check::Fact const& fact) {
             if (auto const* const created = get_if<TopicCreated>(&fact.is))
@@ -95,7 +94,7 @@ bool Search::State::run(Branch& branch, Plan const& plan, Trial& trial)
         });
     if (!branch.replay_prefix())
         return false;
-    if (cluster.engine().events_handled() >= restored + events_worth_a_snapshot) {
+    if (cluster.events_handled() >= restored + events_worth_a_snapshot) {
         branch.path().snapshots.emplace_back(keep_snapshot(cluster));
         if (plan.divergence == plan.branch)
             plan.parent->snapshots.push_back(branch.path().snapshots.back());

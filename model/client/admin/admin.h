@@ -12,55 +12,14 @@
 #include <variant>
 #include <vector>
 
-#include "model/base/messages/alter_client_quotas.h"
-#include "model/base/messages/alter_partition_reassignments.h"
-#include "model/base/messages/create_partitions.h"
-#include "model/base/messages/create_topics.h"
-#include "model/base/messages/delete_topics.h"
-#include "model/base/messages/elect_leaders.h"
-#include "model/base/messages/incremental_alter_configs.h"
-#include "model/base/messages/list_partition_reassignments.h"
-#include "model/base/messages/quorum/add_raft_voter.h"
-#include "model/base/messages/quorum/remove_raft_voter.h"
-#include "model/base/messages/transactions/write_txn_markers.h"
-#include "model/base/messages/unregister_broker.h"
-#include "model/base/messages/update_features.h"
 #include "model/base/network/network_client.h"
 #include "model/base/process/out.h"
 #include "model/client/admin/admin_brokers.h"
 #include "model/client/admin/admin_groups.h"
+#include "model/client/admin/admin_request.h"
 #include "model/client/admin/admin_turn.h"
 
 namespace odradek::kafka {
-
-// How a request ended.
-struct AdminResult {
-    std::uint32_t request{0};  // The number it was given when it was asked for.
-    std::string what;          // "create topic orders"
-    Error error{Error::none};  // Of the request, or of the first partition that failed.
-    std::string message;
-    ElectLeadersResponse elected;                  // Of an election: every partition's own outcome.
-    std::vector<OngoingReassignment> reassigning;  // Of a listing.
-    std::vector<ReassignmentPartitionResponse> reassigned;  // Of a reassignment, by partition.
-    std::vector<BrokerAnswer> answers;                      // Of what brokers were asked, in order.
-    std::optional<Message> group{};                         // Of what a coordinator was asked.
-    Instant at;
-};
-
-// A transaction that hangs, ended by hand: asked of its partition's leader (KIP-664).
-struct AbortTransaction {
-    NodeId leader;
-    TxnMarker marker;
-};
-
-// Everything an admin client can ask for.
-using AdminRequest =
-    std::variant<CreateTopicsRequest, ElectLeadersRequest, DeleteTopicsRequest,
-                 CreatePartitionsRequest, IncrementalAlterConfigsRequest,
-                 AlterPartitionReassignmentsRequest, ListPartitionReassignmentsRequest,
-                 UpdateFeaturesRequest, UnregisterBrokerRequest, AddRaftVoterRequest,
-                 RemoveRaftVoterRequest, BrokerOrder, AbortTransaction, GroupOrder,
-                 AlterClientQuotasRequest>;
 
 class Admin {
 public:

@@ -11,70 +11,11 @@
 #include <variant>
 #include <vector>
 
+#include "model/client/admin/admin_request.h"
 #include "model/client/admin/admin_turn.h"
 #include "model/client/cluster_view.h"
 
 namespace odradek::kafka {
-
-// Delete what is before an offset (KIP-107); -1: all that is committed.
-struct DeleteRecordsOrder {
-    struct Partition {
-        std::string topic;
-        std::int32_t partition{0};
-        Offset before;
-    };
-    std::vector<Partition> partitions;
-};
-
-// Which offset is that of a time, or of the words that stand for one (messages/list_offsets.h).
-struct ListOffsetsOrder {
-    struct Partition {
-        std::string topic;
-        std::int32_t partition{0};
-        std::int64_t timestamp{latest_timestamp};
-    };
-    std::vector<Partition> partitions;
-    bool read_committed{false};
-};
-
-// What is in the log directories of these brokers.
-struct DescribeLogDirsOrder {
-    std::vector<BrokerId> brokers;
-};
-
-// Which groups these brokers coordinate.
-struct ListGroupsOrder {
-    std::vector<BrokerId> brokers;
-};
-
-// Moves replicas between the log directories of their brokers (KIP-113).
-struct AlterReplicaLogDirsOrder {
-    struct Replica {
-        BrokerId broker;
-        ReplicaLogDir move;
-    };
-    std::vector<Replica> replicas;
-    bool awaits_replicas{false};  // Retries REPLICA_NOT_AVAILABLE, like kafka-reassign-partitions.
-};
-
-using BrokerOrder = std::variant<DeleteRecordsOrder, ListOffsetsOrder, DescribeLogDirsOrder,
-                                 ListGroupsOrder, AlterReplicaLogDirsOrder>;
-
-// What has come of it for one partition, or for one broker.
-struct BrokerAnswer {
-    std::string topic;
-    std::int32_t partition{0};
-    BrokerId broker{no_broker};  // Of what is asked of brokers; then there is no partition.
-    Error error{Error::none};    // REQUEST_TIMED_OUT: no final answer in time.
-    Error last{Error::none};     // ... and this was the last one that was not final.
-    Offset offset{no_offset};    // The low watermark, or the offset looked for.
-    std::int64_t timestamp{no_timestamp};
-    Epoch leader_epoch{no_epoch};
-    std::vector<DescribedLogDir> log_dirs;
-    std::vector<ListedGroup> groups;
-
-    bool operator==(BrokerAnswer const&) const = default;
-};
 
 class BrokerCall {
 public:

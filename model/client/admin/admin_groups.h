@@ -11,20 +11,10 @@
 #include <variant>
 #include <vector>
 
-#include "model/base/messages/groups/describe_groups.h"
-#include "model/base/messages/groups/offset_commit.h"
-#include "model/base/messages/groups/offset_fetch.h"
-#include "model/base/messages/groups/share_group.h"
+#include "model/client/admin/admin_request.h"
 #include "model/client/admin/admin_turn.h"
 
 namespace odradek::kafka {
-
-struct GroupOrder {
-    std::string group;
-    std::variant<DescribeGroupsRequest, OffsetFetchRequest, OffsetCommitRequest,
-                 OffsetDeleteRequest, DeleteGroupsRequest, ShareGroupAdminRequest>
-        request;
-};
 
 class GroupCall {
 public:

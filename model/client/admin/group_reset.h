@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "model/client/admin/admin.h"
+#include "model/client/admin/admin_request.h"
 #include "model/scenario/terms.h"
 
 namespace odradek::kafka {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "model/base/observations/observation.h"
-#include "model/client/admin/admin.h"
+#include "model/client/admin/admin_request.h"
 #include "model/cluster/result.h"
 #include "sim/time.h"
 

@@ -4,7 +4,6 @@
 
 #include <cstdint>
 
-#include "model/cluster/process.h"
 #include "model/cluster/roster.h"
 #include "model/scenario/scenario.h"
 
@@ -13,6 +12,8 @@ class Storage;
 }  // namespace odradek::sim
 
 namespace odradek::kafka {
+
+class Process;
 
 // Each on its host. Nobody runs yet.
 void add_zookeeper_servers(Engine& engine, Scenario const& scenario, std::uint64_t seed,

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/client/admin/admin.h"
+#include "model/client/admin/admin_request.h"
 #include "model/client/admin/group_reset.h"
 #include "model/cluster/situation.h"
 #include "sim/random/chance.h"

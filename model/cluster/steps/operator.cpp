@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "model/client/admin/admin.h"
+
 namespace odradek::kafka {
 
 void Operator::asked(std::uint32_t request)

@@ -16,6 +16,8 @@
 
 namespace odradek::kafka {
 
+class Admin;
+
 class Operator {
 public:
     // The step whose wishes are carried out from here on; the answer is the one before.

@@ -10,7 +10,7 @@
 #include <variant>
 #include <vector>
 
-#include "model/client/admin/admin.h"
+#include "model/client/admin/admin_request.h"
 #include "model/cluster/engine.h"
 #include "model/scenario/scenario.h"
 

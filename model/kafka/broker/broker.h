@@ -91,6 +91,12 @@ public:
     // Its metadata is as new as the cluster's: it reads its logs, then it serves.
     void recover(Env const& env, Out& out);
     bool serves() const { return life_ == Life::serving; }
+    // In ZooKeeper mode a broker registers after it has loaded its logs, and may have to wait until
+    // its previous session has expired.
+    bool accepts_clients() const
+    {
+        return serves() && (!config_.zookeeper || epoch_ != no_broker_epoch);
+    }
     // False: nobody has to be asked before it stops.
     bool begin_controlled_shutdown();
     // Flushes and closes everything.

@@ -12,42 +12,12 @@
 #include <vector>
 
 #include "model/base/messages/groups/describe_groups.h"
-#include "model/base/messages/groups/join_group.h"
-#include "model/base/messages/groups/sync_group.h"
-#include "model/base/process/out.h"
 #include "model/base/protocol/errors.h"
 #include "model/base/protocol/group_state.h"
+#include "model/kafka/group/classic_member.h"
 #include "model/kafka/group/group.h"
 
 namespace odradek::kafka {
-
-struct ClassicMember {
-    std::string id;
-    std::string instance;  // Empty: dynamic.
-    std::string client_id;
-    std::string host;
-    Duration rebalance_timeout{};
-    Duration session_timeout{};
-    std::vector<GroupProtocol> protocols;
-    std::vector<TopicPartition> assignment;
-    OriginalBytes original_assignment;
-    std::optional<RequestId> awaiting_join;
-    std::optional<RequestId> awaiting_sync;
-    bool is_new{false};           // Waits in its first rebalance: it may be given up there.
-    std::int64_t last_commit{0};  // Its number (switch commits-in-order).
-    Instant expires{Instant::never()};
-    Instant looked_at{Instant::never()};  // When it is next seen whether that is so.
-
-    bool is_static() const { return !instance.empty(); }
-    // Who waits for a rebalance need not send heartbeats, unless it never was a member before.
-    bool heartbeat_satisfied() const { return !is_new && (awaiting_join || awaiting_sync); }
-    ConsumerSubscription const* metadata(std::string const& protocol) const;
-    void assign(MemberAssignment const& share)
-    {
-        assignment = share.partitions;
-        original_assignment = share.original;
-    }
-};
 
 class ClassicGroup final : public Group {
 public:
@@ -117,14 +87,7 @@ public:
     DescribeGroupsResponse describe() const;
 
     // -- From the log
-    struct Loaded {
-        std::string protocol_type;
-        std::int32_t generation{0};
-        std::string protocol;
-        std::string leader;
-        Instant state_since;
-        std::vector<ClassicMember> members;
-    };
+    using Loaded = StoredClassicGroup;
     static ClassicGroup from_log(std::string group, Loaded const& loaded);
 
 private:

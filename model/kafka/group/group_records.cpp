@@ -5,6 +5,7 @@
 #include "model/base/messages/groups/join_group.h"
 #include "model/base/record_bytes/big_endian.h"
 #include "model/base/record_bytes/flexible_fields.h"
+#include "model/kafka/group/classic_group.h"
 
 namespace odradek::kafka {
 

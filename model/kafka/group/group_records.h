@@ -11,9 +11,11 @@
 #include <vector>
 
 #include "model/kafka/coordinator/coordinator_record.h"
-#include "model/kafka/group/classic_group.h"
+#include "model/kafka/group/classic_member.h"
 
 namespace odradek::kafka {
+
+class ClassicGroup;
 
 // What a group has committed of a partition.
 struct OffsetAndMetadata {
@@ -50,11 +52,11 @@ using TopicNames = std::vector<std::pair<TopicId, std::string>>;
 
 class GroupMetadataValue final : public CoordinatorValue {
 public:
-    GroupMetadataValue(ClassicGroup::Loaded group, TopicNames topic_names)
+    GroupMetadataValue(StoredClassicGroup group, TopicNames topic_names)
         : is(std::move(group)), names(std::move(topic_names))
     {
     }
-    ClassicGroup::Loaded is;
+    StoredClassicGroup is;
     TopicNames names;  // Of what is assigned.
 
     std::string bytes() const override;

@@ -9,7 +9,6 @@
 #include "model/serving/gateway/gateway_state.h"
 #include "model/serving/gateway/request_intake.h"
 #include "model/serving/wire/broker/listener.h"
-#include "model/serving/wire/broker/readiness.h"
 
 namespace odradek::kafka::wire {
 
@@ -90,7 +89,7 @@ bool Gateway::has_room(ConnectionId id) const
 bool Gateway::is_listening(Engine const& engine, NodeId broker) const
 {
     return !engine.has_power(engine.host_of(broker)) ||
-           (engine.running(broker) && accepts_clients(*engine.process(broker).as<Broker>()));
+           (engine.running(broker) && engine.process(broker).as<Broker>()->accepts_clients());
 }
 
 // -- From the sockets

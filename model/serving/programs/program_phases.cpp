@@ -6,7 +6,6 @@
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/situation.h"
 #include "model/serving/programs/program_text.h"
-#include "model/serving/wire/broker/readiness.h"
 
 namespace odradek::kafka::wire {
 
@@ -36,7 +35,7 @@ bool all_brokers_serve_topics(Cluster const& cluster)
         topics.push_back(topic.name);
     return std::all_of(cluster.brokers().begin(), cluster.brokers().end(), [&](NodeId node) {
         Broker const& broker = cluster.broker(cluster.broker_id(node));
-        return accepts_clients(broker) && has_topics(topics, cluster.scenario(), broker.image());
+        return broker.accepts_clients() && has_topics(topics, cluster.scenario(), broker.image());
     });
 }
 

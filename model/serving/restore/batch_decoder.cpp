@@ -7,6 +7,7 @@
 #include "model/base/record/external_records.h"
 #include "model/base/record_bytes/client_batch.h"
 #include "model/base/record_bytes/control_record.h"
+#include "model/kafka/group/classic_group.h"
 #include "model/kafka/group/consumer_group_records.h"
 #include "model/kafka/group/group_records.h"
 #include "model/kafka/group/share/share_group.h"

@@ -4,12 +4,10 @@
 #include <utility>
 
 #include "model/analysis/explain/planned_end.h"
+#include "model/analysis/view/nodes.h"
 #include "model/base/observations/clients.h"
-#include "model/client/share_consumer.h"
-#include "model/cluster/process.h"
 #include "model/cluster/situation.h"
 #include "model/cluster/steps/conditions.h"
-#include "model/kafka/machine/use.h"
 #include "model/scenario/extensions.h"
 #include "sim/random/ratio.h"
 
@@ -37,31 +35,27 @@ Charts::Totals Charts::totals_of(kafka::Cluster& cluster) const
     kafka::Situation const now = cluster.situation();
     for (kafka::Roster::Client const& client : now.roster.plans()) {
         std::string const& workload = now.workload(client).name;
-        kafka::Process const& process = cluster.engine().process(client.node);
-        if (auto const* const producer = process.as<kafka::Producer>()) {
-            kafka::ProducerStatistics const& did = producer->statistics();
-            totals.written[workload] += static_cast<std::int64_t>(did.records_acknowledged);
-            totals.latency[workload].add(did.latency);
+        kafka::view::Client const state = kafka::view::client(cluster, client.node);
+        if (kafka::ProducerStatistics const* const did = state.producer) {
+            totals.written[workload] += static_cast<std::int64_t>(did->records_acknowledged);
+            totals.latency[workload].add(did->latency);
         }
-        if (auto const* const member = process.as<kafka::ShareConsumer>())
-            totals.read[workload] += static_cast<std::int64_t>(member->records());
-        if (auto const* const reader = process.as<kafka::Reader>())
-            totals.read[workload] += static_cast<std::int64_t>(reader->statistics().records);
+        if (state.records_consumed)
+            totals.read[workload] += static_cast<std::int64_t>(*state.records_consumed);
     }
     if (cluster.scenario().external)
         totals.written["external clients"] = external_written_;
     for (kafka::NodeId const broker : cluster.brokers()) {
-        std::string const& name = cluster.engine().name_of_node(broker);
-        totals.busy_ns[name] = cluster.engine().disk(cluster.engine().host_of(broker)).busy().ns;
-        if (kafka::Machine const* const machine = cluster.engine().machine(broker)) {
-            kafka::MachineUse const use = machine->use(cluster.now());
-            for (kafka::MachineUse::Kind const& kind : use.threads)
+        std::string const& name = cluster.name(broker);
+        totals.busy_ns[name] = cluster.disk(broker).busy().ns;
+        if (auto const use = kafka::view::machine_use(cluster, broker)) {
+            for (kafka::MachineUse::Kind const& kind : use->threads)
                 totals.threads_ns[name + " " + std::string(kind.name)] =
                     kind.busy.ns / std::max<std::int64_t>(kind.threads, 1);
-            totals.sent[name] = static_cast<std::int64_t>(use.bytes_out);
+            totals.sent[name] = static_cast<std::int64_t>(use->bytes_out);
         }
     }
-    totals.bytes = static_cast<std::int64_t>(cluster.engine().network().bytes_sent());
+    totals.bytes = static_cast<std::int64_t>(cluster.network_bytes());
     return totals;
 }
 

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "model/base/observations/any.h"
-#include "model/cluster/process.h"
 
 namespace odradek::report {
 

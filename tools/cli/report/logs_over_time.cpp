@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <type_traits>
 
+#include "model/analysis/view/replicas.h"
 #include "model/base/observations/any.h"
-#include "model/cluster/process.h"
 
 namespace odradek::report {
 
@@ -13,67 +13,19 @@ namespace {
 using kafka::BrokerId;
 using kafka::TopicPartition;
 
-struct HostedLog {
-    kafka::Log const* log{nullptr};
-    sim::Disk const* disk{nullptr};
-};
-
-HostedLog hosted_log(kafka::Cluster const& cluster,
-                     std::pair<TopicPartition, BrokerId> const& replica)
-{
-    std::optional<kafka::NodeId> const node = cluster.broker_node(replica.second);
-    auto const* const broker = node ? cluster.engine().process(*node).as<kafka::Broker>() : nullptr;
-    kafka::Partition const* const partition =
-        broker != nullptr ? broker->replicas().partition(replica.first) : nullptr;
-    if (partition == nullptr)
-        return {};
-    return {&partition->log(), &cluster.engine().disk(cluster.engine().host_of(*node))};
-}
-
-// Up to where the log would be there after a power loss.
-std::int64_t durable_end(HostedLog const& hosted, sim::Instant now)
-{
-    kafka::Log const& log = *hosted.log;
-    std::int64_t end = std::min(log.recovery_point(), log.end()).value;
-    for (kafka::LogSegment const& segment : log.segments()) {
-        if (segment.end().value <= end && !segment.empty())
-            continue;
-        std::uint64_t const durable = hosted.disk->durable_size(now, segment.file());
-        auto const& batches = segment.batches();
-        auto const behind = std::partition_point(
-            batches.begin(), batches.end(), [&](kafka::LogSegment::Stored const& stored) {
-                return stored.position + stored.batch->size_bytes <= durable;
-            });
-        if (behind != batches.begin())
-            end = std::max(end, std::prev(behind)->batch->end_offset().value);
-        if (behind != batches.end())
-            break;
-    }
-    return std::max(end, log.start().value);
-}
-
-std::vector<RecordedLog::Segment> segments_of(kafka::Log const& log)
-{
-    // Of a log with very many the last ones, which are at work.
-    constexpr std::size_t most = 32;
-    auto const& all = log.segments();
-    std::vector<RecordedLog::Segment> segments;
-    for (std::size_t i = all.size() - std::min(all.size(), most); i < all.size(); ++i)
-        segments.push_back({all[i].base().value, all[i].size_bytes()});
-    return segments;
-}
-
 // The latest epoch and the segments, if they are others than before.
-void note_parts(kafka::Log const& log, sim::Instant now, RecordedLog& to)
+void note_parts(kafka::Cluster const& cluster, kafka::view::Replica const& log, RecordedLog& to)
 {
-    if (!log.epochs().entries().empty()) {
-        kafka::EpochEntry const& epoch = log.epochs().entries().back();
-        to.epochs.set(now, {epoch.epoch.value, epoch.start.value});
-    }
-    if (to.segments.empty() ||
-        to.segments.last().back().base != log.segments().back().base().value ||
-        to.segments.last().front().base < log.segments().front().base().value)
-        to.segments.set(now, segments_of(log));
+    constexpr std::size_t most = 32;  // Of a log with very many the last ones, which are at work.
+    if (auto const& epoch = log.latest_epoch)
+        to.epochs.set(cluster.now(), {epoch->epoch.value, epoch->start.value});
+    if (!to.segments.empty() && to.segments.last().back().base == log.active_segment.value &&
+        to.segments.last().front().base >= log.first_segment.value)
+        return;
+    std::vector<RecordedLog::Segment> segments;
+    for (kafka::view::Segment const& segment : last_segments(cluster, log, most))
+        segments.push_back({segment.base.value, segment.bytes});
+    to.segments.set(cluster.now(), std::move(segments));
 }
 
 // Whose log a fact is about.
@@ -91,7 +43,7 @@ void LogsOverTime::see(kafka::Cluster& cluster, std::uint8_t importance)
     if (importance != 0)
         keep_held(cluster, importance);
     touched_.clear();
-    for (kafka::Observation const& observation : cluster.engine().observations())
+    for (kafka::Observation const& observation : cluster.observations())
         kafka::visit(
             [&](auto const& fact) {
                 if constexpr (is_of_replica<std::decay_t<decltype(fact)>>)
@@ -111,8 +63,8 @@ void LogsOverTime::keep_held(kafka::Cluster const& cluster, std::uint8_t importa
         if (!curve->holds)
             continue;
         LogExtent& is = curve->held.is;
-        if (HostedLog const hosted = hosted_log(cluster, replica); hosted.log != nullptr)
-            is.flushed = std::min(is.end, durable_end(hosted, cluster.now()));
+        if (auto const log = kafka::view::replica(cluster, replica.second, replica.first))
+            is.flushed = std::min(is.end, durable_end(cluster, *log));
         curve->log.samples.push_back(curve->held);
         curve->holds = false;
     }
@@ -126,16 +78,15 @@ void LogsOverTime::keep_held(kafka::Cluster const& cluster, std::uint8_t importa
 void LogsOverTime::look(kafka::Cluster const& cluster, Replica const& replica,
                         std::uint8_t importance)
 {
-    HostedLog const hosted = hosted_log(cluster, replica);
-    if (hosted.log == nullptr)
+    auto const log = kafka::view::replica(cluster, replica.second, replica.first);
+    if (!log)
         return;
-    kafka::Log const& log = *hosted.log;
     Curve& curve = curves_[replica];
     curve.log.broker = replica.second.value;
     std::vector<RecordedLog::Sample>& samples = curve.log.samples;
     sim::Instant const now = cluster.now();
-    RecordedLog::Sample sample{now,
-                               {log.start().value, log.high_watermark().value, log.end().value, 0}};
+    RecordedLog::Sample sample{
+        now, {log->log_start.value, log->high_watermark.value, log->log_end.value, 0}};
     RecordedLog::Sample const* const before = curve.holds        ? &curve.held
                                               : !samples.empty() ? &samples.back()
                                                                  : nullptr;
@@ -143,7 +94,7 @@ void LogsOverTime::look(kafka::Cluster const& cluster, Replica const& replica,
     bool const is_cut = before != nullptr && sample.is.end < before->is.end;
     if (is_cut)
         keep_held(cluster, 2);
-    note_parts(log, now, curve.log);
+    note_parts(cluster, *log, curve.log);
     if (importance == 0 && !is_cut && !samples.empty() && now < samples.back().at + apart_) {
         if (!curve.holds)
             holding_.emplace_back(replica, &curve);
@@ -152,7 +103,7 @@ void LogsOverTime::look(kafka::Cluster const& cluster, Replica const& replica,
         return;
     }
     curve.holds = false;
-    sample.is.flushed = durable_end(hosted, now);
+    sample.is.flushed = durable_end(cluster, *log);
     if (samples.empty() || !(samples.back().is == sample.is))
         samples.push_back(sample);
 }

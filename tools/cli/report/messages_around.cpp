@@ -5,8 +5,6 @@
 #include <string>
 #include <utility>
 
-#include "model/cluster/process.h"
-
 namespace odradek::report {
 
 namespace {
@@ -22,7 +20,7 @@ std::optional<RecordedMessage> message_in(kafka::Cluster const& cluster,
                                           ProcessesOverTime const& processes, sim::Instant sent)
 {
     static std::string const from = " from ";
-    sim::Happening const& last = cluster.engine().last();
+    sim::Happening const& last = cluster.last();
     std::size_t const at = last.what.find(from);
     if (!last.to_process || !last.is_message || at == std::string::npos)
         return std::nullopt;

@@ -5,7 +5,6 @@
 
 #include "model/base/observations/any.h"
 #include "model/cluster/figures/outage_figures.h"
-#include "model/cluster/process.h"
 
 namespace odradek::report {
 

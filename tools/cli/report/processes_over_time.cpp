@@ -5,9 +5,9 @@
 #include <variant>
 
 #include "model/analysis/explain/deed_words.h"
-#include "model/cluster/process.h"
 #include "model/cluster/situation.h"
 #include "model/scenario/verbs.h"
+#include "sim/engine/agenda.h"
 
 namespace odradek::report {
 
@@ -33,8 +33,8 @@ RecordedProcess process_at(Cluster const& cluster, Place place)
     kafka::Situation const now = cluster.situation();
     NodeId const node = node_at(place);
     RecordedProcess process;
-    process.name = cluster.engine().name_of_node(node);
-    process.rack = cluster.engine().network().rack_of(cluster.engine().host_of(node));
+    process.name = cluster.name(node);
+    process.rack = cluster.rack(node);
     process.kind = node == now.roster.remote_store() ? "remote-store" : "admin";
     if (auto const client = now.roster.client_number(node))
         process.kind = kind_of_client(now.workload(now.roster.plans()[*client]));
@@ -56,7 +56,7 @@ RecordedProcess process_at(Cluster const& cluster, Place place)
 
 ProcessesOverTime::ProcessesOverTime(Cluster const& cluster)
 {
-    for (Place place = 0; place < cluster.engine().node_count(); ++place) {
+    for (Place place = 0; place < cluster.node_count(); ++place) {
         processes_.push_back(process_at(cluster, place));
         places_.emplace(processes_.back().name, place);
     }
@@ -65,7 +65,7 @@ ProcessesOverTime::ProcessesOverTime(Cluster const& cluster)
 std::vector<Place> ProcessesOverTime::see(Cluster const& cluster)
 {
     std::vector<Place> gone;
-    sim::Happening const& last = cluster.engine().last();
+    sim::Happening const& last = cluster.last();
     auto const kind = static_cast<sim::EventKind>(last.event.kind);
     // Whoever handles an input ends only himself; a fault may end any.
     if (last.to_process) {
@@ -76,16 +76,12 @@ std::vector<Place> ProcessesOverTime::see(Cluster const& cluster)
         for (Place place = 0; place < processes_.size(); ++place)
             if (look(cluster, place))
                 gone.push_back(place);
-    if (!cluster.engine().observations().empty() || !last.to_process) {
+    if (!cluster.observations().empty() || !last.to_process) {
         std::optional<NodeId> const node = cluster.active_controller();
         ControllerIs is;
         if (node) {
-            kafka::Process const& process = cluster.engine().process(*node);
             is.process = node->value;
-            if (auto const* const controller = process.as<kafka::Controller>())
-                is.epoch = controller->epoch().value;
-            else if (auto const* const with_zookeeper = process.as<kafka::KafkaController>())
-                is.epoch = with_zookeeper->epoch().value;
+            is.epoch = cluster.situation().controllers().epoch_of(*node).value;
         }
         controller_.set(cluster.now(), is);
     }
@@ -97,7 +93,7 @@ bool ProcessesOverTime::look(Cluster const& cluster, Place place)
 {
     std::vector<Stretch>& down = processes_[place].down;
     bool const was_down = !down.empty() && !down.back().to;
-    bool const is_down = !cluster.engine().running(node_at(place));
+    bool const is_down = !cluster.running(node_at(place));
     if (was_down == is_down)
         return false;
     if (!is_down) {

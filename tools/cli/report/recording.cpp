@@ -12,7 +12,6 @@
 #include "model/analysis/explain/planned_end.h"
 #include "model/base/observations/controller.h"
 #include "model/base/versions/version.h"
-#include "model/cluster/process.h"
 #include "tools/cli/report/charts.h"
 #include "tools/cli/report/groups_over_time.h"
 #include "tools/cli/report/logs_over_time.h"
@@ -57,16 +56,16 @@ public:
         for (Place const gone : all_gone)
             groups_.gone(cluster_.now(), gone);
         logs_.see(cluster_, importance);
-        bool const to_process = cluster_.engine().last().to_process;
+        bool const to_process = cluster_.last().to_process;
         if (to_process)
-            for (kafka::Observation const& fact : cluster_.engine().observations()) {
+            for (kafka::Observation const& fact : cluster_.observations()) {
                 partitions_.see(cluster_, fact);
                 charts_.see(fact);
                 groups_.see(cluster_, fact, partitions_);
                 if (auto const* const changed = get_if<kafka::PartitionChanged>(&fact);
                     changed != nullptr && changed->leader_changed &&
                     changed->leader_epoch.value > 0)
-                    elections_.insert(cluster_.engine().last().event.seq);
+                    elections_.insert(cluster_.last().event.seq);
             }
         messages_.see(cluster_, processes_, chronicle.last_was_sent(), importance);
         charts_.see(cluster_);

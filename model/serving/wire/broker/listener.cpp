@@ -7,7 +7,6 @@
 #include "model/cluster/process.h"
 #include "model/serving/wire/broker/call.h"
 #include "model/serving/wire/broker/forwarder.h"
-#include "model/serving/wire/broker/readiness.h"
 
 namespace odradek::kafka::wire {
 
@@ -55,7 +54,7 @@ void Listener::on_request(Process& server, Env const& env, RequestId id, WireFra
                           Out& out)
 {
     Broker& broker = *server.as<Broker>();
-    if (!accepts_clients(broker))
+    if (!broker.accepts_clients())
         return out.hang_up(id);
     auto const& request = static_cast<RequestPayload const&>(*frame.payload);
     CallState& state = calls_[id];

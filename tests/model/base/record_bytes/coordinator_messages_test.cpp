@@ -6,6 +6,7 @@
 
 #include "model/base/record_bytes/big_endian.h"
 #include "model/base/record_bytes/coordinator_messages.h"
+#include "model/kafka/group/classic_group.h"
 #include "model/kafka/group/consumer_group_records.h"
 #include "model/kafka/group/group_records.h"
 #include "model/kafka/transaction/transaction_log.h"

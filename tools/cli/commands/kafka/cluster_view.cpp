@@ -1,60 +1,17 @@
 #include "tools/cli/commands/kafka/cluster_view.h"
 
-#include "model/base/protocol/client_quota_entity.h"
-#include "model/cluster/process.h"
+#include "model/analysis/view/nodes.h"
+#include "model/analysis/view/replicas.h"
 #include "model/cluster/situation.h"
-#include "model/kafka/metadata/zk_data.h"
 #include "tools/cli/commands/kafka/words.h"
 #include "tools/cli/real/logs/saved_real.h"
 
 namespace odradek::cli {
 
-// Of the client ids there, or the users and their client ids.
-static void add_quotas(zookeeper::DataTree const& tree, std::string const& entities,
-                       kafka::MetadataImage& image)
-{
-    zookeeper::Znode const* const found = tree.find("/config/" + entities);
-    if (found == nullptr)
-        return;
-    for (auto const& [name, entity] : found->children) {
-        std::string const path = entities + "/" + name;
-        if (entity->data)
-            image.set_configs(kafka::resource_of(kafka::quota_entity_in_zk(path)),
-                              kafka::read<kafka::ConfigEntityZNode>(entity->data).config);
-        if (entities == "users")
-            add_quotas(tree, path + "/clients", image);
-    }
-}
-
-// What the controller has in its memory, and beside it what only ZooKeeper has.
-static kafka::MetadataImage image_with_configs(kafka::Cluster const& cluster)
-{
-    kafka::MetadataImage image = cluster.image();
-    zookeeper::DataTree const* newest = nullptr;
-    for (kafka::NodeId const node : cluster.situation().roster.zookeepers()) {
-        zookeeper::DataTree const& tree =
-            cluster.engine().process(node).as<zookeeper::Server>()->tree();
-        if (newest == nullptr || tree.last() > newest->last())
-            newest = &tree;
-    }
-    for (std::string const type : {"topic", "broker"}) {
-        zookeeper::Znode const* const entities =
-            newest->find(kafka::ConfigEntityZNode::parent(type + "s"));
-        if (entities == nullptr)
-            continue;
-        for (auto const& [name, entity] : entities->children)
-            image.set_configs(type + " " + (name == "<default>" ? "" : name),
-                              kafka::read<kafka::ConfigEntityZNode>(entity->data).config);
-    }
-    add_quotas(*newest, "clients", image);
-    add_quotas(*newest, "users", image);
-    return image;
-}
-
 ClusterView::ClusterView(kafka::Cluster const& cluster) : cluster_(&cluster)
 {
     if (cluster.scenario().cluster.zookeeper)
-        image_ = image_with_configs(cluster);
+        image_ = kafka::view::image_with_zookeeper_configs(cluster);
 }
 
 kafka::Scenario const& ClusterView::scenario() const
@@ -87,12 +44,21 @@ std::optional<std::int64_t> ClusterView::end_of(kafka::TopicPartition id) const
         kafka::check::ReplicaEnd const* const leader = real_->leader_of(id);
         return leader == nullptr ? std::nullopt : std::optional(leader->high_watermark.value);
     }
-    auto const node = cluster_->broker_node(partition->leader);
-    if (!node || !cluster_->engine().running(*node))
-        return std::nullopt;
-    kafka::Partition const* const replica =
-        cluster_->broker(partition->leader).replicas().partition(id);
-    return replica == nullptr ? std::nullopt : std::optional(replica->log().high_watermark().value);
+    auto const replica = kafka::view::running_replica(*cluster_, partition->leader, id);
+    return replica ? std::optional(replica->high_watermark.value) : std::nullopt;
+}
+
+std::map<std::string, DescribedGroup> ClusterView::groups() const
+{
+    if (real_ == nullptr)
+        return kafka::view::groups(*cluster_);
+    // Clients have ended before the servers, so that no group has a member.
+    std::map<std::string, DescribedGroup> groups;
+    for (auto const& [id, group] : real_->groups())
+        groups[id] = {
+            group.coordinator, &real_->offsets(), kafka::GroupState::empty, group.generation, {},
+            group.epoch,       group.epoch};
+    return groups;
 }
 
 }  // namespace odradek::cli

@@ -3,16 +3,20 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
 #include "model/cluster/cluster.h"
+#include "model/cluster/group_view.h"
 #include "model/kafka/metadata/image.h"
 #include "model/scenario/scenario.h"
 
 namespace odradek::cli {
 
 class SavedReal;
+using kafka::view::DescribedGroup;
+using kafka::view::DescribedMember;
 
 class ClusterView {
 public:
@@ -26,6 +30,7 @@ public:
     std::int16_t kraft_version() const;
     // The high watermark of its leader; nothing: nobody leads it.
     std::optional<std::int64_t> end_of(kafka::TopicPartition partition) const;
+    std::map<std::string, DescribedGroup> groups() const;
 
     kafka::Cluster const* simulated() const { return cluster_; }
     SavedReal const* real() const { return real_; }

@@ -17,7 +17,6 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
-#include "tools/cli/runner/results/described_group.h"
 
 namespace odradek::cli {
 
@@ -102,7 +101,7 @@ std::vector<Entity> entities(EntityArguments const& arguments, ClusterView const
             for (kafka::TopicView const& topic : topics_by_name(cluster))
                 all.push_back({kind, topic.name()});
         else
-            for (auto const& [group, is] : described_groups(cluster))
+            for (auto const& [group, is] : cluster.groups())
                 all.push_back({kind, group});
         return all;
     }
@@ -210,7 +209,7 @@ bool is_missed_first(ClusterView const& cluster, Entity const& entity)
         return false;
     if (entity.kind != Entity::Kind::group)
         return !trouble(cluster, entity).empty();
-    auto const groups = described_groups(cluster);
+    auto const groups = cluster.groups();
     return std::none_of(groups.begin(), groups.end(),
                         [&](auto const& group) { return group.first == entity.name; }) &&
            cluster.image().configs("group " + entity.name).empty();

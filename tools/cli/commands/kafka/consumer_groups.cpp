@@ -13,7 +13,6 @@
 
 #include "model/base/config/values.h"
 #include "model/base/text/name_pattern.h"
-#include "model/cluster/process.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/commands/kafka/consumer_groups_arguments.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
@@ -22,7 +21,6 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
-#include "tools/cli/runner/results/described_group.h"
 
 namespace odradek::cli {
 
@@ -391,7 +389,7 @@ static ExitCode kafka_consumer_groups(ConsumerGroupsArguments const& arguments)
     check_words(arguments);
     SavedCluster const opened = open_saved_run(arguments, "kafka-consumer-groups");
     ClusterView const cluster = opened.view();
-    std::map<std::string, DescribedGroup> const groups = described_groups(cluster);
+    std::map<std::string, DescribedGroup> const groups = cluster.groups();
     bool const json = is_json(arguments.format);
     if (arguments.list) {
         Json names = Json::array();

@@ -8,7 +8,6 @@
 #include "model/base/observations/clients.h"
 #include "model/base/observations/groups.h"
 #include "model/base/text/civil_date.h"
-#include "model/cluster/process.h"
 #include "tools/cli/commands/kafka/perf_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
 #include "tools/cli/commands/verbs.h"
@@ -172,7 +171,7 @@ static ExitCode kafka_consumer_perf_test(PerfArguments const& arguments)
         fmt::print("{}, data.consumed.in.MB, MB.sec, data.consumed.in.nMsg, nMsg.sec, "
                    "rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec\n",
                    perf.detailed ? "time, threadId" : "start.time, end.time");
-    while (!cluster.engine().running(perf_test.node))
+    while (!cluster.running(perf_test.node))
         if (!cluster.step())
             throw UserError{ExitCode::invalid,
                             perf.cluster,
@@ -203,7 +202,7 @@ static ExitCode kafka_consumer_perf_test(PerfArguments const& arguments)
     while (read.records < records && (cluster.now() - last_consumed).ms() <= timeout &&
            cluster.step()) {
         sim::Instant const now = cluster.now();
-        for (kafka::Observation const& observation : cluster.engine().observations()) {
+        for (kafka::Observation const& observation : cluster.observations()) {
             joins.see(observation, perf_test.client, now);
             auto const* consumed = get_if<kafka::RecordsConsumed>(&observation);
             if (consumed == nullptr || consumed->client != perf_test.client ||

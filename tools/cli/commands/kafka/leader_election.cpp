@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/base/messages/elect_leaders.h"
-#include "model/client/admin/admin.h"
+#include "model/client/admin/admin_request.h"
 #include "tools/cli/commands/kafka/reassignment_json.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"

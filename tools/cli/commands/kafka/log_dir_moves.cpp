@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "model/analysis/view/replicas.h"
 #include "model/base/config/log_dir_path.h"
-#include "model/cluster/process.h"
 #include "model/scenario/extensions.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
@@ -34,9 +34,9 @@ static void locate_moved_replica(kafka::Cluster const& cluster, LogDirMove& move
 {
     auto const node = cluster.broker_node(move.broker);
     auto const topic = cluster.image().topic(move.topic);
-    if (!node || !topic || !cluster.engine().running(*node))
+    if (!node || !topic || !cluster.running(*node))
         return;
-    for (auto const& dir : cluster.broker(move.broker).replicas().describe_log_dirs().log_dirs)
+    for (auto const& dir : kafka::view::log_dirs(cluster, move.broker))
         for (kafka::DescribedReplica const& replica : dir.replicas)
             if (replica.partition == kafka::TopicPartition{topic->id(), move.partition})
                 (replica.is_future ? move.future : move.current) = dir.log_dir;

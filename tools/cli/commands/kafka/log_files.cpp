@@ -5,7 +5,6 @@
 #include <fstream>
 #include <iterator>
 
-#include "model/cluster/process.h"
 #include "model/cluster/situation.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/host/user_error.h"
@@ -68,8 +67,7 @@ private:
         std::vector<std::pair<std::string, sim::Disk const*>> all;
         kafka::Cluster const& cluster = *cluster_.cluster;
         auto const add = [&](sim::NodeId node) {
-            all.emplace_back(cluster.engine().name_of_node(node),
-                             &cluster.engine().disk(cluster.engine().host_of(node)));
+            all.emplace_back(cluster.name(node), &cluster.disk(node));
         };
         for (sim::NodeId const node : cluster.brokers())
             add(node);

@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/analysis/view/nodes.h"
 #include "model/base/observations/clients.h"
 #include "model/client/producer/perf_report.h"
-#include "model/cluster/process.h"
 #include "tools/cli/commands/kafka/perf_cluster.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
@@ -158,14 +158,14 @@ static ExitCode kafka_producer_perf_test(PerfArguments const& arguments)
                    "test summary.\n",
                    warmup);
     auto const statistics = [&]() -> kafka::ProducerStatistics const& {
-        return cluster.engine().process(perf_test.node).as<kafka::Producer>()->statistics();
+        return *kafka::view::client(cluster, perf_test.node).producer;
     };
     std::optional<Windows> windows;
     std::optional<kafka::ProducerStatistics> warm;  // As it was when the warm-up was over.
     std::size_t seen = 0;
     bool finished = false;
     while (!finished && cluster.step()) {
-        for (kafka::Observation const& observation : cluster.engine().observations())
+        for (kafka::Observation const& observation : cluster.observations())
             if (auto const* done = get_if<kafka::ClientFinished>(&observation))
                 finished = finished || done->client == perf_test.client;
         kafka::ProducerStatistics const& now = statistics();

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "model/base/protocol/types.h"
-#include "model/client/admin/admin_brokers.h"
+#include "model/client/admin/admin_request.h"
 
 namespace odradek::cli {
 

@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "model/cluster/process.h"
 #include "model/scenario/reader.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
@@ -169,14 +168,13 @@ void say_unchanged(std::string_view step)
 kafka::AdminResult const* ask(Cluster& cluster, kafka::AdminRequest request, sim::Duration patience)
 {
     constexpr sim::Duration between_looks{10'000'000};
-    std::size_t const before = cluster.admin().results().size();
+    std::size_t const before = cluster.admin_results().size();
     cluster.prolong(patience);
     sim::Instant const deadline = cluster.now() + patience;
     cluster.ask(std::move(request));
-    while (cluster.admin().results().size() == before && cluster.now() < deadline &&
-           !cluster.over())
+    while (cluster.admin_results().size() == before && cluster.now() < deadline && !cluster.over())
         cluster.run_until(std::min(deadline, cluster.now() + between_looks));
-    return cluster.admin().results().size() == before ? nullptr : &cluster.admin().results().back();
+    return cluster.admin_results().size() == before ? nullptr : &cluster.admin_results().back();
 }
 
 std::vector<kafka::BrokerAnswer> ask_brokers(Cluster& cluster, kafka::BrokerOrder order)

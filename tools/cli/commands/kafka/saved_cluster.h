@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/client/admin/admin.h"
+#include "model/client/admin/admin_request.h"
 #include "model/cluster/cluster.h"
 #include "tools/cli/commands/kafka/cluster_view.h"
 #include "tools/cli/real/logs/saved_real.h"

@@ -10,10 +10,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/analysis/view/replicas.h"
 #include "model/base/observations/transactions.h"
 #include "model/base/text/name_pattern.h"
-#include "model/cluster/process.h"
-#include "model/kafka/coordinator/internal_topic.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
 #include "tools/cli/commands/verbs.h"
@@ -38,15 +37,14 @@ struct TransactionsArguments : RunFolderArguments {
 };
 
 using Json = nlohmann::ordered_json;
-using kafka::Broker;
 using kafka::BrokerId;
 using kafka::Cluster;
-using kafka::Partition;
 using kafka::PartitionRegistration;
 using kafka::ProducerEntry;
 using kafka::TopicPartition;
 using kafka::TransactionState;
-using TableRow = std::vector<std::string>;
+using kafka::check::TransactionEnd;
+using TxnRow = std::vector<std::string>;
 
 std::string list_of(Cluster const& cluster, std::vector<TopicPartition> const& partitions)
 {
@@ -56,42 +54,15 @@ std::string list_of(Cluster const& cluster, std::vector<TopicPartition> const& p
     return text;
 }
 
-// A transactional id, by who coordinates it now.
-struct Known {
-    BrokerId coordinator;
-    kafka::TransactionMetadata const* transaction{nullptr};
-};
-
-std::vector<Known> all_transactions(Cluster const& cluster)
-{
-    std::vector<Known> known;
-    auto const topic = cluster.image().topic(kafka::transaction_state_topic_name);
-    if (!topic)
-        return known;
-    for (std::int32_t i = 0; i < topic->partition_count(); ++i) {
-        BrokerId const leader = topic->partition(i).leader;
-        auto const node = cluster.broker_node(leader);
-        if (!node || !cluster.engine().running(*node))
-            continue;
-        for (auto const& shard : cluster.broker(leader).transactions().shards().entries())
-            if (shard.partition == i && !shard.loading)
-                for (auto const& [id, transaction] : shard.shard.transactions)
-                    known.push_back({leader, &transaction});
-    }
-    std::stable_sort(known.begin(), known.end(),
-                     [](Known const& a, Known const& b) { return a.coordinator < b.coordinator; });
-    return known;
-}
-
-void print(TransactionsArguments const& arguments, std::string_view action, TableRow const& titles,
-           std::vector<TableRow> const& rows)
+void print(TransactionsArguments const& arguments, std::string_view action, TxnRow const& titles,
+           std::vector<TxnRow> const& rows)
 {
     if (!is_json(arguments.format)) {
         fmt::print("{}", table_of(titles, rows));
         return;
     }
     Json list = Json::array();
-    for (TableRow const& row : rows) {
+    for (TxnRow const& row : rows) {
         Json one;
         for (std::size_t i = 0; i < titles.size(); ++i)
             one[titles[i]] = row[i];
@@ -104,8 +75,7 @@ void print(TransactionsArguments const& arguments, std::string_view action, Tabl
 // By the clock of that broker.
 sim::Instant wall_of(Cluster& cluster, BrokerId broker)
 {
-    auto& engine = cluster.engine();
-    return engine.wall(engine.host_of(*cluster.broker_node(broker)));
+    return cluster.wall(*cluster.broker_node(broker));
 }
 
 ExitCode list_transactions(TransactionsArguments const& arguments)
@@ -116,46 +86,30 @@ ExitCode list_transactions(TransactionsArguments const& arguments)
     std::string const& longer_than = arguments.duration_filter;
     SavedCluster const opened = replay_saved_run(arguments, "kafka-transactions");
     Cluster& cluster = *opened.cluster;
-    std::vector<TableRow> rows;
-    for (Known const& known : all_transactions(cluster)) {
-        sim::Duration const open =
-            wall_of(cluster, known.coordinator) - known.transaction->is.start;
+    std::vector<TxnRow> rows;
+    for (TransactionEnd const& known : cluster.state().transactions) {
+        sim::Duration const open = wall_of(cluster, known.broker) - known.is.start;
         if ((!longer_than.empty() &&
              open.ms() <= static_cast<std::int64_t>(read_seed("--duration-filter", longer_than))) ||
-            (!arguments.id_pattern.empty() && !ids.matches(known.transaction->transactional_id)))
+            (!arguments.id_pattern.empty() && !ids.matches(known.transactional_id)))
             continue;
-        rows.push_back({known.transaction->transactional_id,
-                        std::to_string(known.coordinator.value),
-                        std::to_string(known.transaction->is.producer_id.value),
-                        std::string(to_string(known.transaction->is.state))});
+        rows.push_back({known.transactional_id, std::to_string(known.broker.value),
+                        std::to_string(known.is.producer_id.value),
+                        std::string(to_string(known.is.state))});
     }
     print(arguments, "list", {"TransactionalId", "Coordinator", "ProducerId", "TransactionState"},
           rows);
     return ExitCode::held;
 }
 
-// A replica whose broker can be asked.
-struct Asked {
-    BrokerId broker;
-    Partition const* partition{nullptr};
-};
-
-std::optional<Asked> replica_of(Cluster const& cluster, TopicPartition id, BrokerId broker)
-{
-    auto const node = cluster.broker_node(broker);
-    if (!node || !cluster.engine().running(*node))
-        return std::nullopt;
-    Partition const* const partition = cluster.broker(broker).replicas().partition(id);
-    return partition != nullptr ? std::optional(Asked{broker, partition}) : std::nullopt;
-}
-
 // Nothing when nobody leads it who could be asked.
-std::optional<Asked> leader_of(Cluster const& cluster, TopicPartition id)
+std::optional<kafka::view::Replica> leader_of(Cluster const& cluster, TopicPartition id)
 {
     PartitionRegistration const* const registration = cluster.image().partition(id);
-    auto const asked =
-        registration != nullptr ? replica_of(cluster, id, registration->leader) : std::nullopt;
-    return asked && asked->partition->is_leader() ? asked : std::nullopt;
+    auto const asked = registration != nullptr
+                           ? kafka::view::running_replica(cluster, registration->leader, id)
+                           : std::nullopt;
+    return asked && asked->is_leader ? asked : std::nullopt;
 }
 
 ExitCode describe(TransactionsArguments const& arguments)
@@ -164,18 +118,17 @@ ExitCode describe(TransactionsArguments const& arguments)
         throw usage_error("kafka-transactions describe needs --transactional-id");
     SavedCluster const opened = replay_saved_run(arguments, "kafka-transactions");
     Cluster& cluster = *opened.cluster;
-    std::vector<TableRow> rows;
-    for (Known const& known : all_transactions(cluster)) {
-        kafka::TransactionSnapshot const& is = known.transaction->is;
-        if (known.transaction->transactional_id != arguments.transactional_id)
+    std::vector<TxnRow> rows;
+    for (TransactionEnd const& known : cluster.state().transactions) {
+        kafka::TransactionSnapshot const& is = known.is;
+        if (known.transactional_id != arguments.transactional_id)
             continue;
         // Also of one that is over.
         bool const begun = is.start != sim::Instant{};
-        sim::Instant const wall = wall_of(cluster, known.coordinator);
-        rows.push_back({std::to_string(known.coordinator.value),
-                        known.transaction->transactional_id, std::to_string(is.producer_id.value),
-                        std::to_string(is.producer_epoch), std::string(to_string(is.state)),
-                        std::to_string(is.timeout.ms()),
+        sim::Instant const wall = wall_of(cluster, known.broker);
+        rows.push_back({std::to_string(known.broker.value), known.transactional_id,
+                        std::to_string(is.producer_id.value), std::to_string(is.producer_epoch),
+                        std::string(to_string(is.state)), std::to_string(is.timeout.ms()),
                         begun ? std::to_string(is.start.ms()) : "None",
                         begun ? std::to_string(wall.ms() - is.start.ms()) : "None",
                         list_of(cluster, is.partitions)});
@@ -240,12 +193,13 @@ ExitCode describe_producers(TransactionsArguments const& arguments)
     auto const leader =
         arguments.broker.empty()
             ? leader_of(cluster, *id)
-            : replica_of(
-                  cluster, *id,
-                  BrokerId{static_cast<std::int32_t>(read_seed("--broker-id", arguments.broker))});
-    std::vector<TableRow> rows;
+            : kafka::view::running_replica(
+                  cluster,
+                  BrokerId{static_cast<std::int32_t>(read_seed("--broker-id", arguments.broker))},
+                  *id);
+    std::vector<TxnRow> rows;
     if (leader)
-        for (ProducerEntry const& entry : leader->partition->log().producers().producers())
+        for (ProducerEntry const& entry : producers(cluster, *leader))
             rows.push_back(
                 {std::to_string(entry.producer_id.value), std::to_string(entry.epoch),
                  std::to_string(entry.coordinator_epoch),
@@ -302,26 +256,27 @@ ExitCode find_hanging(TransactionsArguments const& arguments)
                    exception_message(kafka::Error::unknown_topic_or_partition));
         return ExitCode::violated;
     }
-    std::vector<Known> const transactions = all_transactions(cluster);
-    std::vector<TableRow> rows;
+    std::vector<TransactionEnd> const transactions = cluster.state().transactions;
+    std::vector<TxnRow> rows;
     cluster.image().for_each_partition([&](TopicPartition id, PartitionRegistration const& is) {
         if (!arguments.topic.empty() && cluster.names().topic(id.topic) != arguments.topic)
             return;
         if ((only && id != *only) || (broker && !is.has_replica(*broker)))
             return;
-        auto const asked = broker ? replica_of(cluster, id, *broker) : leader_of(cluster, id);
+        auto const asked =
+            broker ? kafka::view::running_replica(cluster, *broker, id) : leader_of(cluster, id);
         if (!asked)
             return;
         std::int64_t const now_ms = wall_of(cluster, asked->broker).ms();
-        for (ProducerEntry const& entry : asked->partition->log().producers().producers()) {
+        for (ProducerEntry const& entry : producers(cluster, *asked)) {
             std::int64_t const open_ms = now_ms - entry.last_timestamp.ms();
             if (!entry.in_transaction() || open_ms <= timeout_ms)
                 continue;
-            bool const known =
-                std::any_of(transactions.begin(), transactions.end(), [&](Known const& one) {
-                    return one.transaction->is.producer_id == entry.producer_id &&
-                           one.transaction->is.producer_epoch == entry.epoch &&
-                           one.transaction->has(id);
+            bool const known = std::any_of(
+                transactions.begin(), transactions.end(), [&](TransactionEnd const& one) {
+                    return one.is.producer_id == entry.producer_id &&
+                           one.is.producer_epoch == entry.epoch &&
+                           std::ranges::count(one.is.partitions, id) != 0;
                 });
             if (!known)
                 rows.push_back(
@@ -358,7 +313,7 @@ ExitCode abort(TransactionsArguments const& arguments)
     auto const leader = leader_of(cluster, id);
     ProducerEntry const* found = nullptr;
     if (leader)
-        for (ProducerEntry const& entry : leader->partition->log().producers().producers())
+        for (ProducerEntry const& entry : producers(cluster, *leader))
             if (entry.txn_first_offset == kafka::Offset{start})
                 found = &entry;
     if (found == nullptr) {

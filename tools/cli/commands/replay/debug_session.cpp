@@ -11,7 +11,6 @@
 #include <fmt/format.h>
 
 #include "model/base/text/spelling.h"
-#include "model/cluster/process.h"
 #include "tools/cli/commands/replay/narrow_text.h"
 #include "tools/cli/commands/replay/views.h"
 #include "tools/cli/host/signals.h"
@@ -157,7 +156,7 @@ std::string DebugSession::what_happened()
     std::string text = numbered_lines(walk_.in_words());
     if (text.empty())
         text = fmt::format("{:>14}  internal event; `step` advances to the next decision  #{}\n",
-                           sim::to_string(cluster.engine().last().event.time), walk_.last_event());
+                           sim::to_string(cluster.last().event.time), walk_.last_event());
     return text;
 }
 

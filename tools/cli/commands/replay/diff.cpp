@@ -13,7 +13,6 @@
 #include <nlohmann/json.hpp>
 
 #include "model/cluster/cluster.h"
-#include "model/cluster/process.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -338,7 +337,7 @@ static ExitCode diff(DiffArguments const& arguments)
     std::vector<StoryEvent> common;
     auto const between = [&](std::vector<StoryEvent> const& told) {
         common.insert(common.end(), told.begin(), told.end());
-        journal.add(left.cluster.engine().last().event, left.cluster.engine().events_handled());
+        journal.add(left.cluster.last().event, left.cluster.events_handled());
         return !interrupted_flag() && goes_on_until(left.cluster, until);
     };
     std::optional<Divergence> divergence =

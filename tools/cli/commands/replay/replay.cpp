@@ -12,7 +12,6 @@
 #include <nlohmann/json.hpp>
 
 #include "model/cluster/cluster.h"
-#include "model/cluster/process.h"
 #include "tools/cli/commands/replay/program_change.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
@@ -66,7 +65,7 @@ bool run_while(Cluster& cluster, std::function<bool()> const& wanted)
 {
     constexpr std::uint64_t events_between_looks = 1024;
     while (wanted() && cluster.step())
-        if (cluster.engine().events_handled() % events_between_looks == 0 && interrupted_flag())
+        if (cluster.events_handled() % events_between_looks == 0 && interrupted_flag())
             return false;
     return true;
 }
@@ -75,8 +74,7 @@ bool run_to(Cluster& cluster, Moment const& moment)
 {
     if (moment.event) {
         bool const goes_on = run_while(cluster, [&] {
-            return cluster.engine().events_handled() == 0 ||
-                   cluster.engine().last().event.seq != *moment.event;
+            return cluster.events_handled() == 0 || cluster.last().event.seq != *moment.event;
         });
         if (goes_on && cluster.over())
             throw usage_error(
@@ -88,7 +86,7 @@ bool run_to(Cluster& cluster, Moment const& moment)
     if (!moment.time)
         return run_while(cluster, [] { return true; });
     auto const is_before = [&] {
-        return cluster.engine().events_handled() == 0 || cluster.next_event_time() <= *moment.time;
+        return cluster.events_handled() == 0 || cluster.next_event_time() <= *moment.time;
     };
     if (!run_while(cluster, is_before))
         return false;
@@ -104,7 +102,7 @@ bool run_as_saved(Cluster& cluster, SavedRun const& saved)
         saved.events < static_cast<std::uint64_t>(cluster.scenario().run.max_events);
     if (!was_stopped)
         return run_to(cluster, {});
-    if (!run_while(cluster, [&] { return cluster.engine().events_handled() < saved.events; }))
+    if (!run_while(cluster, [&] { return cluster.events_handled() < saved.events; }))
         return false;
     if (!cluster.over() && cluster.next_event_time() > *saved.end)
         cluster.run_until(*saved.end);

@@ -1,18 +1,19 @@
 #include "tools/cli/commands/replay/views.h"
 
 #include <algorithm>
-#include <map>
 #include <numeric>
 #include <vector>
 
 #include <fmt/format.h>
 
-#include "model/cluster/process.h"
+#include "model/analysis/view/nodes.h"
+#include "model/analysis/view/replicas.h"
+#include "model/cluster/group_view.h"
 #include "model/cluster/situation.h"
+#include "sim/engine/clock.h"
 #include "tools/cli/commands/replay/narrow_text.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
-#include "tools/cli/runner/results/described_group.h"
 
 namespace odradek::cli {
 
@@ -71,17 +72,11 @@ std::string aligned(std::vector<std::vector<std::string>> const& rows)
 
 std::string state_of(Cluster const& cluster, NodeId node)
 {
-    if (!cluster.engine().has_power(cluster.engine().host_of(node)))
+    if (!cluster.has_power(node))
         return "powered off";
-    switch (cluster.engine().state(node)) {
-    case sim::ProcessState::down:
-        return cluster.engine().incarnation(node) == 0 ? "not started" : "down";
-    case sim::ProcessState::paused:
-        return "paused";
-    case sim::ProcessState::running:
-        break;
-    }
-    return "up";
+    if (!cluster.running(node))
+        return cluster.incarnation(node) == 0 ? "not started" : "down";
+    return cluster.paused(node) ? "paused" : "up";
 }
 
 std::string offset_text(kafka::Offset offset)
@@ -92,84 +87,19 @@ std::string offset_text(kafka::Offset offset)
 std::string broker_text(Cluster const& cluster, BrokerId id)
 {
     std::optional<NodeId> const node = cluster.broker_node(id);
-    return node ? cluster.engine().name_of_node(*node) : std::string{"nobody"};
+    return node ? cluster.name(*node) : std::string{"nobody"};
 }
 
 std::string head(Cluster const& cluster)
 {
     return fmt::format("{}, {} events so far, {} pending\n", sim::to_string(cluster.now()),
-                       cluster.engine().events_handled(), cluster.engine().events_pending());
-}
-
-// What one broker does, in a few words.
-std::string role_of(Cluster const& cluster, kafka::Broker const& broker)
-{
-    std::size_t leads = 0;
-    std::size_t follows = 0;
-    kafka::PartitionTable const& table = broker.replicas().partitions();
-    for (std::uint32_t slot = 0; slot < table.slots(); ++slot)
-        if (kafka::Partition const* const partition = table.at(slot)) {
-            leads += partition->is_leader();
-            follows += partition->follower_role() != nullptr;
-        }
-    kafka::NodeId const node = *cluster.broker_node(broker.id());
-    auto const& life = *cluster.engine().process(node).as<kafka::BrokerLifecycle>();
-    bool const is_member =
-        std::any_of(cluster.image().brokers().begin(), cluster.image().brokers().end(),
-                    [&](kafka::BrokerRegistration const& each) { return each.id == broker.id(); });
-    return fmt::format("{}{}, broker epoch {}, leads {}, follows {}", to_string(life.state()),
-                       !is_member         ? ", not registered"
-                       : life.is_fenced() ? ", fenced"
-                                          : "",
-                       life.broker_epoch().value, leads, follows);
-}
-
-std::string controller_text(kafka::Controller const& controller)
-{
-    return controller.is_active()
-               ? fmt::format("active controller, epoch {}", controller.epoch().value)
-               : std::string{"standby controller"};
-}
-
-std::string client_text(kafka::Process const& process)
-{
-    if (auto const* const external = process.as<kafka::ExternalClient>())
-        return external->waits_for_program ? "program instance" : "external clients";
-    std::string text;
-    if (auto const* producer = process.as<kafka::Producer>()) {
-        kafka::ProducerStatistics const& did = producer->statistics();
-        text = fmt::format("{} records sent, {} acknowledged, {} failed, {} unknown",
-                           did.records_accepted, did.records_acknowledged, did.records_failed,
-                           did.records_unknown);
-        if (producer->in_transaction())
-            text += fmt::format(", in transaction {}", producer->transaction());
-    }
-    if (auto const* reader = process.as<kafka::Reader>())
-        text += fmt::format("{}{} records consumed", text.empty() ? "" : ", ",
-                            reader->statistics().records);
-    if (auto const* admin = process.as<kafka::Admin>())
-        text = fmt::format("{} calls completed, {} remaining", admin->results().size(),
-                           admin->waiting());
-    return text;
-}
-
-std::string what_it_does(Cluster const& cluster, NodeId node)
-{
-    kafka::Process const& process = cluster.engine().process(node);
-    std::string text;
-    if (process.image() != nullptr && !cluster.engine().running(node))
-        return text;
-    if (auto const* controller = process.as<kafka::Controller>())
-        text = controller_text(*controller);
-    if (auto const* broker = process.as<kafka::Broker>())
-        text += (text.empty() ? "" : "; ") + role_of(cluster, *broker);
-    return text.empty() ? client_text(process) : text;
+                       cluster.events_handled(), cluster.events_pending());
 }
 
 template <class Visit>
 void for_each_node(Cluster const& cluster, Visit&& visit)
 {
-    for (std::size_t i = 0; i < cluster.engine().node_count(); ++i)
+    for (std::size_t i = 0; i < cluster.node_count(); ++i)
         visit(NodeId{static_cast<std::uint16_t>(i)});
 }
 
@@ -188,8 +118,8 @@ std::string view_of_cluster(Cluster& cluster)
 {
     std::vector<std::vector<std::string>> rows;
     for_each_node(cluster, [&](NodeId node) {
-        rows.push_back({cluster.engine().name_of_node(node), state_of(cluster, node),
-                        what_it_does(cluster, node)});
+        rows.push_back(
+            {cluster.name(node), state_of(cluster, node), kafka::view::activity(cluster, node)});
     });
     std::string text = head(cluster) + aligned(rows);
     std::vector<std::vector<std::string>> unwell;
@@ -208,21 +138,20 @@ std::string view_of_node(Cluster& cluster, std::string const& name)
 {
     std::string text;
     for_each_node(cluster, [&](NodeId node) {
-        if (cluster.engine().name_of_node(node) != name)
+        if (cluster.name(node) != name)
             return;
-        kafka::Process const& process = cluster.engine().process(node);
-        sim::Clock const& clock = cluster.engine().clock(cluster.engine().host_of(node));
+        kafka::view::Server const server = kafka::view::server(cluster, node);
+        sim::Clock const& clock = cluster.clock(node);
         text = fmt::format("{} is {}, incarnation {}\n", name, state_of(cluster, node),
-                           cluster.engine().incarnation(node));
-        std::string const does = what_it_does(cluster, node);
+                           cluster.incarnation(node));
+        std::string const does = kafka::view::activity(cluster, node);
         if (!does.empty())
             text += "  " + does + "\n";
-        if (kafka::MetadataImage const* const image = process.image())
+        if (kafka::MetadataImage const* const image = server.image)
             text += fmt::format("  metadata up to offset {}\n", image->end_offset().value);
-        if (auto const* broker = process.as<kafka::Broker>())
+        if (auto const& broker = server.broker)
             text += fmt::format("  waiting in purgatory: {} produces, {} fetches\n",
-                                broker->replicas().delayed_produces(),
-                                broker->replicas().delayed_fetches());
+                                broker->delayed_produces, broker->delayed_fetches);
         if (clock.error(cluster.now()) != sim::Duration{} || clock.is_frozen())
             text += fmt::format("  its clock is off by {}{}\n",
                                 sim::to_string(clock.error(cluster.now())),
@@ -254,16 +183,6 @@ std::string view_of_partition(Cluster& cluster, std::string const& name)
     return {};
 }
 
-// Null: the broker has none, or does not run.
-static kafka::Log const* log_on(Cluster const& cluster, kafka::TopicPartition id, BrokerId broker)
-{
-    std::optional<NodeId> const node = cluster.broker_node(broker);
-    if (!node || !cluster.engine().running(*node))
-        return nullptr;
-    kafka::Partition const* const partition = cluster.broker(broker).replicas().partition(id);
-    return partition == nullptr ? nullptr : &partition->log();
-}
-
 std::string view_of_segments(Cluster& cluster, std::string const& partition)
 {
     constexpr std::size_t most = 20;  // Of each log the last ones, which are at work.
@@ -273,26 +192,21 @@ std::string view_of_segments(Cluster& cluster, std::string const& partition)
         std::vector<std::vector<std::string>> rows{{"", "offsets", "bytes", "unflushed"}};
         for (BrokerId const broker : each.replicas) {
             std::string const name = broker_text(cluster, broker);
-            kafka::Log const* const log = log_on(cluster, each.partition, broker);
-            if (log == nullptr) {
+            auto const log = kafka::view::running_replica(cluster, broker, each.partition);
+            if (!log) {
                 rows.push_back({name, "no log", "", ""});
                 continue;
             }
-            sim::Disk const& disk =
-                cluster.engine().disk(cluster.engine().host_of(*cluster.broker_node(broker)));
-            auto const& segments = log->segments();
-            std::size_t const first = segments.size() - std::min(segments.size(), most);
-            if (first != 0)
-                rows.push_back({name, fmt::format("{} earlier", first), "", ""});
-            for (std::size_t i = first; i < segments.size(); ++i) {
-                std::uint64_t const bytes = segments[i].size_bytes();
+            sim::Disk const& disk = cluster.disk(*cluster.broker_node(broker));
+            if (log->segment_count > most)
+                rows.push_back(
+                    {name, fmt::format("{} earlier", log->segment_count - most), "", ""});
+            for (auto const& [base, end, empty, bytes, file] : last_segments(cluster, *log, most)) {
                 std::uint64_t const durable =
-                    std::min(bytes, disk.durable_size(cluster.now(), segments[i].file()));
+                    std::min(bytes, disk.durable_size(cluster.now(), file));
                 rows.push_back({name,
-                                segments[i].empty()
-                                    ? fmt::format("from {} on", segments[i].base().value)
-                                    : fmt::format("{} to {}", segments[i].base().value,
-                                                  segments[i].end().value - 1),
+                                empty ? fmt::format("from {} on", base.value)
+                                      : fmt::format("{} to {}", base.value, end.value - 1),
                                 std::to_string(bytes), std::to_string(bytes - durable)});
             }
         }
@@ -307,9 +221,9 @@ std::string view_of_segments(Cluster& cluster)
     for (kafka::check::PartitionEnd const& each : cluster.state().partitions) {
         std::string counts;
         for (BrokerId const broker : each.replicas)
-            if (kafka::Log const* const log = log_on(cluster, each.partition, broker))
-                counts += fmt::format("{}{} on {}", counts.empty() ? "" : ", ",
-                                      log->segments().size(), broker_text(cluster, broker));
+            if (auto const log = kafka::view::running_replica(cluster, broker, each.partition))
+                counts += fmt::format("{}{} on {}", counts.empty() ? "" : ", ", log->segment_count,
+                                      broker_text(cluster, broker));
         rows.push_back({cluster.names().partition(each.partition),
                         counts.empty() ? "not on any running broker" : counts});
     }
@@ -326,17 +240,17 @@ std::string view_of_partitions(Cluster& cluster)
 
 std::string view_of_group(Cluster& cluster, std::string const& name)
 {
-    std::map<std::string, DescribedGroup> const groups = described_groups(cluster);
+    auto const groups = kafka::view::groups(cluster);
     auto const found = groups.find(name);
     if (found == groups.end())
         return {};
-    DescribedGroup const& group = found->second;
+    auto const& group = found->second;
     std::string text = fmt::format("group {} is {}, generation {}{}, coordinated by {}\n", name,
                                    to_string(group.state), group.generation,
                                    group.assignor.empty() ? "" : ", assignor " + group.assignor,
                                    broker_text(cluster, group.coordinator));
     std::vector<std::vector<std::string>> rows;
-    for (DescribedMember const& member : group.members) {
+    for (auto const& member : group.members) {
         std::string partitions;
         for (kafka::TopicPartition const each : member.assignment)
             partitions += (partitions.empty() ? "" : ", ") + cluster.names().partition(each);
@@ -355,7 +269,7 @@ std::string view_of_group(Cluster& cluster, std::string const& name)
 std::string view_of_groups(Cluster& cluster)
 {
     std::string text;
-    for (auto const& [name, group] : described_groups(cluster))
+    for (auto const& [name, group] : kafka::view::groups(cluster))
         text +=
             fmt::format("  {}  {}, {} members, coordinated by {}\n", name, to_string(group.state),
                         group.members.size(), broker_text(cluster, group.coordinator));
@@ -366,18 +280,17 @@ static std::string view_of_ensemble(Cluster& cluster)
 {
     std::string text = "no broker is the controller\n";
     if (std::optional<NodeId> const active = cluster.active_controller())
-        text = fmt::format(
-            "{} is the controller, epoch {}\n", cluster.engine().name_of_node(*active),
-            cluster.engine().process(*active).as<kafka::KafkaController>()->epoch().value);
+        text = fmt::format("{} is the controller, epoch {}\n", cluster.name(*active),
+                           cluster.situation().controllers().epoch_of(*active).value);
     std::vector<std::vector<std::string>> rows;
     for (NodeId const node : cluster.situation().roster.zookeepers()) {
-        auto const& server = *cluster.engine().process(node).as<zookeeper::Server>();
-        rows.push_back({cluster.engine().name_of_node(node), state_of(cluster, node),
-                        !server.serves() ? "not serving"
-                        : server.leads() ? "ensemble leader"
-                                         : "follows",
-                        fmt::format("zxid {:#x}", server.tree().last()),
-                        fmt::format("{} znodes", server.tree().size())});
+        auto const server = *kafka::view::server(cluster, node).zookeeper;
+        rows.push_back({cluster.name(node), state_of(cluster, node),
+                        !server.serves ? "not serving"
+                        : server.leads ? "ensemble leader"
+                                       : "follows",
+                        fmt::format("zxid {:#x}", server.zxid),
+                        fmt::format("{} znodes", server.znodes)});
     }
     return text + aligned(rows);
 }
@@ -391,20 +304,20 @@ std::string view_of_quorum(Cluster& cluster)
         kafka::DescribeQuorumResponse const quorum =
             cluster.situation().controllers().describe_quorum();
         text = fmt::format("{} leads the metadata quorum in epoch {}, high watermark {}\n",
-                           cluster.engine().name_of_node(*active), quorum.leader_epoch.value,
+                           cluster.name(*active), quorum.leader_epoch.value,
                            quorum.high_watermark.value);
     }
     std::vector<std::vector<std::string>> rows;
     for_each_node(cluster, [&](NodeId node) {
-        auto const* raft = cluster.engine().process(node).as<kafka::RaftClient>();
-        if (raft == nullptr)
+        auto const raft = kafka::view::server(cluster, node).raft;
+        if (!raft)
             return;
         bool const votes = std::find(cluster.controllers().begin(), cluster.controllers().end(),
                                      node) != cluster.controllers().end();
-        rows.push_back({cluster.engine().name_of_node(node), state_of(cluster, node),
+        rows.push_back({cluster.name(node), state_of(cluster, node),
                         votes ? "controller" : "observer",
-                        fmt::format("log end {}", raft->log().end_offset().value),
-                        fmt::format("high watermark {}", raft->high_watermark().value)});
+                        fmt::format("log end {}", raft->log_end.value),
+                        fmt::format("high watermark {}", raft->high_watermark.value)});
     });
     return text + aligned(rows);
 }
@@ -435,8 +348,8 @@ std::string view_of_clients(Cluster& cluster)
 {
     std::vector<std::vector<std::string>> rows;
     for (NodeId const node : cluster.clients())
-        rows.push_back({cluster.engine().name_of_node(node), state_of(cluster, node),
-                        what_it_does(cluster, node)});
+        rows.push_back(
+            {cluster.name(node), state_of(cluster, node), kafka::view::activity(cluster, node)});
     return aligned(rows);
 }
 
@@ -444,9 +357,9 @@ std::string view_of_disks(Cluster& cluster)
 {
     std::vector<std::vector<std::string>> rows{{"", "files", "bytes", "unflushed"}};
     for_each_node(cluster, [&](NodeId node) {
-        if (cluster.engine().process(node).image() == nullptr)
+        if (kafka::view::server(cluster, node).image == nullptr)
             return;
-        sim::Disk const& disk = cluster.engine().disk(cluster.engine().host_of(node));
+        sim::Disk const& disk = cluster.disk(node);
         std::size_t files = 0;
         std::uint64_t bytes = 0;
         std::uint64_t durable = 0;
@@ -458,8 +371,8 @@ std::string view_of_disks(Cluster& cluster)
             bytes += disk.size(file);
             durable += std::min(disk.size(file), disk.durable_size(cluster.now(), file));
         }
-        rows.push_back({cluster.engine().name_of_node(node), std::to_string(files),
-                        std::to_string(bytes), std::to_string(bytes - durable)});
+        rows.push_back({cluster.name(node), std::to_string(files), std::to_string(bytes),
+                        std::to_string(bytes - durable)});
     });
     return aligned(rows);
 }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/cluster/process.h"
 #include "tools/cli/host/signals.h"
 
 namespace odradek::cli {
@@ -13,13 +12,13 @@ namespace {
 // A copy of a large cluster takes memory and time, so there are fewer of them.
 std::size_t copies_at_most(kafka::Cluster const& cluster)
 {
-    return std::clamp<std::size_t>(600 / cluster.engine().node_count(), 3, 12);
+    return std::clamp<std::size_t>(600 / cluster.node_count(), 3, 12);
 }
 
 // In events.
 std::uint64_t least_spacing(kafka::Cluster const& cluster)
 {
-    return 1024 + 64 * cluster.engine().node_count();
+    return 1024 + 64 * cluster.node_count();
 }
 
 }  // namespace
@@ -51,7 +50,7 @@ void Walk::take(World world)
 
 void Walk::add_what_is_due(World& world)
 {
-    std::uint64_t const place = world.cluster->engine().events_handled();
+    std::uint64_t const place = world.cluster->events_handled();
     while (world.additions < additions_.size() && additions_[world.additions].place == place) {
         Addition const& addition = additions_[world.additions++];
         if (world.cluster->now() < addition.time)
@@ -68,7 +67,7 @@ bool Walk::step()
     if (place() == before)
         return goes_on;
     if (place() >= told_at_.size()) {
-        journal_.add(now_.cluster->engine().last().event, place());
+        journal_.add(now_.cluster->last().event, place());
         told_at_.push_back(!hearing_.told().empty());
     }
     if (goes_on && place() >= next_copy_) {
@@ -180,7 +179,7 @@ Walk::Reasons Walk::why(std::uint64_t event, std::size_t count)
     std::uint64_t const last = *journal_.position_of(event);
     World world = copy_of(std::prev(copies_.upper_bound(first - 1))->second);
     Reasons reasons;
-    while (world.cluster->engine().events_handled() < last) {
+    while (world.cluster->events_handled() < last) {
         add_what_is_due(world);
         std::uint64_t const next = world.additions < additions_.size()
                                        ? std::min(last, additions_[world.additions].place)

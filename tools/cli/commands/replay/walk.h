@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "model/cluster/cluster.h"
-#include "model/cluster/process.h"
 #include "tools/cli/runner/runs/causes.h"
 
 namespace odradek::cli {
@@ -26,10 +25,10 @@ public:
     kafka::Cluster& cluster() { return *now_.cluster; }
     // The scenario, with what was added to its timeline.
     kafka::Scenario const& scenario() const;
-    std::uint64_t place() const { return now_.cluster->engine().events_handled(); }
+    std::uint64_t place() const { return now_.cluster->events_handled(); }
     bool over() const { return now_.cluster->over(); }
     // The number of the event handled last; 0 before the first.
-    std::uint64_t last_event() const { return now_.cluster->engine().last().event.seq; }
+    std::uint64_t last_event() const { return now_.cluster->last().event.seq; }
     // What somebody had to say in the last step.
     std::vector<sim::StoryEvent> const& told() const { return hearing_.told(); }
     std::vector<sim::StoryEvent> in_words() const { return hearing_.in_words(); }

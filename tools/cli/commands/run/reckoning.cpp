@@ -12,7 +12,6 @@
 
 #include "model/check/outcome_digest.h"
 #include "model/cluster/cluster.h"
-#include "model/cluster/process.h"
 #include "sim/trace/one_line.h"
 
 namespace odradek::cli {
@@ -95,7 +94,7 @@ void compare_outcomes(RunRecord& record, RunRequest const& request,
             return;
         }
     }
-    record.unreckoned = {made.digest().text(), made.cluster().engine().events_handled()};
+    record.unreckoned = {made.digest().text(), made.cluster().events_handled()};
 }
 
 }  // namespace

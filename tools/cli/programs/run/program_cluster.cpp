@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "model/cluster/process.h"
 #include "model/cluster/situation.h"
 #include "tools/cli/serving/transport/addresses.h"
 
@@ -86,7 +85,7 @@ void ProgramCluster::review_progress()
     constexpr std::uint64_t event_interval = 1024;
     constexpr std::uint64_t byte_interval = 1 << 20;
     constexpr sim::Duration time_interval{500'000'000};
-    std::uint64_t const events = cluster_.engine().events_handled();
+    std::uint64_t const events = cluster_.events_handled();
     if (state_ != State::running ||
         (events - reviewed_events_ < event_interval && now() - reviewed_time_ < time_interval &&
          recorder_.bytes() - reviewed_bytes_ < byte_interval))

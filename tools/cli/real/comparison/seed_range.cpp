@@ -6,9 +6,9 @@
 #include <thread>
 #include <utility>
 
+#include "model/analysis/view/nodes.h"
 #include "model/cluster/cluster.h"
 #include "model/cluster/making/zookeeper_servers.h"
-#include "model/cluster/process.h"
 #include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
 
@@ -17,22 +17,22 @@ namespace odradek::cli {
 namespace {
 
 // A server that is started in the course of a migration, as what it is by now.
-std::optional<MetadataFrom> migrated_to(kafka::Engine const& engine, std::string const& name)
+std::optional<MetadataFrom> migrated_to(kafka::Cluster const& cluster, std::string const& name)
 {
     std::optional<MetadataFrom> from;
     bool has_quorum = false;
-    for (std::size_t i = 0; i < engine.node_count(); ++i) {
+    for (std::size_t i = 0; i < cluster.node_count(); ++i) {
         kafka::NodeId const node{static_cast<std::uint16_t>(i)};
-        kafka::Process const& process = engine.process(node);
-        bool const migrates = process.as<kafka::KRaftMigrationDriver>() != nullptr;
-        has_quorum = has_quorum || (migrates && engine.running(node));
-        if (engine.name_of_node(node) != name)
+        kafka::view::Server const server = kafka::view::server(cluster, node);
+        bool const migrates = server.has_migration_driver;
+        has_quorum = has_quorum || (migrates && cluster.running(node));
+        if (cluster.name(node) != name)
             continue;
-        if (process.as<kafka::KafkaServer>() != nullptr)
+        if (server.broker && server.broker->zookeeper_mode)
             from = MetadataFrom::zookeeper;
         else if (migrates)
             from = MetadataFrom::both;
-        else if (process.image() != nullptr)
+        else if (server.image != nullptr)
             from = MetadataFrom::log;
     }
     // Brokers are told of the quorum once there is one.
@@ -45,7 +45,7 @@ void see_migration(MigrationHistory& course, kafka::Cluster const& cluster,
 {
     constexpr std::string_view back = " is back in sync";
     if (event.what == "start" && event.time > sim::Instant{})
-        if (auto const from = migrated_to(cluster.engine(), event.node))
+        if (auto const from = migrated_to(cluster, event.node))
             course.starts(event.time, event.node, *from);
     for (std::string const& note : event.notes) {
         if (std::size_t const end = note.find(back); end != std::string::npos)

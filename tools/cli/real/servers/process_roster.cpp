@@ -4,7 +4,6 @@
 
 #include "model/base/observations/any.h"
 #include "model/base/protocol/transaction_state.h"
-#include "model/cluster/process.h"
 #include "model/kafka/coordinator/internal_topic.h"
 
 namespace odradek::cli {

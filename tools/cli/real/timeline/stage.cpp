@@ -10,7 +10,6 @@
 #include "model/base/protocol/remote_log_metadata.h"
 #include "model/base/protocol/share_state.h"
 #include "model/cluster/outcome/notices.h"
-#include "model/cluster/process.h"
 #include "model/kafka/coordinator/internal_topic.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/verbs.h"
@@ -99,7 +98,7 @@ Stage::Stage(std::shared_ptr<kafka::Scenario const> const& scenario,
       metadata_(std::move(metadata)),
       trace_(std::move(trace)),
       network_(relays, process_roster.all_names()),
-      state_(scenario, process_roster.situation().engine.node_count()),
+      state_(scenario, process_roster.situation().node_count()),
       random_(scenario->run.seed.value_or(1)),
       sequencer_(state_, process_roster.situation(), agenda_, random_, lifecycle_,
                  {*this, processes_, upgrades_, upgrades_})

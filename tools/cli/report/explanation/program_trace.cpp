@@ -10,13 +10,13 @@
 #include "model/analysis/explain/chronicle.h"
 #include "model/analysis/explain/deed_words.h"
 #include "model/analysis/explain/planned_end.h"
+#include "model/analysis/view/nodes.h"
 #include "model/base/observations/clients.h"
 #include "model/base/observations/groups.h"
 #include "model/base/observations/wire.h"
 #include "model/base/text/utf8.h"
 #include "model/causes/invariant_sets.h"
 #include "model/cluster/faults/request_faults.h"
-#include "model/cluster/process.h"
 #include "model/cluster/situation.h"
 
 namespace odradek::cli {
@@ -76,10 +76,9 @@ public:
     // The gateway notes dropped requests and responses at the instance's node.
     void on_story_event(sim::StoryEvent const& event)
     {
-        kafka::Engine const& engine = cluster_.engine();
         if (!event.node.empty() && !kafka::explain::is_program_event(event) &&
-            engine.last().to_process &&
-            engine.process(engine.last().node).as<kafka::ExternalClient>() != nullptr)
+            cluster_.last().to_process &&
+            kafka::view::client(cluster_, cluster_.last().node).is_external)
             for (std::string const& note : event.notes)
                 add("lifecycle", event.node, note);
     }
@@ -118,7 +117,7 @@ private:
 
     std::string const& instance(std::uint32_t client) const
     {
-        return cluster_.engine().name_of_node(cluster_.clients()[client]);
+        return cluster_.name(cluster_.clients()[client]);
     }
 
     bool is_program(std::uint32_t client) const

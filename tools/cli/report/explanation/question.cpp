@@ -7,7 +7,6 @@
 #include "model/analysis/explain/record_life.h"
 #include "model/analysis/explain/repeated_work.h"
 #include "model/base/words/name.h"
-#include "model/cluster/process.h"
 
 namespace odradek::cli {
 

@@ -2,7 +2,6 @@ sources += files(
   'cause_counts.cpp',
   'cause_summary.cpp',
   'complaint.cpp',
-  'described_group.cpp',
   'failure_kinds.cpp',
   'group_numbers.cpp',
   'headline.cpp',

@@ -7,11 +7,10 @@
 #include <fmt/format.h>
 
 #include "model/base/text/spelling.h"
-#include "model/cluster/process.h"
+#include "model/cluster/group_view.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
-#include "tools/cli/runner/results/described_group.h"
 
 namespace odradek::cli {
 
@@ -130,15 +129,14 @@ void check_choice(StoryChoice const& choice, std::vector<Variant> const& variant
 std::vector<std::string> names_so_far(kafka::Cluster const& cluster)
 {
     std::vector<std::string> names;
-    for (std::size_t i = 0; i < cluster.engine().node_count(); ++i)
-        names.push_back(
-            cluster.engine().name_of_node(kafka::NodeId{static_cast<std::uint16_t>(i)}));
+    for (std::size_t i = 0; i < cluster.node_count(); ++i)
+        names.push_back(cluster.name(kafka::NodeId{static_cast<std::uint16_t>(i)}));
     kafka::check::ClusterEnd const state = cluster.state();
     for (kafka::check::PartitionEnd const& each : state.partitions)
         names.push_back(cluster.names().partition(each.partition));
     for (kafka::check::TransactionEnd const& each : state.transactions)
         names.push_back(each.transactional_id);
-    for (auto const& [name, group] : described_groups(cluster))
+    for (auto const& [name, group] : kafka::view::groups(cluster))
         names.push_back(name);
     return names;
 }

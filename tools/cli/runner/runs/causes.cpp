@@ -6,7 +6,6 @@
 
 #include <fmt/format.h>
 
-#include "model/cluster/process.h"
 #include "tools/cli/host/user_error.h"
 
 namespace odradek::cli {
@@ -60,13 +59,13 @@ bool Hearing::step()
 
 std::vector<sim::StoryEvent> Hearing::in_words() const
 {
-    sim::Happening const& last = cluster_->engine().last();
+    sim::Happening const& last = cluster_->last();
     if (!told_.empty() || !last.to_process)
         return told_;
     return {{last.event.seq,
              sim::cause_of(last.event),
              last.event.time,
-             cluster_->engine().name_of_node(last.node),
+             cluster_->name(last.node),
              last.what,
              {}}};
 }
@@ -79,8 +78,8 @@ std::vector<sim::StoryEvent> tell_events(kafka::Cluster& cluster,
     Hearing hearing;
     hearing.attach(cluster, telling);
     std::vector<sim::StoryEvent> events;
-    while (cluster.engine().events_handled() < position && hearing.step())
-        if (std::binary_search(numbers.begin(), numbers.end(), cluster.engine().last().event.seq))
+    while (cluster.events_handled() < position && hearing.step())
+        if (std::binary_search(numbers.begin(), numbers.end(), cluster.last().event.seq))
             for (sim::StoryEvent& event : hearing.in_words())
                 events.push_back(std::move(event));
     cluster.listen({}, sim::Telling::nothing);

@@ -4,7 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "model/cluster/process.h"
+#include "sim/engine/agenda.h"
+#include "sim/trace/digest.h"
 #include "tools/cli/runner/runs/causes.h"
 
 namespace odradek::cli {
@@ -15,7 +16,7 @@ namespace {
 std::vector<sim::StoryEvent> words_of_last(kafka::Cluster const& cluster, Hearing const& hearing)
 {
     std::vector<sim::StoryEvent> words = hearing.in_words();
-    sim::Event const& event = cluster.engine().last().event;
+    sim::Event const& event = cluster.last().event;
     if (words.empty())
         words.push_back({event.seq,
                          sim::cause_of(event),
@@ -47,15 +48,15 @@ std::optional<Divergence> find_divergence(kafka::Cluster& left, kafka::Cluster& 
     hears_right.attach(right, sim::Telling::decisions);
     std::optional<Divergence> found;
     for (;;) {
-        std::uint64_t const position = left.engine().events_handled();
+        std::uint64_t const position = left.events_handled();
         bool const left_goes_on = hears_left.step();
         bool const is_last = !between(hears_left.told());
         bool const right_goes_on = hears_right.step();
         // A step of the timeline is the same event whatever it does: that shows in the words first.
-        if (left.engine().digest() != right.engine().digest() || left_goes_on != right_goes_on ||
+        if (left.event_digest() != right.event_digest() || left_goes_on != right_goes_on ||
             !says_the_same(hears_left.told(), hears_right.told()) ||
             (compared == Compared::also_under_way &&
-             left.engine().events_pending() != right.engine().events_pending())) {
+             left.events_pending() != right.events_pending())) {
             found = Divergence{position, {}, {}};
             if (left_goes_on)
                 found->left = words_of_last(left, hears_left);

@@ -8,7 +8,6 @@
 #include "model/check/history/operations.h"
 #include "model/cluster/actions/sequencer.h"
 #include "model/cluster/cluster.h"
-#include "model/cluster/process.h"
 #include "sim/ensure.h"
 #include "sim/storage/storage.h"
 #include "sim/trace/story.h"
@@ -38,9 +37,9 @@ bool run_on(kafka::Cluster& cluster, RunRequest const& request, Watch& watch)
             for (int i = 0; goes_on && i < events_between_looks; ++i)
                 goes_on = cluster.step();
         }
-        watch.events += cluster.engine().events_handled() - told_events;
+        watch.events += cluster.events_handled() - told_events;
         watch.virtual_ns += (cluster.now() - told).ns;
-        told_events = cluster.engine().events_handled();
+        told_events = cluster.events_handled();
         told = cluster.now();
         goes_on = goes_on && !has_violated_any(cluster, request.enough);
         if (goes_on && watch.interrupted)

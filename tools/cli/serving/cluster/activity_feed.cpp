@@ -56,8 +56,8 @@ void ActivityFeed::poll_requests(kafka::Cluster const& cluster)
             add(cluster.now(),
                 fmt::format("{} fired for {} ({} so far)", to_string(script.action(step).verb),
                             std::get<kafka::DropDetails>(script.action(step).with).api, count));
-    while (admin_results_ < cluster.admin().results().size()) {
-        kafka::AdminResult const& result = cluster.admin().results()[admin_results_++];
+    while (admin_results_ < cluster.admin_results().size()) {
+        kafka::AdminResult const& result = cluster.admin_results()[admin_results_++];
         // The first requests create the declared topics, which a restored cluster may have already.
         if (admin_results_ <= cluster.scenario().topics.size() &&
             result.error == kafka::Error::topic_already_exists &&

@@ -4,10 +4,11 @@
 
 #include <fmt/format.h>
 
+#include "model/analysis/view/nodes.h"
+#include "model/analysis/view/replicas.h"
 #include "model/cluster/actions/sequencer.h"
-#include "model/cluster/process.h"
+#include "model/cluster/group_view.h"
 #include "model/cluster/situation.h"
-#include "model/serving/wire/broker/readiness.h"
 
 namespace odradek::cli {
 
@@ -29,15 +30,15 @@ std::string unfinished_fault(kafka::TimelineState const& timeline)
 std::string partition_health_problem(kafka::Cluster const& cluster, kafka::TopicPartition id,
                                      kafka::PartitionRegistration const& partition)
 {
-    kafka::Partition const* const leader = cluster.situation().replica(partition.leader, id);
-    if (leader == nullptr || !leader->is_leader())
+    auto const leader = kafka::view::replica(cluster, partition.leader, id);
+    if (!leader || !leader->is_leader)
         return "has no leader";
     if (partition.reassigning())
         return "is being reassigned";
     if (partition.isr.size() < partition.replicas.size())
         return "is under-replicated";
     for (sim::NodeId const node : cluster.brokers()) {
-        auto const* const known = cluster.broker(cluster.broker_id(node)).image().partition(id);
+        auto const* const known = kafka::view::server(cluster, node).broker->image->partition(id);
         if (known == nullptr || known->leader != partition.leader ||
             known->isr.size() != partition.isr.size())
             return "has stale metadata on " + cluster.situation().name(node);
@@ -58,14 +59,14 @@ sim::Duration longest_boot(kafka::Scenario const& scenario)
 
 std::string_view server_state(kafka::Cluster const& cluster, sim::NodeId node)
 {
-    if (!cluster.engine().running(node))
+    if (!cluster.running(node))
         return "down";
-    if (cluster.engine().state(node) == sim::ProcessState::paused)
+    if (cluster.paused(node))
         return "paused";
     if (cluster.timeline().processes[node].stopping)
         return "stopping";
-    auto const* const broker = cluster.engine().process(node).as<kafka::Broker>();
-    return broker == nullptr || kafka::wire::accepts_clients(*broker) ? "running" : "starting";
+    auto const broker = kafka::view::server(cluster, node).broker;
+    return !broker || broker->accepts_clients ? "running" : "starting";
 }
 
 std::string health_problem(kafka::Cluster const& cluster)
@@ -83,7 +84,7 @@ std::string health_problem(kafka::Cluster const& cluster)
         if (!image.is_active(id))
             return layout.name(node) + " is fenced or not registered";
         for (sim::NodeId const other : cluster.brokers())
-            if (!cluster.broker(cluster.broker_id(other)).image().is_active(id))
+            if (!kafka::view::server(cluster, other).broker->image->is_active(id))
                 return layout.name(other) + " has stale metadata";
     }
     for (kafka::TopicView const& topic : image.topics())
@@ -92,15 +93,15 @@ std::string health_problem(kafka::Cluster const& cluster)
                     partition_health_problem(cluster, {topic.id(), i}, topic.partition(i));
                 !problem.empty())
                 return fmt::format("{}-{} {}", topic.name(), i, problem);
-    if (!cluster.admin().done())
+    if (kafka::view::client(cluster, layout.roster.admin()).pending_admin_requests != 0)
         return "an administrative request is in progress";
     return unfinished_fault(cluster.timeline());
 }
 
 bool is_ready_for_clients(kafka::Cluster const& cluster)
 {
-    return cluster.engine().incarnation(cluster.situation().roster.admin()) != 0 &&
-           cluster.admin().results().size() >= cluster.scenario().topics.size() &&
+    return cluster.incarnation(cluster.situation().roster.admin()) != 0 &&
+           cluster.admin_results().size() >= cluster.scenario().topics.size() &&
            health_problem(cluster).empty();
 }
 
@@ -121,23 +122,9 @@ sim::Instant measure_boot(kafka::Cluster& cluster)
 std::map<std::string, ServedGroup> current_groups(kafka::Cluster const& cluster)
 {
     std::map<std::string, ServedGroup> groups;
-    auto const offsets = cluster.image().topic(kafka::consumer_offsets_topic_name);
-    for (sim::NodeId const node : cluster.brokers()) {
-        if (!offsets || cluster.engine().state(node) != sim::ProcessState::running)
-            continue;
-        kafka::BrokerId const broker = cluster.broker_id(node);
-        for (auto const& entry : cluster.broker(broker).groups().shards().entries()) {
-            // An isolated broker may not know that it has been replaced.
-            auto const* const partition =
-                cluster.image().partition({offsets->id(), entry.partition});
-            if (entry.loading || partition == nullptr || partition->leader != broker)
-                continue;
-            for (auto const& [id, group] : entry.shard.groups)
-                groups[id] = {group.state(), group.members().size(), broker};
-            for (auto const& [id, group] : entry.shard.consumer_groups)
-                groups[id] = {group.state(), group.members().size(), broker};
-        }
-    }
+    for (auto const& [id, group] : kafka::view::groups(cluster))
+        if (!cluster.paused(*cluster.broker_node(group.coordinator)))
+            groups[id] = {group.state, group.members.size(), group.coordinator};
     return groups;
 }
 

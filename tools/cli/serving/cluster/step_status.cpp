@@ -58,7 +58,7 @@ void add_operations(StatusByStep& steps, kafka::Cluster const& cluster)
         found->second.state = state;
         found->second.problem = problem;
     };
-    std::vector<kafka::AdminResult> const& results = cluster.admin().results();
+    std::vector<kafka::AdminResult> const& results = cluster.admin_results();
     for (auto const& [request, by] : cluster.operators().requests()) {
         if (request >= results.size())
             set(by, StepState::in_progress);

@@ -8,10 +8,9 @@
 
 #include <fmt/format.h>
 
+#include "model/analysis/view/replicas.h"
 #include "model/base/config/server_config.h"
 #include "model/base/observations/any.h"
-#include "model/cluster/process.h"
-#include "model/cluster/situation.h"
 #include "tools/cli/commands/explore/search/internal_topics.h"
 #include "tools/cli/commands/explore/search/own_timeline.h"
 #include "tools/cli/commands/explore/search/portable.h"
@@ -73,8 +72,8 @@ RunRecord survey_cluster(Exploration& all)
         }
         Placement::InternalTopic& internal = all.placement.internal[topic];
         internal.partitions.push_back(observed[id].replicas);
-        if (auto const* const replica = cluster.situation().replica(partition.replicas.front(), id))
-            internal.min_isr = replica->topic().min_insync_replicas;
+        if (auto const replica = kafka::view::replica(cluster, partition.replicas.front(), id))
+            internal.min_isr = replica->min_insync_replicas;
     });
     all.placement.controller = active_controller(cluster);
     conclude(cluster, {}, record);

@@ -4,9 +4,8 @@
 #include <memory>
 #include <utility>
 
+#include "model/analysis/view/replicas.h"
 #include "model/base/observations/any.h"
-#include "model/cluster/process.h"
-#include "model/cluster/situation.h"
 #include "model/scenario/reader.h"
 #include "tools/cli/commands/explore/space/classes.h"
 #include "tools/cli/commands/explore/space/features.h"
@@ -86,9 +85,8 @@ std::optional<State> Trial::await_first(Moment moment)
 
 bool Trial::begins_segment(kafka::TopicPartition partition, kafka::Offset offset) const
 {
-    auto const* const leader =
-        cluster_.situation().replica(kafka::BrokerId{state_.leader}, partition);
-    return leader != nullptr && leader->log().segments().back().base() == offset;
+    auto const leader = kafka::view::replica(cluster_, kafka::BrokerId{state_.leader}, partition);
+    return leader && leader->active_segment == offset;
 }
 
 RunRecord Trial::finish()
@@ -170,7 +168,7 @@ void Trial::mark(Moment::Kind kind, sim::Duration delay)
         return;
     state_.at = sim::Instant{(cluster_.now().ns / 1000 + 1) * 1000} + delay;
     state_.controller = active_controller(cluster_);
-    state_.features = feature_state(subject_, cluster_.situation());
+    state_.features = feature_state(subject_, cluster_);
     state_.features.lock_holder = lock_holder_;
     moments_.push_back(state_);
 }

@@ -4,7 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "model/cluster/process.h"
+#include "model/analysis/view/replicas.h"
+#include "model/base/config/server_config.h"
+#include "model/cluster/situation.h"
 #include "model/cluster/steps/selection.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/selector.h"
@@ -196,24 +198,24 @@ bool expects_remote_records(Subject const& subject)
            keeps_less_locally(*effective_config(*topic, subject.scenario));
 }
 
-FeatureState feature_state(Subject const& subject, kafka::Situation const& cluster)
+FeatureState feature_state(Subject const& subject, kafka::Cluster const& cluster)
 {
     FeatureState state;
     auto const topic = cluster.image().topic(std::string_view(subject.topic));
     for (std::int32_t const broker : subject.replicas)
-        if (kafka::Partition const* const replica =
-                topic ? cluster.replica(kafka::BrokerId{broker}, {topic->id(), subject.partition})
-                      : nullptr) {
-            state.directories[broker] = replica->log().files().directory;
-            state.tiered = state.tiered || replica->tiered();
-            state.has_remote_records =
-                state.has_remote_records || replica->is_remote(replica->log().start());
+        if (auto const replica = topic ? kafka::view::replica(cluster, kafka::BrokerId{broker},
+                                                              {topic->id(), subject.partition})
+                                       : std::nullopt) {
+            state.directories[broker] = replica->directory;
+            state.tiered = state.tiered || replica->tiered;
+            state.has_remote_records = state.has_remote_records || replica->has_remote_records;
         }
     auto const add_role = [&](std::string const& role, std::string const& selector) {
         sim::Chance unused(0);
         if (auto const term = kafka::parse_selector_term(selector).value)
-            for (kafka::NodeId const node : kafka::Selection().resolve({{*term}}, cluster, unused))
-                state.roles[role] = cluster.roster.broker_id(node).value;
+            for (kafka::NodeId const node :
+                 kafka::Selection().resolve({{*term}}, cluster.situation(), unused))
+                state.roles[role] = cluster.broker_id(node).value;
     };
     std::string const partition = fmt::format("{}-{}", subject.topic, subject.partition);
     if (state.tiered)

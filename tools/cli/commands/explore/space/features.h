@@ -8,7 +8,7 @@
 #include "tools/cli/commands/explore/space/branches.h"
 
 namespace odradek::kafka {
-struct Situation;
+class Cluster;
 }
 
 namespace odradek::cli::explore {
@@ -31,7 +31,7 @@ void set_on_all_brokers(kafka::ClusterSpec& cluster, std::string const& key,
 
 // Whether some of the subject's records should be only in the remote store.
 bool expects_remote_records(Subject const& subject);
-FeatureState feature_state(Subject const& subject, kafka::Situation const& cluster);
+FeatureState feature_state(Subject const& subject, kafka::Cluster const& cluster);
 
 std::vector<std::string> features_not_covered(kafka::Scenario const& scenario);
 

@@ -10,26 +10,25 @@
 
 #include "model/cluster/cluster.h"
 #include "model/kafka/group/offset_store.h"
-#include "tools/cli/commands/kafka/cluster_view.h"
 
-namespace odradek::cli {
+namespace odradek::kafka::view {
 
 struct DescribedMember {
     std::string id;
     std::string instance;  // Empty: dynamic.
     std::string host;
     std::string client_id;
-    std::vector<kafka::TopicPartition> assignment;
+    std::vector<TopicPartition> assignment;
     // Of groups of KIP-848 alone.
-    std::vector<kafka::TopicPartition> target{};
+    std::vector<TopicPartition> target{};
     std::optional<std::int32_t> epoch{};
     std::optional<bool> upgraded{};  // Does it speak the new protocol itself?
 };
 
 struct DescribedGroup {
-    kafka::BrokerId coordinator;
-    kafka::OffsetStore const* offsets{nullptr};
-    kafka::GroupState state{kafka::GroupState::dead};
+    BrokerId coordinator;
+    OffsetStore const* offsets{nullptr};
+    GroupState state{GroupState::dead};
     std::int32_t generation{0};
     std::string assignor;
     std::optional<std::int32_t> group_epoch{};  // Of groups of KIP-848 alone.
@@ -39,8 +38,7 @@ struct DescribedGroup {
     bool classic() const { return !group_epoch; }
 };
 
-// Those that somebody coordinates, by name.
-std::map<std::string, DescribedGroup> described_groups(ClusterView const& cluster);
-std::map<std::string, DescribedGroup> described_groups(kafka::Cluster const& cluster);
+// By group ID. Omits groups whose coordinator is down or loading.
+std::map<std::string, DescribedGroup> groups(Cluster const& cluster);
 
-}  // namespace odradek::cli
+}  // namespace odradek::kafka::view

@@ -1,0 +1,1 @@
+sources += files('nodes.cpp', 'replicas.cpp')

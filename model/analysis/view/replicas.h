@@ -1,0 +1,53 @@
+// The state of the brokers' replicas as plain values, so that commands need no server header.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "model/base/messages/describe_log_dirs.h"
+#include "model/cluster/cluster.h"
+#include "model/kafka/log/leader_epoch_cache.h"
+#include "model/kafka/log/producer_state.h"
+
+namespace odradek::kafka::view {
+
+struct Replica {
+    BrokerId broker;
+    TopicPartition partition;
+    bool is_leader{false};
+    Offset log_start;
+    Offset high_watermark;
+    Offset log_end;
+    std::optional<EpochEntry> latest_epoch;
+    std::size_t segment_count{0};
+    Offset first_segment;  // Base offsets.
+    Offset active_segment;
+    std::uint32_t directory{0};  // Index into log.dirs.
+    std::int32_t min_insync_replicas{0};
+    bool tiered{false};
+    bool has_remote_records{false};
+};
+
+// Empty unless the broker hosts the partition. A broker that is down shows its last state.
+std::optional<Replica> replica(Cluster const& cluster, BrokerId broker, TopicPartition id);
+// Also empty if the broker is down.
+std::optional<Replica> running_replica(Cluster const& cluster, BrokerId broker, TopicPartition id);
+std::vector<DescribedLogDir> log_dirs(Cluster const& cluster, BrokerId broker);
+
+struct Segment {
+    Offset base;
+    Offset end;
+    bool empty{true};
+    std::uint64_t bytes{0};
+    sim::FileId file;
+};
+
+// These details take longer to collect. `of` must come from the cluster's current state.
+std::vector<Segment> last_segments(Cluster const& cluster, Replica const& of, std::size_t limit);
+std::vector<ProducerEntry> const& producers(Cluster const& cluster, Replica const& of);
+// The log end offset that would survive a power loss.
+std::int64_t durable_end(Cluster const& cluster, Replica const& of);
+
+}  // namespace odradek::kafka::view
