@@ -10,6 +10,7 @@
 #include "model/base/config/reconfiguration.h"
 #include "model/cluster/making/machines.h"
 #include "model/cluster/process.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
 

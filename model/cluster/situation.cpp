@@ -12,6 +12,12 @@ Partition const* Situation::replica(BrokerId broker, TopicPartition id) const
     return node ? engine.process(*node).as<Broker>()->replicas().partition(id) : nullptr;
 }
 
+Log const* Situation::log(BrokerId broker, TopicPartition id) const
+{
+    std::optional<NodeId> const node = roster.broker_node(broker);
+    return node ? engine.process(*node).as<Broker>()->replicas().partitions().log(id) : nullptr;
+}
+
 ExternalWorkload const* Situation::program(Roster::Client const& client) const
 {
     auto const* const external = std::get_if<ExternalWorkload>(&workload(client).is);

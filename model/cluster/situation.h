@@ -13,6 +13,7 @@
 
 namespace odradek::kafka {
 
+class Log;
 class Partition;
 
 struct Situation {
@@ -26,6 +27,7 @@ struct Situation {
     MetadataImage const& image() const { return controllers().image(); }
     // A broker's replica; null when there is no such broker, or it has none.
     Partition const* replica(BrokerId broker, TopicPartition id) const;
+    Log const* log(BrokerId broker, TopicPartition id) const;  // That replica's log, or null.
     std::size_t node_count() const;
     std::string const& name(NodeId node) const;
     Workload const& workload(Roster::Client const& client) const

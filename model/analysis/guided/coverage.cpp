@@ -6,6 +6,7 @@
 #include "model/base/observations/any.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::guided {
 

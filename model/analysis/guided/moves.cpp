@@ -6,6 +6,7 @@
 #include "model/cluster/deed.h"
 #include "model/cluster/process.h"
 #include "model/cluster/steps/selection.h"
+#include "model/kafka/replica/partition.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka::guided {

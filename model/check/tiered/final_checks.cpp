@@ -6,6 +6,7 @@
 
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/check/tiered/tier_checker.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
 

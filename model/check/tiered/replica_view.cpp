@@ -2,7 +2,11 @@
 
 #include <algorithm>
 
+#include "model/kafka/replica/partition.h"
+
 namespace odradek::kafka::tiered {
+
+bool ReplicaView::uploads() const { return partition.tiered() && !topic.remote_log_copy_disable; }
 
 bool ReplicaView::is_ready() const
 {

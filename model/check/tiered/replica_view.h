@@ -7,7 +7,6 @@
 #include <string_view>
 
 #include "model/kafka/broker/tiered/remote_log_manager.h"
-#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
 
@@ -31,7 +30,7 @@ struct ReplicaView {
     RemoteLogManager const* manager;  // Null if this broker has no tiered storage.
     sim::Instant wall;
 
-    bool uploads() const { return partition.tiered() && !topic.remote_log_copy_disable; }
+    bool uploads() const;
     bool is_ready() const;
     CopyStatus copy_status() const;
     // The closed segments that the replica does not count as uploaded.

@@ -6,7 +6,7 @@
 #include "model/base/observations/controller.h"
 #include "model/base/observations/quorum.h"
 #include "model/base/observations/replicas.h"
-#include "model/cluster/process.h"
+#include "model/kafka/log/log.h"
 
 namespace odradek::kafka {
 
@@ -73,10 +73,9 @@ void Figures::look(sim::Instant time, Situation const& cluster)
 {
     groups_.look_at_lag(time, [&](TopicPartition id) -> std::optional<std::int64_t> {
         PartitionRegistration const* const partition = cluster.image().partition(id);
-        Partition const* const leader =
-            partition != nullptr ? cluster.replica(partition->leader, id) : nullptr;
-        return leader != nullptr ? std::optional(leader->log().high_watermark().value)
-                                 : std::nullopt;
+        Log const* const leader =
+            partition != nullptr ? cluster.log(partition->leader, id) : nullptr;
+        return leader != nullptr ? std::optional(leader->high_watermark().value) : std::nullopt;
     });
     constexpr std::int64_t max_samples = 120;
     if (open_ended_ && time.ns >= interval_.ns * max_samples) {

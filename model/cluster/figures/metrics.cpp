@@ -112,9 +112,8 @@ std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& 
     std::optional<std::int64_t> lag;
     MetadataImage const& image = cluster.image();
     auto const add = [&](TopicPartition id, BrokerId broker, Offset position) {
-        if (Partition const* const leader = cluster.replica(broker, id))
-            lag = lag.value_or(0) +
-                  std::max<std::int64_t>(leader->log().high_watermark() - position, 0);
+        if (Log const* const leader = cluster.log(broker, id))
+            lag = lag.value_or(0) + std::max<std::int64_t>(leader->high_watermark() - position, 0);
     };
     std::map<std::string, std::map<TopicPartition, std::int64_t>> unassigned;  // By group.
     if (groups != nullptr && !labels.contains("workload"))
@@ -247,9 +246,9 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
             value = static_cast<std::int64_t>(partition.isr.size());
         else if (metric == "partition.leader")
             value = partition.leader.value;
-        else if (Partition const* const leader = cluster.replica(partition.leader, id))
-            value = metric == "partition.log-end" ? leader->log().end().value
-                                                  : leader->log().high_watermark().value;
+        else if (Log const* const leader = cluster.log(partition.leader, id))
+            value = metric == "partition.log-end" ? leader->end().value
+                                                  : leader->high_watermark().value;
         if (value)
             least = std::min(least.value_or(*value), *value);
     };

@@ -14,6 +14,7 @@
 #include "model/cluster/figures/outages/write_path.h"
 #include "model/cluster/process.h"
 #include "model/cluster/steps/script.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
 

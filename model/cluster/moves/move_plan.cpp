@@ -47,13 +47,13 @@ std::vector<Movable> movable(MoveReplicaDetails const& details, std::vector<Node
             if (broker == nullptr || !cluster.engine.running(node) ||
                 (details.broker && *details.broker != broker->config().id.value))
                 continue;
-            Partition const* const replica = broker->replicas().partition(id);
+            Log const* const replica = broker->replicas().partitions().log(id);
             if (replica == nullptr)
                 continue;
             if (details.topic.empty() && !details.from && replica->name().starts_with("__") &&
-                replica->log().empty())
+                replica->empty())
                 continue;
-            std::uint32_t const source = replica->log().files().directory;
+            std::uint32_t const source = replica->files().directory;
             Movable one{id, broker, destinations_of(details, *broker, source)};
             if (!one.destinations.empty() &&
                 (!details.from || std::cmp_equal(*details.from, source)))

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/process.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
 

@@ -170,18 +170,17 @@ void ConsumerInspection::add_position(Reader const& reader, TopicPartition id)
     if (state == nullptr)
         return;
     std::optional<Offset> const position = reader.position(id);
-    Partition const* const leader = cluster_.replica(state->leader, id);
+    Log const* const leader = cluster_.log(state->leader, id);
     status_.lacks_position = status_.lacks_position || !position || leader == nullptr;
     status_.positions += position.value_or(Offset{0}).value;
-    if (leader == nullptr ||
-        position.value_or(leader->log().start()) < leader->log().high_watermark())
+    if (leader == nullptr || position.value_or(leader->start()) < leader->high_watermark())
         status_.lagging.push_back(id);
     if (leader == nullptr || reader.paused() || status_.backlog)
         return;
     Offset const end = reader.config().isolation_level == IsolationLevel::read_committed
-                           ? leader->log().last_stable_offset()
-                           : leader->log().high_watermark();
-    if (std::int64_t const lag = end - position.value_or(leader->log().start()); lag > 0) {
+                           ? leader->last_stable_offset()
+                           : leader->high_watermark();
+    if (std::int64_t const lag = end - position.value_or(leader->start()); lag > 0) {
         std::string const name = cluster_.names.partition(id);
         status_.backlog = {fmt::format("{} has a lag of {} on {}", reader.name(), lag, name), name};
     }

@@ -7,6 +7,7 @@
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/cluster/outcome/pending_work.h"
 #include "model/cluster/process.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
 

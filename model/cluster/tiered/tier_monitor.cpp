@@ -9,6 +9,7 @@
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/process.h"
 #include "model/cluster/tiered/tier_results.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
 

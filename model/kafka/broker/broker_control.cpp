@@ -13,6 +13,7 @@
 #include "model/base/words/kafka_server.h"
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/broker/coordinator_room.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
 

@@ -78,11 +78,7 @@ public:
     }
 
 private:
-    Log const* log_of(TopicPartition id) const
-    {
-        Partition const* const partition = broker_.replicas_.partition(id);
-        return partition == nullptr ? nullptr : &partition->log();
-    }
+    Log const* log_of(TopicPartition id) const { return broker_.replicas_.partitions().log(id); }
 
     Broker& broker_;
     std::int16_t acks_;

@@ -10,7 +10,8 @@
 #include "model/base/messages/alter_partition.h"
 #include "model/base/network/controller_channel.h"
 #include "model/base/process/out.h"
-#include "model/kafka/replica/partition.h"
+#include "model/kafka/replica/isr.h"
+#include "model/kafka/replica/replica_context.h"
 
 namespace odradek::kafka {
 

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 
+#include "model/base/messages/alter_partition.h"
 #include "model/base/protocol/errors.h"
 #include "model/base/protocol/types.h"
 #include "model/kafka/replica/broker_directory.h"
@@ -70,5 +71,12 @@ enum class AfterRefusal : std::uint8_t {
     resend,
 };
 AfterRefusal after_refusal(Error error);
+
+// A change of the ISR that was proposed to the controller and is not decided yet (KIP-497).
+struct IsrProposal {
+    enum class Kind : std::uint8_t { expand, shrink } kind{};
+    AlterPartitionPartition sent;  // One snapshot: who, and which life of each (KAFKA-15221).
+    std::uint64_t number{0};  // Tells answers to this one from answers to older ones (KAFKA-12686).
+};
 
 }  // namespace odradek::kafka

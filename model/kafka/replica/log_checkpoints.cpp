@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/kafka/replica/partition.h"
+
 namespace odradek::kafka {
 
 LogCheckpoints::LogCheckpoints(std::size_t directories)

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/base/words/log.h"
+#include "model/kafka/replica/partition.h"
 #include "sim/wide.h"
 
 namespace odradek::kafka {

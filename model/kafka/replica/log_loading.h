@@ -7,8 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "model/kafka/log/log.h"
 #include "model/kafka/log/log_dirs.h"
-#include "model/kafka/replica/partition.h"
+#include "model/kafka/replica/replica_context.h"
 
 namespace odradek::kafka {
 

@@ -4,6 +4,7 @@
 
 #include "model/base/observations/replicas.h"
 #include "model/base/words/log.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
 

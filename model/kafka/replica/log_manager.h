@@ -16,6 +16,7 @@
 #include "model/kafka/log/log_dirs.h"
 #include "model/kafka/replica/log_checkpoints.h"
 #include "model/kafka/replica/log_loading.h"
+#include "model/kafka/replica/partition_state.h"
 #include "model/kafka/replica/partition_table.h"
 
 namespace odradek::kafka {

@@ -17,7 +17,6 @@
 #include <variant>
 #include <vector>
 
-#include "model/base/config/server_config.h"
 #include "model/base/messages/alter_partition.h"
 #include "model/base/messages/delete_records.h"
 #include "model/base/messages/fetch.h"
@@ -25,37 +24,14 @@
 #include "model/base/messages/offsets_for_leader_epoch.h"
 #include "model/base/messages/produce.h"
 #include "model/base/observations/tiered.h"
-#include "model/base/process/out.h"
-#include "model/base/switches/switches.h"
 #include "model/base/words/log.h"
 #include "model/base/words/replica.h"
 #include "model/kafka/log/log.h"
-#include "model/kafka/replica/broker_directory.h"
 #include "model/kafka/replica/isr.h"
 #include "model/kafka/replica/partition_state.h"
-#include "model/kafka/replica/replication_quota.h"
+#include "model/kafka/replica/replica_context.h"
 
 namespace odradek::kafka {
-
-// What every step of this role may look at, and where its wishes go. Lives as long as one handler.
-struct ReplicaContext {
-    BrokerId self;
-    BrokerEpoch broker_epoch;  // Of this life; -1 before registration.
-    BrokerConfig const& config;
-    ProtocolSwitches const& switches;
-    BrokerDirectory const& brokers;
-    Env const& env;
-    Out& out;
-    ReplicationQuota* follower_quota{nullptr};  // Of throttled replicas; null: none are.
-    bool* cut_cleaned{nullptr};  // Set when a log is cut below what was cleaned of it.
-};
-
-// A change of the ISR that was proposed to the controller and is not decided yet (KIP-497).
-struct IsrProposal {
-    enum class Kind : std::uint8_t { expand, shrink } kind{};
-    AlterPartitionPartition sent;  // One snapshot: who, and which life of each (KAFKA-15221).
-    std::uint64_t number{0};  // Tells answers to this one from answers to older ones (KAFKA-12686).
-};
 
 struct LeaderRole {
     Offset epoch_start;         // Log end when this leader epoch began (KAFKA-7128).

@@ -2,9 +2,23 @@
 
 #include <utility>
 
+#include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
+
+PartitionTable::PartitionTable() = default;
+PartitionTable::PartitionTable(PartitionTable const& other) = default;
+PartitionTable::PartitionTable(PartitionTable&& other) noexcept = default;
+PartitionTable& PartitionTable::operator=(PartitionTable const& other) = default;
+PartitionTable& PartitionTable::operator=(PartitionTable&& other) noexcept = default;
+PartitionTable::~PartitionTable() = default;
+
+Log const* PartitionTable::log(TopicPartition partition) const
+{
+    Partition const* const hosted = find(partition);
+    return hosted == nullptr ? nullptr : &hosted->log();
+}
 
 std::uint32_t PartitionTable::slot_of_file(sim::FileId file) const
 {

@@ -10,7 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "model/kafka/replica/partition.h"
+#include "model/base/messages/produce.h"
+#include "model/kafka/log/log.h"
+#include "model/kafka/replica/replica_context.h"
 #include "model/kafka/replica/slot_index.h"
 #include "sim/containers/numbered.h"
 #include "sim/containers/rare.h"
@@ -20,6 +22,13 @@ namespace odradek::kafka {
 class PartitionTable {
 public:
     static constexpr std::uint32_t none = SlotIndex::none;
+
+    PartitionTable();
+    PartitionTable(PartitionTable const& other);
+    PartitionTable(PartitionTable&& other) noexcept;
+    PartitionTable& operator=(PartitionTable const& other);
+    PartitionTable& operator=(PartitionTable&& other) noexcept;
+    ~PartitionTable();
 
     // `none` when it is not hosted.
     std::uint32_t slot_of(TopicPartition partition) const { return index_.find(partition); }
@@ -32,6 +41,7 @@ public:
         std::uint32_t const slot = slot_of(partition);
         return slot == none ? nullptr : at(slot);
     }
+    Log const* log(TopicPartition partition) const;  // Null when it is not hosted.
     std::size_t size() const { return slots_.size() - free_.size(); }
     // Slots are numbered from 0; one may be free.
     std::uint32_t slots() const { return static_cast<std::uint32_t>(slots_.size()); }

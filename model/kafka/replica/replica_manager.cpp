@@ -7,6 +7,7 @@
 #include "model/base/messages/alter_partition.h"
 #include "model/base/observations/replicas.h"
 #include "model/base/words/replica.h"
+#include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

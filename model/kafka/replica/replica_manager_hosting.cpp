@@ -11,6 +11,7 @@
 #include "model/base/observations/replicas.h"
 #include "model/base/words/log.h"
 #include "model/base/words/replica.h"
+#include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/replica_manager.h"
 
 namespace odradek::kafka {

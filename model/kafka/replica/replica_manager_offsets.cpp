@@ -9,6 +9,7 @@
 #include "model/base/messages/list_offsets.h"
 #include "model/base/messages/offsets_for_leader_epoch.h"
 #include "model/base/protocol/internal_topics.h"
+#include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/replica_manager.h"
 
 namespace odradek::kafka {

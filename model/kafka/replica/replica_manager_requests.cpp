@@ -5,6 +5,7 @@
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/produce.h"
 #include "model/base/words/leader.h"
+#include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/replica_manager.h"
 
 namespace odradek::kafka {

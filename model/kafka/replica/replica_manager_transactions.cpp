@@ -8,6 +8,7 @@
 #include "model/base/messages/transactions/write_txn_markers.h"
 #include "model/base/record_bytes/control_record.h"
 #include "model/base/words/leader.h"
+#include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/replica_manager.h"
 
 namespace odradek::kafka {

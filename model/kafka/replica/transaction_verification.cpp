@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/base/words/leader.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
 

@@ -8,6 +8,7 @@
 #include "model/base/record/search_near.h"
 #include "model/cluster/situation.h"
 #include "model/kafka/broker/broker.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::restore {
 

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "model/cluster/process.h"
+#include "model/kafka/replica/partition.h"
 #include "model/scenario/chaos_profiles.h"
 #include "model/scenario/selector.h"
 #include "tests/support/model_cluster.h"

@@ -4,6 +4,7 @@
 
 #include <doctest/doctest.h>
 
+#include "model/kafka/replica/partition.h"
 #include "tests/support/model_cluster.h"
 #include "tests/support/short_packs.h"
 

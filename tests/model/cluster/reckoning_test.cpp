@@ -6,6 +6,7 @@
 #include <doctest/doctest.h>
 
 #include "model/check/outcome_digest.h"
+#include "model/kafka/replica/partition.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::tests::reckoning_test {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/cluster/process.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
 

@@ -9,6 +9,7 @@
 #include "model/base/words/moves/move_words.h"
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/coordinator/internal_topic.h"
+#include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka::moves {

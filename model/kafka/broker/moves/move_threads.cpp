@@ -6,6 +6,7 @@
 #include "model/base/words/moves/move_words.h"
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/broker/moves/move_service.h"
+#include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka::moves {

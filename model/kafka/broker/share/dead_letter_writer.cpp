@@ -76,12 +76,12 @@ void add_dead_letters(ServiceContext const& at, DeadLetterWriter::Job& job,
     ShareGroupConfig const config = group_settings(at, job.source.group);
     std::int64_t const max_bytes =
         dead_letter_topic_config(at, config.errors_deadletterqueue_topic_name)->max_message_bytes;
-    Partition const* const source = at.replicas.partition(job.source.partition);
+    Log const* const source = at.replicas.partitions().log(job.source.partition);
     bool const copies = config.errors_deadletterqueue_copy_record_enable && source != nullptr;
     OriginalRecords originals;
     for (Offset offset = job.letter.records.first + job.written; offset <= job.letter.records.last;
          offset += 1, ++job.in_flight) {
-        KeyAndValue record = copies ? originals.at(at.env, source->log(), offset) : KeyAndValue{};
+        KeyAndValue record = copies ? originals.at(at.env, *source, offset) : KeyAndValue{};
         if (!batch.add(std::move(record), dead_letter_headers(at.image, job, offset), max_bytes))
             return;
     }

@@ -5,6 +5,7 @@
 
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/broker/remote_log_reader.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::share {
 

@@ -5,6 +5,7 @@
 
 #include "model/kafka/broker/image_leaders.h"
 #include "model/kafka/broker/share/group_settings.h"
+#include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/replica_manager.h"
 
 namespace odradek::kafka::share {

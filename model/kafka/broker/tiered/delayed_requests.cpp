@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/kafka/broker/image_leaders.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
 

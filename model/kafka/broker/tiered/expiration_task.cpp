@@ -4,6 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "model/kafka/replica/partition.h"
+
 namespace odradek::kafka::tiered {
 
 namespace {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/kafka/broker/broker.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
 

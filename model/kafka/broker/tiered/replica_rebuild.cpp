@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/base/messages/offsets_for_leader_epoch.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
 

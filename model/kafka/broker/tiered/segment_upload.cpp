@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka::tiered {

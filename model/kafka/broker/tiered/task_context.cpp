@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "model/kafka/replica/partition.h"
+
 namespace odradek::kafka::tiered {
 
 CallId TaskContext::call_store(StoreOperation operation, RemoteSegmentRef const& segment,
@@ -76,6 +78,11 @@ void TaskContext::announce_deletion(RemoteSegmentRef const& segment,
 {
     observe(RemoteSegmentChanged::Step::expired, segment, reason);
     note(words::RemoteSegmentStep::Kind::deleting, *segment, to_string(reason));
+}
+
+RemoteLog TaskContext::remote_log(Partition const& partition) const
+{
+    return {*metadata.cache(partition.id()), partition.log(), switches};
 }
 
 }  // namespace odradek::kafka::tiered

@@ -27,10 +27,7 @@ struct TaskContext : PollContext {
     std::optional<RemoteStoreResponse> store_response(CallId& call) const;
 
     // The partition's metadata must be ready.
-    RemoteLog remote_log(Partition const& partition) const
-    {
-        return {*metadata.cache(partition.id()), partition.log(), switches};
-    }
+    RemoteLog remote_log(Partition const& partition) const;
     // Fails if the offset is above the high watermark.
     bool raise_log_start(Partition& partition, Offset start, LogStartReason reason) const;
     void update_highest_remote_offset(Partition& partition, Offset offset) const;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka::tiered {

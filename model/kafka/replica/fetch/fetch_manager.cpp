@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/base/words/leader.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
 

@@ -19,6 +19,7 @@
 #include "model/base/messages/fetch.h"
 #include "model/kafka/replica/fetch/fetch_purgatory.h"
 #include "model/kafka/replica/fetch/fetch_sessions.h"
+#include "model/kafka/replica/partition_state.h"
 #include "model/kafka/replica/partition_table.h"
 #include "model/kafka/replica/remote_requests.h"
 #include "model/kafka/replica/replication_quota.h"

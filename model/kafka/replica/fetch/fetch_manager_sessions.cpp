@@ -5,6 +5,7 @@
 #include "model/base/observations/replicas.h"
 #include "model/base/words/leader.h"
 #include "model/kafka/replica/fetch/fetch_manager.h"
+#include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

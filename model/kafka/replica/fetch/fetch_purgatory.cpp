@@ -2,7 +2,18 @@
 
 #include <utility>
 
+#include "model/kafka/replica/partition.h"
+
 namespace odradek::kafka {
+
+bool FetchHold::throttles(FetchRequest const& fetch, Partition const& partition) const
+{
+    if (!quota->is_throttled(partition.id()))
+        return false;
+    LeaderRole const* const role = partition.leader_role();
+    RemoteReplica const* const remote = role != nullptr ? role->find(fetch.replica) : nullptr;
+    return remote != nullptr && !remote->in_isr && quota->exceeded(wall);
+}
 
 void FetchPurgatory::add(Env const& env, RequestId request, FetchRequest const& fetch,
                          Instant deadline, PartitionTable const& partitions, Out& out)

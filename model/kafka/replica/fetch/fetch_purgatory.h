@@ -20,12 +20,9 @@ struct FetchHold {
 
     bool holds(FetchRequest const& fetch, Partition const& partition) const
     {
-        if (quota == nullptr || fetch.replica == no_broker || !quota->is_throttled(partition.id()))
-            return false;
-        LeaderRole const* const role = partition.leader_role();
-        RemoteReplica const* const remote = role != nullptr ? role->find(fetch.replica) : nullptr;
-        return remote != nullptr && !remote->in_isr && quota->exceeded(wall);
+        return quota != nullptr && fetch.replica != no_broker && throttles(fetch, partition);
     }
+    bool throttles(FetchRequest const& fetch, Partition const& partition) const;
 };
 
 class FetchPurgatory {

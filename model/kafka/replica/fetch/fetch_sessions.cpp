@@ -4,6 +4,7 @@
 #include <tuple>
 #include <utility>
 
+#include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

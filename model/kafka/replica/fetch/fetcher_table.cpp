@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/kafka/replica/partition.h"
+
 namespace odradek::kafka {
 
 void Fetcher::has_news(std::uint32_t part)

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/base/words/replica.h"
+#include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

@@ -8,6 +8,7 @@
 #include "model/base/messages/offsets_for_leader_epoch.h"
 #include "model/base/words/replica.h"
 #include "model/kafka/replica/fetch/replica_fetcher.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
 

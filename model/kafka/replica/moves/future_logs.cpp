@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/base/words/moves/move_words.h"
+#include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/truncation.h"
 #include "sim/ensure.h"
 

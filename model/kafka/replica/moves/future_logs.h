@@ -48,7 +48,7 @@ public:
     sim::FileId charge_disks(TopicPartition id, Copied const& copied);
     bool caught_up(TopicPartition id) const
     {
-        return future(id)->end() == current(id)->log().end();
+        return future(id)->end() == replicas_.partitions_.log(id)->end();
     }
     // No write is stalled or has failed, and flush.messages is satisfied.
     bool is_written(TopicPartition id) const;

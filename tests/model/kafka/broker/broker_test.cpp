@@ -4,6 +4,7 @@
 
 #include "model/base/messages/produce.h"
 #include "model/kafka/broker/broker.h"
+#include "model/kafka/replica/partition.h"
 #include "tests/model/bench.h"
 #include "tests/model/small_image.h"
 

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/kafka/replica/partition.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::tests::broker_costs_test {

@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "model/base/config/keys.h"
+#include "model/kafka/replica/partition.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::tests::dynamic_config_test {

@@ -15,6 +15,7 @@
 #include "model/base/messages/produce.h"
 #include "model/base/messages/transactions/write_txn_markers.h"
 #include "model/cluster/process_names.h"
+#include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/replica_manager.h"
 #include "sim/disk/disk.h"
 #include "sim/random/chance.h"

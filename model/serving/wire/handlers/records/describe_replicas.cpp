@@ -8,6 +8,7 @@
 
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/controller/topics.h"
+#include "model/kafka/replica/partition.h"
 #include "model/serving/wire/handlers/error_messages.h"
 #include "model/serving/wire/handlers/records/local_replica.h"
 

@@ -6,6 +6,7 @@
 
 #include "model/base/record_bytes/message_set.h"
 #include "model/kafka/broker/broker.h"
+#include "model/kafka/replica/partition.h"
 #include "model/serving/wire/handlers/cluster/broker_endpoints.h"
 #include "model/serving/wire/handlers/records/fetch_translation.h"
 #include "model/serving/wire/handlers/records/local_replica.h"

@@ -4,6 +4,7 @@
 
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/broker/image_leaders.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::wire {
 

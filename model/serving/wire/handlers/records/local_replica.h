@@ -6,7 +6,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "model/kafka/replica/partition.h"
+#include "model/base/messages/produce.h"
+#include "model/kafka/replica/replica_context.h"
 #include "model/serving/wire/broker/call.h"
 
 namespace odradek::kafka::wire {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/base/protocol/internal_topics.h"
+#include "model/kafka/replica/partition.h"
 #include "model/serving/wire/handlers/records/local_replica.h"
 
 namespace odradek::kafka::wire {

@@ -8,6 +8,7 @@
 
 #include "model/base/protocol/internal_topics.h"
 #include "model/kafka/broker/broker.h"
+#include "model/kafka/replica/partition.h"
 #include "model/serving/wire/handlers/cluster/broker_endpoints.h"
 #include "model/serving/wire/handlers/records/local_replica.h"
 

@@ -4,6 +4,7 @@
 
 #include "model/base/messages/metadata.h"
 #include "model/kafka/metadata/zk_data.h"
+#include "model/kafka/replica/partition.h"
 #include "tests/model/kafka/zk/server/kafka_server_bench.h"
 
 namespace odradek::tests::kafka_server_test {

@@ -1,0 +1,28 @@
+// The broker's state and effects, as the replica manager's parts see them during one handler call.
+// Their headers include this file instead of partition.h, which changes more often.
+#pragma once
+
+#include "model/base/config/server_config.h"
+#include "model/base/process/out.h"
+#include "model/base/switches/switches.h"
+#include "model/kafka/replica/broker_directory.h"
+#include "model/kafka/replica/replication_quota.h"
+
+namespace odradek::kafka {
+
+class Partition;
+struct FollowerRole;
+
+struct ReplicaContext {
+    BrokerId self;
+    BrokerEpoch broker_epoch;  // Of this life; -1 before registration.
+    BrokerConfig const& config;
+    ProtocolSwitches const& switches;
+    BrokerDirectory const& brokers;
+    Env const& env;
+    Out& out;
+    ReplicationQuota* follower_quota{nullptr};  // Of throttled replicas; null: none are.
+    bool* cut_cleaned{nullptr};  // Set when a log is cut below what was cleaned of it.
+};
+
+}  // namespace odradek::kafka
