@@ -281,6 +281,12 @@ static void completions_options(Options& options, CompletionsArguments& a)
     options.value("SHELL", a.shell, "bash|zsh|fish", "Shell to generate the script for.");
 }
 
-Verb completions_verb() { return {completions_options, completions}; }
+Verb completions_verb()
+{
+    return {completions_options, completions,
+            "Examples:\n"
+            "  odradek completions bash > ~/.local/share/bash-completion/completions/odradek\n"
+            "  odradek completions fish > ~/.config/fish/completions/odradek.fish\n"};
+}
 
 }  // namespace odradek::cli

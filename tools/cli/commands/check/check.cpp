@@ -14,10 +14,10 @@
 
 #include "model/check/history/reader.h"
 #include "tools/cli/commands/check/report.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/error_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -197,6 +197,22 @@ static void check_options(Options& options, CheckArguments& a)
     options.color(a);
 }
 
-Verb check_verb() { return {check_options, check}; }
+Verb check_verb()
+{
+    return {check_options, check,
+            "Examples:\n"
+            "  odradek check history.ndjson\n"
+            "  odradek run leader-crash --out out && odradek check out/leader-crash/latest\n"
+            "  odradek check history.ndjson --format json | jq .errors\n"
+            "\n"
+            "Each operation has two lines of JSON, its invocation and its completion:\n"
+            "  {\"index\":0,\"time\":0,\"process\":0,\"type\":\"invoke\",\"f\":\"send\",\n"
+            "   \"value\":[[\"send\",\"x\",\"a\"]]}\n"
+            "  {\"index\":1,\"time\":9,\"process\":0,\"type\":\"ok\",\"f\":\"send\",\n"
+            "   \"value\":[[\"send\",\"x\",[7,\"a\"]]]}\n"
+            "(The lines are wrapped here.) A poll is written as "
+            "[\"poll\",{\"x\":[[7,\"a\"]]}].\n"
+            "Exit codes: 0 valid; 1 anomalies found; 65 malformed history; 74 I/O error.\n"};
+}
 
 }  // namespace odradek::cli

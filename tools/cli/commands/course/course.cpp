@@ -20,10 +20,10 @@
 #include "tools/cli/commands/course/local_server.h"
 #include "tools/cli/commands/course/pages.h"
 #include "tools/cli/commands/course/web_address.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -201,6 +201,12 @@ static void course_options(Options& options, CourseArguments& a)
                   "Limit each simulation started from the page to N seconds (default: 60).");
 }
 
-Verb course_verb() { return {course_options, course}; }
+Verb course_verb()
+{
+    return {course_options, course,
+            "Examples:\n  odradek course\n  odradek course 3 --terminal\n\nTo write your own "
+            "lesson, see course/your-own.md in share/odradek of an\ninstalled package, or in "
+            "scenarios of a checkout.\n"};
+}
 
 }  // namespace odradek::cli

@@ -7,11 +7,11 @@
 
 #include "tools/cli/commands/ctl/ctl_request.h"
 #include "tools/cli/commands/ctl/ctl_text.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/http/http_client.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 #include "tools/cli/serving/control/control_address.h"
 
 namespace odradek::cli {

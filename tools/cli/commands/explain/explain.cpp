@@ -11,7 +11,6 @@
 #include "model/causes/invariant_sets.h"
 #include "model/cluster/cluster.h"
 #include "tools/cli/commands/explain/likely_turn.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -24,6 +23,7 @@
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/loading/named_run.h"
 #include "tools/cli/runner/options/report_files.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -370,7 +370,7 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
     ExplainWishes const options = read_options(arguments);
     RerunBudget budget;
     if (!arguments.budget.empty())
-        budget.most_ms = (read_time("--budget", arguments.budget) - sim::Instant{}).ms();
+        budget.most_ms = (read_time("--time-budget", arguments.budget) - sim::Instant{}).ms();
     ExplainedRun start = read_start(arguments);
     ExplainReport report;
     report.flaw = start.flaw;
@@ -402,7 +402,7 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
     for (std::string const& omission : budget.omissions)
         fmt::print(stderr,
                    "odradek: the search ended without determining {}; use {} to search longer\n",
-                   omission, budget.most_ms ? "a larger --budget" : "--budget 60s");
+                   omission, budget.most_ms ? "a larger --time-budget" : "--time-budget 60s");
     fmt::print(stderr, "repeat: {}\n", report.repeat);
     if (!options.reports.empty())
         report::write_reports(options.reports,
@@ -470,12 +470,10 @@ static void explain_options(Options& options, ExplainArguments& a)
                            "(default: 10) by reseeding there, and show which step raised it most.");
     options.value("--branches", a.branches, "N",
                   "Try N random continuations at each point of --likelihood (default: 10).");
-    options.value("--budget", a.budget, "TIME",
-                  "Stop searching for causes after this time, for example 60s (default: after 30 "
+    options.time_budget(
+        a.budget, "Stop searching for causes after this time, for example 60s (default: after 30 "
                   "to 200 reruns, fewer for longer runs).");
-    options.value(
-        "--jobs", a.jobs, "N",
-        "Run N simulations in parallel (default: one per core). The output is the same for any N.");
+    options.jobs(a);
     options.value("--format", a.format, "text|json|dot",
                   "Select the output format (default: text); dot is for Graphviz.");
     add_reports(options, a.reports);

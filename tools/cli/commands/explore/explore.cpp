@@ -11,7 +11,6 @@
 #include "tools/cli/commands/explore/output/formats.h"
 #include "tools/cli/commands/explore/output/text.h"
 #include "tools/cli/commands/explore/space/features.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
@@ -19,6 +18,7 @@
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/chosen_variants.h"
 #include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli::explore {
 

@@ -13,10 +13,10 @@
 #include "tools/cli/commands/kafka/described_quotas.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -319,6 +319,13 @@ static void kafka_configs_options(Options& options, EntityArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_configs_verb() { return {kafka_configs_options, kafka_configs}; }
+Verb kafka_configs_verb()
+{
+    return {kafka_configs_options, kafka_configs,
+            "Examples:\n"
+            "  odradek kafka-configs --describe --topic orders --run out/x/latest\n"
+            "  odradek kafka-configs --describe --group billing --all --run out/x/latest\n"
+            "  odradek kafka-configs --describe --broker 1 --all --run out/x/latest\n"};
+}
 
 }  // namespace odradek::cli

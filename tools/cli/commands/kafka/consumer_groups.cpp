@@ -17,10 +17,10 @@
 #include "tools/cli/commands/kafka/consumer_groups_arguments.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -483,6 +483,15 @@ static void kafka_consumer_groups_options(Options& options, ConsumerGroupsArgume
     add_run_folder(options, a);
 }
 
-Verb kafka_consumer_groups_verb() { return {kafka_consumer_groups_options, kafka_consumer_groups}; }
+Verb kafka_consumer_groups_verb()
+{
+    return {kafka_consumer_groups_options, kafka_consumer_groups,
+            "Examples:\n"
+            "  odradek kafka-consumer-groups --list --run out/x/latest\n"
+            "  odradek kafka-consumer-groups --describe --group billing --run out/x/latest "
+            "--at 30s\n"
+            "  odradek kafka-consumer-groups --reset-offsets --group billing --all-topics "
+            "--shift-by -10 --run out/x/latest\n"};
+}
 
 }  // namespace odradek::cli

@@ -10,9 +10,9 @@
 #include "model/base/text/civil_date.h"
 #include "tools/cli/commands/kafka/perf_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 

@@ -10,11 +10,11 @@
 #include "tools/cli/commands/kafka/reassignment_json.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -81,6 +81,19 @@ static void kafka_delete_records_options(Options& options, DeletionArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_delete_records_verb() { return {kafka_delete_records_options, kafka_delete_records}; }
+Verb kafka_delete_records_verb()
+{
+    return {kafka_delete_records_options, kafka_delete_records,
+            "Example:\n"
+            "  echo "
+            "'{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"offset\":100}],"
+            "\"version\":1}' \\\n"
+            "      > offsets.json\n"
+            "  odradek kafka-delete-records --offset-json-file offsets.json \\\n"
+            "      --run out/x/latest --at 35s\n"
+            "\n"
+            "The command replays the saved run up to the --at time, sends the request to the\n"
+            "leaders and waits for the responses. The run folder is not modified.\n"};
+}
 
 }  // namespace odradek::cli

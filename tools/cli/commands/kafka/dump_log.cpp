@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "tools/cli/commands/kafka/log_dump.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 

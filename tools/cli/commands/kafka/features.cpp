@@ -10,10 +10,10 @@
 #include "model/cluster/situation.h"
 #include "model/kafka/metadata/supported_features.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 

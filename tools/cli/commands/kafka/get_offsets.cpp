@@ -17,10 +17,10 @@
 #include "model/scenario/extensions.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -264,6 +264,16 @@ static void kafka_get_offsets_options(Options& options, OffsetsArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_get_offsets_verb() { return {kafka_get_offsets_options, kafka_get_offsets}; }
+Verb kafka_get_offsets_verb()
+{
+    return {kafka_get_offsets_options, kafka_get_offsets,
+            "Examples:\n"
+            "  odradek kafka-get-offsets --topic orders --run out/x/latest --at 35s\n"
+            "  odradek kafka-get-offsets --topic-partitions orders:0-2 --time earliest \\\n"
+            "      --run out/x/latest\n"
+            "\n"
+            "The command replays the saved run up to the --at time and queries the leaders.\n"
+            "Partitions without a matching offset are omitted.\n"};
+}
 
 }  // namespace odradek::cli

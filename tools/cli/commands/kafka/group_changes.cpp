@@ -18,12 +18,12 @@
 #include "tools/cli/commands/kafka/consumer_groups_arguments.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/csv_line.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 

@@ -13,11 +13,11 @@
 #include "tools/cli/commands/kafka/reassignment_json.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -195,6 +195,15 @@ static void kafka_leader_election_options(Options& options, ElectionArguments& a
     add_run_folder(options, a);
 }
 
-Verb kafka_leader_election_verb() { return {kafka_leader_election_options, kafka_leader_election}; }
+Verb kafka_leader_election_verb()
+{
+    return {kafka_leader_election_options, kafka_leader_election,
+            "Example:\n"
+            "  odradek kafka-leader-election --election-type preferred \\\n"
+            "      --all-topic-partitions --run out/x/latest --at 35s\n"
+            "\n"
+            "The command replays the saved run up to the --at time, sends the request to the\n"
+            "controller and waits for the response. The run folder is not modified.\n"};
+}
 
 }  // namespace odradek::cli

@@ -12,10 +12,10 @@
 #include "model/base/messages/describe_log_dirs.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -150,6 +150,12 @@ static void kafka_log_dirs_options(Options& options, LogDirsArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_log_dirs_verb() { return {kafka_log_dirs_options, kafka_log_dirs}; }
+Verb kafka_log_dirs_verb()
+{
+    return {kafka_log_dirs_options, kafka_log_dirs,
+            "Example:\n"
+            "  odradek kafka-log-dirs --describe --broker-list 1,2 --topic-list orders \\\n"
+            "      --run out/x/latest --at 35s\n"};
+}
 
 }  // namespace odradek::cli

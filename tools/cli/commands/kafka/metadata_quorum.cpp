@@ -13,10 +13,10 @@
 #include "model/kafka/log/meta_properties.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -241,6 +241,12 @@ static void kafka_metadata_quorum_options(Options& options, QuorumArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_metadata_quorum_verb() { return {kafka_metadata_quorum_options, kafka_metadata_quorum}; }
+Verb kafka_metadata_quorum_verb()
+{
+    return {kafka_metadata_quorum_options, kafka_metadata_quorum,
+            "Examples:\n"
+            "  odradek kafka-metadata-quorum describe --status --run out/x/latest\n"
+            "  odradek kafka-metadata-quorum describe --replication --run out/x/latest\n"};
+}
 
 }  // namespace odradek::cli

@@ -11,9 +11,9 @@
 #include "model/base/observations/clients.h"
 #include "model/client/producer/perf_report.h"
 #include "tools/cli/commands/kafka/perf_cluster.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 

@@ -15,11 +15,11 @@
 #include "tools/cli/commands/kafka/reassignment_json.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -463,7 +463,11 @@ static void kafka_reassign_partitions_options(Options& options, ReassignmentArgu
 
 Verb kafka_reassign_partitions_verb()
 {
-    return {kafka_reassign_partitions_options, kafka_reassign_partitions};
+    return {kafka_reassign_partitions_options, kafka_reassign_partitions,
+            "Examples:\n"
+            "  odradek kafka-reassign-partitions --list --run out/x/latest --at 35s\n"
+            "  odradek kafka-reassign-partitions --verify \\\n"
+            "      --reassignment-json-file moves.json --run out/x/latest\n"};
 }
 
 }  // namespace odradek::cli

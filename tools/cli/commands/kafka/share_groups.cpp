@@ -14,10 +14,10 @@
 #include "sim/trace/one_line.h"
 #include "tools/cli/commands/kafka/consumer_groups_arguments.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli::share_groups {
 

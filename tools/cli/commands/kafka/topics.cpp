@@ -10,10 +10,10 @@
 #include "tools/cli/commands/kafka/described_configs.h"
 #include "tools/cli/commands/kafka/saved_cluster.h"
 #include "tools/cli/commands/kafka/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -287,6 +287,14 @@ static void kafka_topics_options(Options& options, TopicsArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_topics_verb() { return {kafka_topics_options, kafka_topics}; }
+Verb kafka_topics_verb()
+{
+    return {kafka_topics_options, kafka_topics,
+            "Example:\n"
+            "  odradek run x.json --out out\n"
+            "  odradek kafka-topics --describe --run out/x/latest --at 10.2s\n"
+            "\n"
+            "The command replays the saved run up to the --at time.\n"};
+}
 
 }  // namespace odradek::cli

@@ -12,12 +12,12 @@
 #include "tools/cli/commands/museum/text.h"
 #include "tools/cli/commands/museum/tournament_report.h"
 #include "tools/cli/commands/museum/visits_report.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/options/report_files.h"
+#include "tools/cli/runner/options/verb.h"
 #include "tools/cli/runner/runs/all_runs.h"
 #include "tools/cli/runner/runs/campaign_runner.h"
 #include "tools/cli/runner/runs/entry_points.h"
@@ -329,6 +329,15 @@ static void museum_options(Options& options, MuseumArguments& a)
     options.exit_code_style(a);
 }
 
-Verb museum_verb() { return {museum_options, museum}; }
+Verb museum_verb()
+{
+    return {museum_options, museum,
+            "Examples:\n  odradek museum list\n  odradek museum run truncation-high-watermark "
+            "--until-caught\n  odradek museum run --all --seeds 100\n\nAn exhibit is a scenario "
+            "that reproduces a bug by changing a protocol switch,\nfeature or setting. The bug "
+            "is caught when a run violates one of the exhibit's\ninvariants. With the fix, the "
+            "same seeds must pass.\nExit codes: 0 the bug is caught and the fix passes; 1 the "
+            "bug is missed or the\nfix fails; otherwise the same as for `run`.\n"};
+}
 
 }  // namespace odradek::cli

@@ -8,7 +8,6 @@
 
 #include "model/base/config/values.h"
 #include "sim/trace/one_line.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/importer/input/input_error.h"
@@ -20,6 +19,7 @@
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 

@@ -9,10 +9,10 @@
 
 #include "model/base/config/keys.h"
 #include "model/base/text/spelling.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -222,6 +222,12 @@ static void configs_options(Options& options, ConfigsArguments& a)
     options.format(a);
 }
 
-Verb configs_verb() { return {configs_options, configs}; }
+Verb configs_verb()
+{
+    return {configs_options, configs,
+            "Examples:\n"
+            "  odradek configs min.insync.replicas\n"
+            "  odradek configs --scope producer --kafka 3.9\n"};
+}
 
 }  // namespace odradek::cli

@@ -6,7 +6,6 @@
 #include <nlohmann/json.hpp>
 
 #include "model/scenario/reader.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/json_text.h"
@@ -14,6 +13,7 @@
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/gallery.h"
 #include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -148,6 +148,13 @@ static void examples_options(Options& options, ExamplesArguments& a)
                   "Set the output format of the list (default: text).");
 }
 
-Verb examples_verb() { return {examples_options, examples}; }
+Verb examples_verb()
+{
+    return {examples_options, examples,
+            "Examples:\n"
+            "  odradek examples\n"
+            "  odradek examples copy leader-crash\n"
+            "  odradek run leader-crash --story\n"};
+}
 
 }  // namespace odradek::cli

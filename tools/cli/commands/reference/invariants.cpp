@@ -8,12 +8,12 @@
 #include "model/base/catalog/laws.h"
 #include "model/base/catalog/vocabulary.h"
 #include "model/base/text/spelling.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/exhibits.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -180,6 +180,12 @@ void invariants_options(Options& options, InvariantsArguments& a)
 
 }  // namespace
 
-Verb invariants_verb() { return {invariants_options, print_invariants}; }
+Verb invariants_verb()
+{
+    return {invariants_options, print_invariants,
+            "Examples:\n"
+            "  odradek invariants\n"
+            "  odradek invariants lost-write\n"};
+}
 
 }  // namespace odradek::cli

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "model/scenario/reader.h"
-#include "tools/cli/commands/verbs.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 

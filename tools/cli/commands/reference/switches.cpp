@@ -12,12 +12,12 @@
 
 #include "model/base/text/spelling.h"
 #include "model/base/versions/version.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/exhibits.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 

@@ -5,13 +5,13 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/trace/one_line.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -112,6 +112,10 @@ static void validate_options(Options& options, ScenarioArguments& a)
     options.color(a);
 }
 
-Verb validate_verb() { return {validate_options, validate}; }
+Verb validate_verb()
+{
+    return {validate_options, validate,
+            "Exit codes: 0 valid, possibly with warnings; 65 invalid; 74 I/O error.\n"};
+}
 
 }  // namespace odradek::cli

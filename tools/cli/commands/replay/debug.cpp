@@ -12,10 +12,10 @@
 #include "sim/ensure.h"
 #include "tools/cli/commands/replay/debug_session.h"
 #include "tools/cli/commands/replay/narrow_text.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/typed_line.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -125,6 +125,14 @@ static void debug_options(Options& options, DebugArguments& a)
     options.quiet(a, "warnings or hints");
 }
 
-Verb debug_verb() { return {debug_options, debug}; }
+Verb debug_verb()
+{
+    return {debug_options, debug,
+            "Examples:\n"
+            "  odradek debug x.json --seed 7\n"
+            "  printf 'run 20s\\nstep\\nwhy\\nshow orders-0\\n' | odradek debug x.json\n"
+            "\n"
+            "Type `help` at the prompt to list commands. Arrow keys recall earlier ones.\n"};
+}
 
 }  // namespace odradek::cli

@@ -13,7 +13,6 @@
 #include <nlohmann/json.hpp>
 
 #include "model/cluster/cluster.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
@@ -21,6 +20,7 @@
 #include "tools/cli/report/written_reports.h"
 #include "tools/cli/runner/loading/named_run.h"
 #include "tools/cli/runner/options/report_files.h"
+#include "tools/cli/runner/options/verb.h"
 #include "tools/cli/runner/results/outcome_figures.h"
 #include "tools/cli/runner/runs/causes.h"
 #include "tools/cli/runner/runs/lockstep.h"
@@ -404,6 +404,15 @@ static void diff_options(Options& options, DiffArguments& a)
     options.quiet(a, "warnings or hints");
 }
 
-Verb diff_verb() { return {diff_options, diff}; }
+Verb diff_verb()
+{
+    return {diff_options, diff,
+            "Examples:\n"
+            "  odradek diff x.json --seed 7 --seed 8\n"
+            "  odradek diff x.json --set-right /run/kafka=3.9\n"
+            "  odradek diff out/x/latest 'odradek run x.json --seed 7'\n"
+            "\n"
+            "Exit codes: 0 the runs are identical; 1 they differ; otherwise as for `run`.\n"};
+}
 
 }  // namespace odradek::cli

@@ -13,7 +13,6 @@
 
 #include "model/cluster/cluster.h"
 #include "tools/cli/commands/replay/program_change.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
@@ -21,6 +20,7 @@
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/more_steps.h"
 #include "tools/cli/runner/loading/named_run.h"
+#include "tools/cli/runner/options/verb.h"
 #include "tools/cli/runner/results/outcome_figures.h"
 #include "tools/cli/runner/results/result_json.h"
 #include "tools/cli/runner/results/result_text.h"
@@ -438,6 +438,17 @@ static void replay_options(Options& options, ReplayArguments& a)
     options.exit_code_style(a);
 }
 
-Verb replay_verb() { return {replay_options, replay}; }
+Verb replay_verb()
+{
+    return {replay_options, replay,
+            "Examples:\n"
+            "  odradek replay out/x/latest\n"
+            "  odradek replay 'odradek run x.json --seed 7' --until 20s --story\n"
+            "  odradek replay out/x/latest --until 20s \\\n"
+            "      --then '{\"do\":\"crash\",\"target\":\"leader:orders-0\",\"for\":\"5s\"}'\n"
+            "  odradek replay out/x/latest --set /workloads/payments/config/acks=all\n"
+            "\n"
+            "Exit codes: 3 the replay differs from the saved run; otherwise as for `run`.\n"};
+}
 
 }  // namespace odradek::cli

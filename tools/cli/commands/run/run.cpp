@@ -9,7 +9,6 @@
 #include <fmt/format.h>
 
 #include "tools/cli/commands/run/reckoning.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
@@ -23,6 +22,7 @@
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/loading/named_run.h"
 #include "tools/cli/runner/options/report_files.h"
+#include "tools/cli/runner/options/verb.h"
 #include "tools/cli/runner/results/result_json.h"
 #include "tools/cli/runner/results/story_choice.h"
 #include "tools/cli/runner/results/summary.h"
@@ -323,6 +323,15 @@ static ExitCode run(RunArguments const& arguments)
     return run_as_told(with_file_after_share(arguments));
 }
 
-Verb run_verb() { return {run_options, run}; }
+Verb run_verb()
+{
+    return {run_options, run,
+            "Examples:\n  odradek run leader-crash --story\n  odradek run leader-crash --seeds "
+            "1..200 --jobs 8\n  odradek run x.json --set /run/duration=60s --out out\n\nThe "
+            "result goes to stdout and everything else to stderr. The last line on stderr\nis a "
+            "command that repeats the run.\nExit codes: 0 passed; 1 failed; 2 inconclusive; 3 "
+            "not deterministic;\n64 usage error; 65 invalid scenario; 70 internal error; 71 out "
+            "of memory;\n74 I/O error; 130 interrupted.\n"};
+}
 
 }  // namespace odradek::cli

@@ -7,10 +7,10 @@
 
 #include "sim/storage/posix_verify.h"
 #include "sim/storage/storage.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 

@@ -22,7 +22,6 @@
 #include "tools/cli/commands/shrink/report.h"
 #include "tools/cli/commands/shrink/shrinking.h"
 #include "tools/cli/commands/shrink/words.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -31,6 +30,7 @@
 #include "tools/cli/report/explanation/breach.h"
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/loading/named_run.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -241,7 +241,8 @@ static ExitCode shrink(ShrinkArguments const& arguments)
     unsigned const jobs = read_jobs(arguments.jobs);
     Shrinking::Plan plan{jobs, std::nullopt, arguments.quiet};
     if (!arguments.budget.empty())
-        plan.budget_ms = (read_time("--budget", arguments.budget) - sim::Instant{}).ns / 1'000'000;
+        plan.budget_ms =
+            (read_time("--time-budget", arguments.budget) - sim::Instant{}).ns / 1'000'000;
     Beginning start = read_beginning(arguments);
     for (std::string const& file : {arguments.output, arguments.doctest})
         if (!file.empty())
@@ -280,10 +281,11 @@ static ExitCode shrink(ShrinkArguments const& arguments)
                           : shrunk_text(shrunk, Paint{shows_color(arguments.color, stdout)}));
     std::fflush(stdout);
     if (shrinking.out_of_time() && !arguments.quiet)
-        fmt::print(stderr,
-                   "odradek: the time budget of {} expired; a larger --budget may give a smaller "
-                   "scenario\n",
-                   arguments.budget);
+        fmt::print(
+            stderr,
+            "odradek: the time budget of {} expired; a larger --time-budget may give a smaller "
+            "scenario\n",
+            arguments.budget);
     return interrupted_flag() ? ExitCode::interrupted : ExitCode::held;
 }
 
@@ -299,18 +301,16 @@ static void shrink_options(Options& options, ShrinkArguments& a)
                   "Enable a known bug (see `odradek museum list`). FILE is then optional.");
     options.value("--violation", a.violation, "NAME",
                   "Preserve this violation if the run has several (default: the first one).");
-    options.value("-o,--output", a.output, "FILE",
+    options.value("-o,--out,--output", a.output, "FILE",
                   "Write the reduced scenario to this file instead of stdout.");
     options.value("--doctest", a.doctest, "FILE",
                   "Also write a C++ regression test that fails while the violation occurs.");
     options.flag("--as-it-was", a.as_it_was,
                  "Convert the run's random faults to explicit timeline steps, without shrinking.");
-    options.value("--budget", a.budget, "TIME",
-                  "Stop after this much wall-clock time, such as 60s, and keep the smallest "
-                  "scenario so far.");
-    options.value(
-        "--jobs", a.jobs, "N",
-        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
+    options.time_budget(a.budget,
+                        "Stop after this much wall-clock time, such as 60s, and keep the smallest "
+                        "scenario so far.");
+    options.jobs(a);
     add_program_options(options, a.programs, a);
     options.lenient_config(a);
     options.format(a);

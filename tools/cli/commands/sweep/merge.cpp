@@ -11,7 +11,6 @@
 
 #include <fmt/format.h>
 
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/report/campaign/formats.h"
@@ -20,6 +19,7 @@
 #include "tools/cli/runner/campaign/guided/finding_files.h"
 #include "tools/cli/runner/campaign/test_details.h"
 #include "tools/cli/runner/folders/folder.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -219,6 +219,13 @@ static void merge_options(Options& options, SweepArguments& a)
     add_result(options, a);
 }
 
-Verb merge_verb() { return {merge_options, merge}; }
+Verb merge_verb()
+{
+    return {merge_options, merge,
+            "Example:\n  odradek merge shard-1 shard-2 shard-3 --out all\n\nThe merged result "
+            "is the same as if one machine had run the whole sweep. If a\nshard is missing or "
+            "incomplete, the command names it, reports the available\nruns, and exits with 2 "
+            "unless one of them failed.\n"};
+}
 
 }  // namespace odradek::cli

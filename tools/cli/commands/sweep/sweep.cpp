@@ -6,13 +6,13 @@
 #include <utility>
 
 #include "tools/cli/commands/sweep/search_executor.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/report/campaign/command.h"
 #include "tools/cli/report/campaign/output.h"
 #include "tools/cli/runner/campaign/folder.h"
 #include "tools/cli/runner/campaign/plan.h"
 #include "tools/cli/runner/campaign/simulation_executor.h"
+#include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
 
@@ -91,6 +91,18 @@ static void sweep_options(Options& options, SweepArguments& a)
                   "and compare every event.");
 }
 
-Verb sweep_verb() { return {sweep_options, sweep}; }
+Verb sweep_verb()
+{
+    return {sweep_options, sweep,
+            "Examples:\n  odradek sweep scenarios/chaos --seeds 1..1000 --out night\n  odradek "
+            "sweep x.json --set '/run/kafka=[3.9,4.4]' --seeds 50 --keep-going\n  odradek sweep "
+            "chaos --seeds 100000 --time-budget 10m --report junit=sweep.xml\n  odradek sweep "
+            "chaos --seeds 10000 --shard 3/8 --out shard-3\n\nA sweep reports each failure with "
+            "a command that repeats it, and any `sometimes`\ncondition that no run reached. It "
+            "stops at the first failure unless you pass\n--keep-going. With --out, the same "
+            "command resumes an interrupted sweep; a\ndifferent sweep needs --replace to use "
+            "that folder.\nExit codes are the same as for `run`. An incomplete sweep never "
+            "exits with 0.\n"};
+}
 
 }  // namespace odradek::cli

@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "tools/cli/commands/test/program_executor.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/supervisor/supervisor.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
@@ -16,6 +15,7 @@
 #include "tools/cli/runner/campaign/folder.h"
 #include "tools/cli/runner/folders/folder.h"
 #include "tools/cli/runner/folders/folder_mark.h"
+#include "tools/cli/runner/options/verb.h"
 #include "tools/cli/runner/runs/determinism.h"
 
 namespace odradek::cli {
@@ -113,6 +113,18 @@ void test_options(Options& options, SweepArguments& a)
 
 }  // namespace
 
-Verb test_verb() { return {test_options, test_programs}; }
+Verb test_verb()
+{
+    return {test_options, test_programs,
+            "Examples:\n"
+            "  odradek test chaos.json --seeds 1..50 -- python3 billing.py\n"
+            "  odradek test chaos.json --instances 2 -- ./billing --brokers '{bootstrap}'\n"
+            "  odradek test chaos.json --real-time --env DB_URL --check ./audit -- ./billing\n"
+            "\n"
+            "The program finds the cluster in KAFKA_BOOTSTRAP_SERVERS. Each failure is run\n"
+            "again, and counts even if it does not repeat. Earlier results are never reused.\n"
+            "Programs run with your permissions: this is not a security sandbox.\n"
+            "Exit codes are the same as for `run`.\n"};
+}
 
 }  // namespace odradek::cli

@@ -8,12 +8,12 @@
 #include <fmt/format.h>
 
 #include "tools/cli/commands/tune/table.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/options/verb.h"
 #include "tools/cli/runner/runs/campaign_runner.h"
 #include "tools/cli/runner/trials/read_for_trial.h"
 

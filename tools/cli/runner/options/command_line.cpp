@@ -234,9 +234,10 @@ std::vector<VerbInfo> describe_commands(std::vector<Verb> const& verbs)
 {
     Line const line(verbs);
     std::vector<VerbInfo> commands{info_of(line.app, {})};
-    for (CLI::App const* verb : line.app.get_subcommands({})) {
-        commands.push_back(info_of(*verb, verb->get_name()));
-        commands.back().takes_program = line.program_commands.at(verb->get_name()) != nullptr;
+    for (Verb const& verb : verbs) {
+        commands.push_back(info_of(*line.app.get_subcommand(verb.name), verb.name));
+        commands.back().takes_program = line.program_commands.at(verb.name) != nullptr;
+        commands.back().examples = verb.examples;
     }
     return commands;
 }

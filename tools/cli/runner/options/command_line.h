@@ -32,6 +32,7 @@ struct VerbInfo {
     std::string doc;
     std::vector<OptionInfo> options;
     bool takes_program{false};  // After `--`.
+    std::string examples{};
 };
 
 // The program first, then its verbs in the order of the help.

@@ -17,8 +17,9 @@ struct Verb {
     using Deed = std::function<ExitCode()>;
 
     template <class Arguments>
-    Verb(void (*options)(Options&, Arguments&), ExitCode (*perform)(Arguments const&))
-        : declare([options, perform](Options& behind) -> Deed {
+    Verb(void (*options)(Options&, Arguments&), ExitCode (*perform)(Arguments const&),
+         char const* usage = "")
+        : examples(usage), declare([options, perform](Options& behind) -> Deed {
               auto const typed = std::make_shared<Arguments>();
               options(behind, *typed);
               return [perform, typed] { return perform(*typed); };
@@ -30,6 +31,7 @@ struct Verb {
 
     char const* name{""};
     char const* doc{""};
+    char const* examples{""};    // The end of its help.
     char const* group{""};       // Its heading in the help.
     void (*prepare)(){nullptr};  // Called before its arguments are parsed.
     std::function<Deed(Options&)> declare;
