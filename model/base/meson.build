@@ -1,3 +1,4 @@
+subdir('assignors')
 subdir('catalog')
 subdir('config')
 subdir('messages')

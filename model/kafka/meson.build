@@ -1,4 +1,3 @@
-subdir('assignors')
 subdir('broker')
 subdir('controller')
 subdir('coordinator')

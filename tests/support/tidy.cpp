@@ -473,7 +473,7 @@ void check_banned_calls(Source const& source, Findings& findings)
 void check_client_origin(Source const& source, Findings& findings)
 {
     static std::vector<std::string_view> const servers = {
-        "model/kafka/assignors/",   "model/kafka/broker/",      "model/kafka/controller/",
+        "model/base/assignors/",   "model/kafka/broker/",      "model/kafka/controller/",
         "model/kafka/coordinator/", "model/kafka/group/",       "model/kafka/kraft/",
         "model/base/messages/",     "model/kafka/metadata/",    "model/kafka/zk/migration/",
         "model/kafka/replica/",     "model/kafka/server/",      "model/kafka/share/",

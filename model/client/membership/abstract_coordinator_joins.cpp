@@ -3,12 +3,12 @@
 // ConsumerCoordinator (onJoinPrepare, onJoinComplete).
 #include <algorithm>
 
+#include "model/base/assignors/assignor.h"
 #include "model/base/observations/groups.h"
 #include "model/client/consumer/partition_sets.h"
 #include "model/client/membership/abstract_coordinator.h"
 #include "model/client/membership/commit_request_manager.h"
 #include "model/client/membership/coordinator_request_manager.h"
-#include "model/kafka/assignors/assignor.h"
 
 namespace odradek::kafka {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "model/base/assignors/assignor.h"
 #include "model/base/words/consumer.h"
-#include "model/kafka/assignors/assignor.h"
 
 namespace odradek::kafka {
 

@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "model/base/assignors/server_assignor.h"
 #include "model/base/text/name_pattern.h"
 #include "model/base/words/group.h"
-#include "model/kafka/assignors/server_assignor.h"
 #include "model/kafka/group/consumer_group_reconciliation.h"
 #include "model/kafka/group/consumer_group_records.h"
 #include "model/kafka/group/group_metadata.h"

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/assignors/server_assignor.h"
 #include "model/base/process/draw_uuid.h"
-#include "model/kafka/assignors/server_assignor.h"
 #include "model/kafka/group/classic_groups.h"
 #include "model/kafka/group/consumer_group_records.h"
 #include "model/kafka/group/group_metadata.h"

@@ -1,6 +1,6 @@
 // Assignors, held against what Kafka's own tests expect: RangeAssignorTest, RoundRobinAssignorTest,
 // AbstractStickyAssignorTest, StickyAssignorTest, CooperativeStickyAssignorTest.
-#include "model/kafka/assignors/assignor.h"
+#include "model/base/assignors/assignor.h"
 
 #include <doctest/doctest.h>
 

@@ -1,7 +1,7 @@
 // The coordinator's assignors, held against what Kafka's own tests expect
 // (OptimizedUniformAssignmentBuilderTest, UniformHeterogeneousAssignmentBuilderTest,
 // RangeAssignorTest) and against what must be true of any group.
-#include "model/kafka/assignors/server_assignor.h"
+#include "model/base/assignors/server_assignor.h"
 
 #include <doctest/doctest.h>
 

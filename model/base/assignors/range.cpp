@@ -5,7 +5,7 @@
 #include <map>
 #include <numeric>
 
-#include "model/kafka/assignors/subscriptions.h"
+#include "model/base/assignors/subscriptions.h"
 
 namespace odradek::kafka {
 

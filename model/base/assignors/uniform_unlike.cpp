@@ -6,7 +6,7 @@
 #include <map>
 #include <utility>
 
-#include "model/kafka/assignors/server_assignor.h"
+#include "model/base/assignors/server_assignor.h"
 
 namespace odradek::kafka {
 

@@ -1,4 +1,4 @@
-#include "model/kafka/assignors/subscriptions.h"
+#include "model/base/assignors/subscriptions.h"
 
 #include <algorithm>
 #include <map>

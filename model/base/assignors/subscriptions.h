@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/kafka/assignors/assignor.h"
+#include "model/base/assignors/assignor.h"
 
 namespace odradek::kafka {
 

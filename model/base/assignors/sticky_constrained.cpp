@@ -4,7 +4,7 @@
 #include <deque>
 #include <utility>
 
-#include "model/kafka/assignors/sticky.h"
+#include "model/base/assignors/sticky.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

@@ -1,4 +1,4 @@
-#include "model/kafka/assignors/server_assignor.h"
+#include "model/base/assignors/server_assignor.h"
 
 #include <algorithm>
 #include <tuple>

@@ -15,8 +15,8 @@
 #include <string_view>
 #include <vector>
 
+#include "model/base/assignors/assignor.h"
 #include "model/base/protocol/types.h"
-#include "model/kafka/assignors/assignor.h"
 
 namespace odradek::kafka {
 

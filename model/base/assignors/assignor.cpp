@@ -1,4 +1,4 @@
-#include "model/kafka/assignors/assignor.h"
+#include "model/base/assignors/assignor.h"
 
 namespace odradek::kafka {
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "model/kafka/assignors/sticky.h"
+#include "model/base/assignors/sticky.h"
 
 namespace odradek::kafka {
 

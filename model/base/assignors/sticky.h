@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "model/kafka/assignors/subscriptions.h"
+#include "model/base/assignors/subscriptions.h"
 
 namespace odradek::kafka {
 

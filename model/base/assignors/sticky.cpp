@@ -1,4 +1,4 @@
-#include "model/kafka/assignors/sticky.h"
+#include "model/base/assignors/sticky.h"
 
 #include <algorithm>
 #include <numeric>

@@ -3,7 +3,7 @@
 // UniformHomogeneousAssignmentBuilder; KAFKA-18688.
 #include <algorithm>
 
-#include "model/kafka/assignors/server_assignor.h"
+#include "model/base/assignors/server_assignor.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
