@@ -161,60 +161,32 @@ TEST_CASE("includes go downward only")
         tidy::check_include_directions);
 }
 
-TEST_CASE("inside model, a part includes only parts below it")
+TEST_CASE("a folder includes only folders of lower layers")
 {
+    auto const row = [](std::string const& from, std::string const& to, std::string const& says) {
+        return Row{from + "/a.cpp", "#include \"" + to + "/b.h\"", says};
+    };
     judge(
         {
-            {"model/base/record/record.h", "#include \"model/base/protocol/types.h\"", ""},
-            {"model/base/protocol/types.h", "#include \"model/base/record/record.h\"",
-             "protocol includes record"},
-            {"model/base/messages/fetch.h", "#include \"model/base/record/record.h\"", ""},
-            {"model/base/messages/fetch.h", "#include \"model/kafka/log/log.h\"",
-             "messages includes log"},
-            {"model/kafka/log/log.cpp", "#include \"model/kafka/log/segment.h\"", ""},
-            {"model/kafka/replica/leader.cpp", "#include \"model/kafka/log/log.h\"", ""},
-            {"model/kafka/metadata/image.h", "#include \"model/broker.h\"",
-             "metadata includes broker"},
-            {"model/kafka/controller/controller.cpp", "#include \"model/kafka/metadata/image.h\"",
-             ""},
-            {"model/broker.cpp", "#include \"model/kafka/replica/leader.h\"", ""},
-            {"model/kafka/broker/routes.cpp", "#include \"model/kafka/controller/controller.h\"",
-             ""},
-            {"model/broker.cpp", "#include \"model/cluster.h\"", "broker includes cluster"},
-            {"model/cluster.cpp", "#include \"model/scenario/scenario.h\"", ""},
-            {"model/scenario_json.cpp", "#include \"model/cluster.h\"",
-             "scenario includes cluster"},
-            {"model/config_table.cpp", "#include \"model/base/versions/version.h\"", ""},
-            {"model/base/messages/alter_partition.h", "#include \"model/base/metadata/records.h\"",
-             ""},
-            {"model/base/messages/fetch.h", "#include \"model/kafka/metadata/image.h\"",
-             "messages includes metadata"},
-            {"model/check/history.h", "#include \"model/base/process/names.h\"", ""},
-            {"model/check/history.h", "#include \"model/cluster/process.h\"",
-             "check includes cluster"},
-            {"model/base/process/names.h", "#include \"model/cluster/process.h\"",
-             "cluster/names includes cluster"},
-            {"model/gadget.h", "#include \"model/base/protocol/types.h\"",
-             "gadget.h:0: has no place in the order"},
-        },
-        tidy::check_include_directions);
-}
-
-TEST_CASE("no role includes another role, and no role knows its judges")
-{
-    judge(
-        {
-            {"model/kafka/replica/leader.cpp", "#include \"model/kafka/replica/isr.h\"", ""},
-            {"model/client/producer/producer.cpp", "#include \"model/kafka/replica/leader.h\"",
-             "role client includes role replica"},
-            {"model/kafka/controller/controller.cpp", "#include \"model/kafka/group/group.h\"",
-             "role controller includes role group"},
-            {"model/kafka/replica/leader.cpp", "#include \"model/check/laws.h\"",
-             "replica includes check"},
-            {"model/broker.cpp", "#include \"model/check/laws.h\"", "broker includes check"},
-            {"model/cluster.cpp", "#include \"model/check/laws.h\"", ""},
-            {"model/check/durability.cpp", "#include \"model/kafka/log/log.h\"", ""},
-            {"tools/cli/commands/run/run.cpp", "#include \"model/check/laws.h\"", ""},
+            row("model/base/record", "model/base/protocol", ""),
+            row("model/base/config", "model/base/versions", ""),
+            row("model/base/protocol", "model/base/record", "protocol includes record"),
+            row("model/base/messages", "model/kafka/log", "base includes kafka"),
+            row("model/kafka/replica/fetch", "model/kafka/replica", ""),
+            row("model/kafka/broker", "model/kafka/controller", ""),
+            row("model/kafka/metadata", "model/kafka/broker", "metadata includes broker"),
+            row("model/kafka/group", "model/kafka/replica", "role group includes role replica"),
+            row("model/client", "model/kafka/replica", "client includes kafka"),
+            row("model/kafka/replica", "model/check", "kafka includes check"),
+            row("model/check", "model/kafka/log", ""),
+            row("model/check", "model/cluster", "check includes cluster"),
+            row("model/gadget", "model/base/protocol", "is in no layer"),
+            row("tools/cli/runner/runs", "tools/cli/output", ""),
+            row("tools/cli/host", "tools/cli/output", "host includes output"),
+            row("tools/cli/runner/runs", "tools/cli/commands/run", "runner includes commands"),
+            row("tools/cli/commands/run/part", "tools/cli/commands/run", ""),
+            row("tools/cli/commands/run", "tools/cli/commands", ""),
+            row("tools/cli/commands/test", "tools/cli/commands/run", "test includes run"),
         },
         tidy::check_include_directions);
 }
@@ -373,23 +345,19 @@ TEST_CASE("no name is a hiding place")
     CHECK(findings.size() == 3);
 }
 
-TEST_CASE("a source or a scenario that no meson.build lists is found")
+TEST_CASE("a source that no meson.build lists is found")
 {
     std::vector<tidy::Source> const builds = {
         {"sim/meson.build", "  'time.cpp',\n"},
-        {"tests/meson.build", "  'sim/time_test.cpp',\n  ['replication/leader-crash.json', 60],\n"},
-        {"tools/bench/meson.build", "  '../../scenarios/scale/thousand-brokers.json',\n"},
+        {"tests/meson.build", "  'sim/time_test.cpp',\n"},
     };
     tidy::Findings findings;
     tidy::check_is_listed("sim/time.cpp", builds, findings);
     tidy::check_is_listed("tests/sim/time_test.cpp", builds, findings);
-    tidy::check_is_listed("scenarios/replication/leader-crash.json", builds, findings);
-    tidy::check_is_listed("scenarios/scale/thousand-brokers.json", builds, findings);
     CHECK(findings.empty());
     tidy::check_is_listed("model/time.cpp", builds, findings);
-    tidy::check_is_listed("scenarios/replication/split.json", builds, findings);
-    REQUIRE(findings.size() == 2);
-    CHECK(findings[1].text().find("no meson.build runs this scenario") != std::string::npos);
+    REQUIRE(findings.size() == 1);
+    CHECK(findings[0].text().find("no meson.build lists") != std::string::npos);
 }
 
 TEST_CASE("a page's links and paths are found")
@@ -423,6 +391,25 @@ TEST_CASE("a server role cannot ask where a client comes from")
         },
         tidy::check_client_origin);
     hold_for_cpp(tidy::check_client_origin);
+}
+
+TEST_CASE("the command line includes no state machine, even indirectly")
+{
+    std::map<std::string, tidy::Source> files;
+    for (tidy::Source const& file : {
+             tidy::Source{"tools/cli/a.cpp", "#include \"model/cluster/b.h\""},
+             tidy::Source{"model/cluster/b.h", "#include \"model/kafka/broker/c.h\""},
+             tidy::Source{"model/kafka/broker/c.h", ""},
+         })
+        files.emplace(file.path, file);
+    tidy::Findings findings;
+    tidy::check_cluster_interface(files, findings);
+    REQUIRE(findings.size() == 1);
+    CHECK(findings[0].path == "model/cluster/b.h");
+
+    findings.clear();
+    tidy::check_cluster_interface(tree(), findings);
+    report(findings);
 }
 
 TEST_CASE("fmt::join needs its own header")
@@ -463,9 +450,7 @@ TEST_CASE("the house: lines, names and lists are in order")
         bool const is_script = path.ends_with(".py") || path.ends_with("meson.build");
         if (source.is_cpp() || is_script)
             tidy::check_lines(source, findings);
-        bool const is_scenario = source.is_in("scenarios") && path.ends_with(".json") &&
-                                 !source.is_in("scenarios/applications");
-        if (path.ends_with(".cpp") || is_scenario)
+        if (path.ends_with(".cpp"))
             tidy::check_is_listed(path, all_builds, findings);
     }
     report(findings);

@@ -1,5 +1,5 @@
 cluster_support = files('model_cluster.cpp')
 real_support = files('heard_clients.cpp')
 sim_support = files('allocations.cpp', 'post_office.cpp', 'probe.cpp')
-tidy_support = files('source.cpp', 'tidy.cpp')
+tidy_support = files('layers.cpp', 'source.cpp', 'tidy.cpp')
 token_ring = files('token_ring.cpp')

@@ -27,137 +27,10 @@ bool is_precompiled(Source const& source)
     return source.path.find("/precompiled/") != std::string::npos;
 }
 
-// ---- Layers ------------------------------------------------------------------------------------
-
 std::string top_folder(std::string_view path)
 {
     std::size_t const slash = path.find('/');
     return std::string{path.substr(0, slash == std::string_view::npos ? 0 : slash)};
-}
-
-std::optional<int> layer_of(std::string_view path)
-{
-    static std::map<std::string, int> const layers = {
-        {"sim", 0}, {"model", 1}, {"tools", 2}, {"tests", 3}};
-    auto const found = layers.find(top_folder(path));
-    return found == layers.end() ? std::nullopt : std::optional{found->second};
-}
-
-// A folder of model/ ("log"), a file in it ("metadata/records") or one in model/ itself ("broker").
-struct Part {
-    int rank;
-    bool is_role{false};  // Talks to other roles by message only.
-};
-
-constexpr int words = 0;    // Parts of this rank may use one another.
-constexpr int judges = 10;  // And so may the parts above this rank.
-
-// The order inside model/. A new folder or file takes its place here, on purpose and by hand. The
-// longest name that fits decides.
-std::map<std::string, Part, std::less<>> const& parts_of_model()
-{
-    static std::map<std::string, Part, std::less<>> const parts = {
-        // Kafka's words and arithmetic, which everybody uses.
-        {"protocol", {words}},
-        {"versions", {words}},
-        {"switches", {words}},
-        {"config", {words}},
-        {"catalog", {words}},
-        {"text", {words}},
-        {"record/search_near", {words}},
-        {"cluster/names", {words}},
-        {"words", {words}},  // What is said of facts.
-        // Plain values: what a log keeps, what is to be run, what can be seen of a run.
-        {"record", {1}},
-        {"scenario", {1}},
-        {"external", {words}},
-        {"metadata/records", {2}},
-        {"process/message", {words}},  // One of any kind; the kinds come later.
-        {"observations/observation", {words}},
-        {"observations", {2}},
-        {"messages/tagged", {words}},
-        {"messages", {3}},
-        {"words/moves", {3}},
-        {"process/out", {4}},
-        {"process/owners", {5}},
-        {"process/extension_process", {5}},
-        {"process/remote_store_faults", {6}},
-        {"precompiled", {6}},
-        {"process/draw_uuid", {5}},
-        // Pieces of a role.
-        {"network", {5}},
-        {"log", {5}},
-        {"assignors", {5}},  // Who of a group reads what.
-        {"metadata", {5}},
-        {"coordinator", {6}},  // What keeps its state in a partition of an internal topic.
-        // Roles. Those of rank 7 keep their state in a log, or use one.
-        {"replica", {6, true}},
-        {"kraft", {6}},  // A piece: the log that agrees with itself; its process owns one.
-        {"controller", {7, true}},
-        {"group", {7, true}},
-        {"transaction", {7, true}},
-        {"tiered", {7, true}},
-        {"share", {7, true}},
-        {"zookeeper", {6, true}},
-        {"zk_controller", {7}},  // Keeps what it decides in ZooKeeper, as a client of it.
-        {"client", {7, true}},
-        {"machine", {6, true}},  // How long a process takes; the engine asks it, nobody else.
-        {"migration", {8}},      // Speaks to brokers as that controller does.
-        {"broker", {8}},
-        {"server", {9}},
-        // Above every role: who judges the cluster, builds it, and reads or writes about it.
-        {"check", {judges}},
-        {"cluster", {judges + 1}},
-        {"shrink", {judges + 1}},
-        {"explain", {judges + 2}},
-        {"guided", {judges + 2}},
-        {"restore", {judges + 2}},
-        {"wire", {judges + 2}},
-        {"partial", {judges + 3}},
-        {"workload", {judges + 1}},
-        {"report", {judges + 1}},
-        {"run", {judges + 1}},
-    };
-    return parts;
-}
-
-// "model/kafka/log/log.h" is of part "log", and so is "model/log.h"; "model/config_table.cpp" would
-// be of "config": a file's name may go on after the part's. Empty if no part fits.
-std::string part_name(std::string_view path)
-{
-    std::string_view const rest = path.substr(std::string_view{"model/"}.size());
-    std::string longest;
-    for (auto const& [name, part] : parts_of_model()) {
-        bool const fits = rest.size() > name.size() && rest.starts_with(name) &&
-                          std::string_view{"/._"}.find(rest[name.size()]) != std::string_view::npos;
-        if (fits && name.size() > longest.size())
-            longest = name;
-    }
-    return longest;
-}
-
-void check_model_include(Source const& source, Include const& include, Findings& findings)
-{
-    std::string const from_name = part_name(source.path);
-    std::string const to_name = part_name(include.path);
-    auto const from = parts_of_model().find(from_name);
-    auto const to = parts_of_model().find(to_name);
-    if (from == parts_of_model().end() || to == parts_of_model().end() || from_name == to_name)
-        return;  // A part without a place is a finding of its own.
-    if (from->second.is_role && to->second.is_role) {
-        find(findings, source, include.line,
-             "role " + from_name + " includes role " + to_name +
-                 "; roles talk by message, and what both need belongs into a lower part");
-        return;
-    }
-    bool const are_peers = to->second.rank == from->second.rank &&
-                           (to->second.rank == words || to->second.rank > judges);
-    if (to->second.rank >= from->second.rank && !are_peers)
-        find(findings, source, include.line,
-             from_name + " includes " + to_name +
-                 ", which is not below it; the order is types < record < messages < log < replica, "
-                 "kraft, metadata < controller, group, transaction, zookeeper, client < broker < "
-                 "server < check < cluster");
 }
 
 // ---- Packages ----------------------------------------------------------------------------------
@@ -378,34 +251,6 @@ bool is_mutable_static(std::string_view line)
 
 std::string Finding::text() const { return path + ":" + std::to_string(line) + ": " + what; }
 
-void check_include_directions(Source const& source, Findings& findings)
-{
-    std::optional<int> const from = layer_of(source.path);
-    if (!from)
-        return;
-    if (source.is_in("model") && part_name(source.path).empty())
-        find(findings, source, 0,
-             "has no place in the order of model/; give it one in tests/support/tidy.cpp");
-    for (Include const& include : includes_of(source)) {
-        if (!include.quoted)
-            continue;
-        std::optional<int> const to = layer_of(include.path);
-        if (!to) {
-            find(findings, source, include.line,
-                 "\"" + include.path +
-                     "\" is not under sim/, model/, tools/ or tests/; ours are included from the "
-                     "root, packages in <>");
-            continue;
-        }
-        if (*to > *from)
-            find(findings, source, include.line,
-                 top_folder(source.path) + " includes " + top_folder(include.path) +
-                     "; the arrows are tools -> model -> sim, and only tests may know tests");
-        else if (*from == 1 && *to == 1)
-            check_model_include(source, include, findings);
-    }
-}
-
 void check_package_homes(Source const& source, Findings& findings)
 {
     for (Include const& include : includes_of(source)) {
@@ -610,8 +455,7 @@ void check_is_listed(std::string_view path, std::vector<Source> const& builds, F
                 std::string listed = line.substr(open + 1, close - open - 1);
                 while (listed.starts_with("../"))  // To the root, and down from there.
                     listed.erase(0, 3);
-                // A scenario's row may name it from scenarios/, where all of them lie.
-                if (listed == path || folder + listed == path || "scenarios/" + listed == path)
+                if (listed == path || folder + listed == path)
                     return;
                 open = line.find('\'', close + 1);
             }
@@ -619,9 +463,7 @@ void check_is_listed(std::string_view path, std::vector<Source> const& builds, F
     }
     findings.push_back(
         {std::string{path}, 0,
-         path.ends_with(".json")
-             ? "no meson.build runs this scenario; list it in tests/meson.build"
-             : "no meson.build lists this file; list it in its folder's, or drop it"});
+         "no meson.build lists this file; list it in its folder's, or drop it"});
 }
 
 std::set<std::string> pointed_at(std::string_view line)

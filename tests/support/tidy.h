@@ -4,6 +4,7 @@
 
 #include "tests/support/source.h"
 
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -37,9 +38,12 @@ void check_unordered_walks(Source const& source, std::set<std::string> const& un
 void check_path_words(std::string_view path, Findings& findings);
 void check_lines(Source const& source, Findings& findings);
 
-// For the tree: every .cpp is built, and every scenario is run, by some meson.build.
+// For the tree: every .cpp is built by some meson.build.
 // `builds` are all the meson.build files.
 void check_is_listed(std::string_view path, std::vector<Source> const& builds, Findings& findings);
+
+// The command line includes no server or client, even indirectly. `tree` has all files by path.
+void check_cluster_interface(std::map<std::string, Source> const& tree, Findings& findings);
 
 // For a page: the files and folders of ours that one line of it points at, as links or as paths in
 // backticks, as they are written there.
