@@ -10,6 +10,7 @@
 
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/table.h"
 
 namespace odradek::lessons {
 
@@ -220,21 +221,9 @@ private:
         }
         gap();
         if (std::accumulate(widths.begin(), widths.end(), margin + 2 * widths.size()) <= width_)
-            add_columns(rows, widths, margin);
+            text += cli::aligned_text(rows, "l", margin);
         else
             add_cells(rows, margin);
-    }
-
-    void add_columns(std::vector<std::vector<std::string>> const& rows,
-                     std::vector<std::size_t> const& widths, std::size_t margin)
-    {
-        for (std::vector<std::string> const& row : rows) {
-            std::string line(margin, ' ');
-            for (std::size_t i = 0; i < row.size(); ++i)
-                line += row[i] + std::string(widths[i] - columns_of(row[i]) + 2, ' ');
-            line.erase(line.find_last_not_of(' ') + 1);
-            text += line + "\n";
-        }
     }
 
     void add_cells(std::vector<std::vector<std::string>> const& rows, std::size_t margin)

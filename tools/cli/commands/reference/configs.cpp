@@ -11,6 +11,7 @@
 #include "model/base/text/spelling.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
+#include "tools/cli/output/table.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/options/verb.h"
 
@@ -197,16 +198,15 @@ static ExitCode configs(ConfigsArguments const& arguments)
         }
         return ExitCode::held;
     }
-    std::size_t longest = 0;
+    TextRows rows;
     for (ConfigKey const* key : keys)
-        longest = std::max(longest, key->name.size());
-    for (ConfigKey const* key : keys)
-        fmt::print("{:<{}}  {:<13}  {}  ({}){}\n", key->name, longest,
-                   kafka::to_string(key->fidelity), defaults_text(*key, filter.version),
-                   scopes_text(*key),
-                   key->simulated_values.empty()
-                       ? ""
-                       : "  only " + kafka::quoted_list(key->simulated_values, "and"));
+        rows.push_back(
+            {std::string{key->name}, std::string{kafka::to_string(key->fidelity)},
+             fmt::format("{}  ({}){}", defaults_text(*key, filter.version), scopes_text(*key),
+                         key->simulated_values.empty()
+                             ? ""
+                             : "  only " + kafka::quoted_list(key->simulated_values, "and"))});
+    fmt::print("{}", aligned_text(rows, "l", 0));
     return ExitCode::held;
 }
 

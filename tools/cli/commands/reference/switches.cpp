@@ -15,6 +15,7 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/table.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/options/verb.h"
@@ -95,16 +96,15 @@ std::string version_table(std::vector<Switch> const& switches,
 {
     constexpr std::size_t column = 5;
     std::size_t const all = column * versions.size();
-    std::size_t name = std::string_view{"switch"}.size();
-    for (Switch const& each : switches)
-        name = std::max(name, each.name.size());
-    auto const line = [&](std::string_view first, std::string const& cells, std::string_view last) {
-        return fmt::format("{:<{}}  {:<{}}{}\n", first, name, cells, all, last);
+    TextRows rows;
+    auto const add_row = [&](std::string_view name, std::string const& cells,
+                             std::string_view last) {
+        rows.push_back({std::string{name}, fmt::format("{:<{}}{}", cells, all, last)});
     };
     std::string cells;
     for (KafkaVersion const version : versions)
         cells += fmt::format("{:<{}}", kafka::to_string(version), column);
-    std::string text = line("switch", cells, "Kafka source");
+    add_row("switch", cells, "Kafka source");
     for (Switch const& each : switches) {
         cells.clear();
         bool fits = true;
@@ -113,13 +113,13 @@ std::string version_table(std::vector<Switch> const& switches,
             fits &= value.size() < column;
             cells += fmt::format("{:<{}}", value, column);
         }
-        text += line(each.name,
-                     fits                   ? cells
-                     : versions.size() == 1 ? fmt::format("{} ", default_in(each, versions[0]).name)
-                                            : defaults_text(each) + " ",
-                     each.read_in);
+        add_row(each.name,
+                fits                   ? cells
+                : versions.size() == 1 ? fmt::format("{} ", default_in(each, versions[0]).name)
+                                       : defaults_text(each) + " ",
+                each.read_in);
     }
-    return text;
+    return aligned_text(rows, "l", 0);
 }
 
 Json json_of(Switch const& each, std::vector<FoundExhibit> const& exhibits)
