@@ -11,7 +11,6 @@
 #include "tools/cli/commands/explore/output/formats.h"
 #include "tools/cli/commands/explore/output/text.h"
 #include "tools/cli/commands/explore/space/features.h"
-#include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/csv_line.h"
@@ -104,8 +103,9 @@ Context read_search_options(ExploreArguments const& arguments, kafka::Scenario c
     context.keep_going = arguments.keep_going;
     // The phases of the heartbeat and of the expiry check shift a failover by up to this much.
     context.outage_margin = detection.session * 3 / 8;
-    context.jobs = read_jobs(arguments.jobs);
-    context.budget_ms = duration("--time-budget", arguments.budget, 10_min).ms();
+    context.runner =
+        std::make_shared<CampaignRunner>(read_jobs(arguments.jobs), arguments.quiet,
+                                         duration("--time-budget", arguments.budget, 10_min).ms());
     context.outage = {duration("--outage", arguments.outage, failover), !arguments.outage.empty(),
                       arguments.no_failed_sends};
     // Faults outlast every outage limit, or a partition that never fails over would pass.
@@ -153,11 +153,8 @@ ExitCode explore_command(ExploreArguments const& arguments)
     all.run_options = arguments.lenient_config ? " --lenient-config" : "";
     check_findings_folder(arguments.out);
 
-    catch_interrupts();
-    ProgressLine progress{!arguments.quiet};
-    all.context.progress = [&](std::string const& line) { progress.say(line); };
     run_exploration(all);
-    progress.clear();
+    all.context.runner->progress.clear();
     save_findings(all, arguments.out);
 
     auto const render = [&](std::string const& format, Paint const& paint) {

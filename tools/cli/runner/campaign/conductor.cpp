@@ -137,7 +137,7 @@ RunsDone Conductor::perform()
 void Conductor::run_all()
 {
     Processes processes = make_workers();
-    while (!interrupted_flag() && !runner_.out_of_time()) {
+    while (!runner_.must_stop()) {
         while (processes.has_room() && give_next(processes)) {
         }
         if (!is_waiting(processes))

@@ -26,17 +26,28 @@ public:
         using Result = decltype(work(count));
         std::vector<std::unique_ptr<Result>> results(count);
         totals.runs += count;
-        in_order(
-            count, jobs_, [&](std::size_t i) { results[i] = std::make_unique<Result>(work(i)); },
+        run_until(
+            watch.interrupted, count,
+            [&](std::size_t i) { results[i] = std::make_unique<Result>(work(i)); },
             [&](std::size_t i) {
                 take(i, std::move(*results[i]));
                 results[i].reset();
                 ++totals.runs_done;
             },
-            [this] { show_progress(); }, watch.interrupted);
+            [this] { show_progress(); });
         progress.clear();
     }
 
+    // For a search, which decides when to stop and reports its own progress in `tick`.
+    void run_until(std::atomic<bool> const& stop, std::size_t count,
+                   std::function<void(std::size_t)> const& work,
+                   std::function<void(std::size_t)> const& done,
+                   std::function<void()> const& tick) const
+    {
+        in_order(count, jobs_, work, done, tick, stop);
+    }
+
+    bool must_stop() const { return watch.interrupted || out_of_time(); }
     bool out_of_time() const { return budget_ms_ && clock_.milliseconds() >= *budget_ms_; }
     void show_progress();
     std::string timing_text() const;  // "in 0.545 s (660x real time)"

@@ -9,7 +9,6 @@
 #include "model/base/catalog/cause_names.h"
 #include "model/cluster/figures/metrics.h"
 #include "tools/cli/commands/explore/space/features.h"
-#include "tools/cli/host/jobs.h"
 #include "tools/cli/output/counted.h"
 
 namespace odradek::cli::explore {
@@ -224,7 +223,7 @@ bool ClassSearch::deepen(Visitor const& visit)
                     stop = !visit(branch.faults, branch.symptoms);
                 }
         };
-        in_order(batch.size(), context_.jobs, work, done, tick, stop);
+        context_.runner->run_until(stop, batch.size(), work, done, tick);
     }
     if (coverage_.runs == 0 && coverage_.gap.empty())
         coverage_.gap = "none of the selected kinds of fault applies";

@@ -9,7 +9,6 @@
 #include "model/scenario/reader.h"
 #include "tools/cli/commands/explore/space/classes.h"
 #include "tools/cli/commands/explore/space/features.h"
-#include "tools/cli/host/signals.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
 namespace odradek::cli::explore {
@@ -18,7 +17,7 @@ using namespace sim::literals;
 
 void Context::check_budget() const
 {
-    if (interrupted_flag() || clock.milliseconds() >= budget_ms)
+    if (runner->must_stop())
         throw SearchStopped{};
 }
 

@@ -11,7 +11,7 @@
 #include "model/cluster/cluster.h"
 #include "tools/cli/commands/explore/search/symptoms.h"
 #include "tools/cli/commands/explore/space/branches.h"
-#include "tools/cli/output/terminal.h"
+#include "tools/cli/runner/runs/campaign_runner.h"
 
 namespace odradek::cli::explore {
 
@@ -24,11 +24,9 @@ struct Context {
     sim::Duration outage_margin;
     unsigned max_faults{0};
     bool keep_going{false};
-    unsigned jobs{1};
-    std::int64_t budget_ms{0};
-    Stopwatch clock;
-    std::function<void(std::string const&)> progress;
+    std::shared_ptr<CampaignRunner> runner;
 
+    void progress(std::string const& line) const { runner->progress.say(line); }
     void check_budget() const;
 };
 
