@@ -11,6 +11,7 @@
 #include "model/analysis/guided/search.h"
 #include "model/base/catalog/vocabulary.h"
 #include "model/scenario/reader.h"
+#include "model/scenario/verbs.h"
 #include "tools/cli/commands/museum/museum.h"
 #include "tools/cli/host/cpu_time.h"
 #include "tools/cli/host/signals.h"
@@ -27,12 +28,9 @@ using Json = nlohmann::ordered_json;
 bool breaks_something(kafka::Verb verb)
 {
     using Is = kafka::Verb;
-    constexpr std::array faults{
-        Is::crash,        Is::restart,   Is::shutdown,    Is::pause,         Is::resume,
-        Is::power_loss,   Is::partition, Is::isolate,     Is::hold,          Is::heal,
-        Is::link,         Is::disk,      Is::disk_full,   Is::disk_fail,     Is::disk_wipe,
-        Is::disk_corrupt, Is::clock,     Is::kill_client, Is::clean_restart, Is::rolling_restart};
-    return std::find(faults.begin(), faults.end(), verb) != faults.end();
+    constexpr std::array kept{Is::bounce, Is::drop_request, Is::drop_response, Is::remote_store};
+    return verb == Is::resume || verb == Is::heal ||
+           (verb_row(verb).has(kafka::VerbRow::fault) && std::ranges::count(kept, verb) == 0);
 }
 
 std::string timeline_without_faults(kafka::Scenario const& scenario)
