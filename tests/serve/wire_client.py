@@ -1,7 +1,7 @@
 """A minimal Kafka client that sends any served request in any version.
 
-Messages are dicts with the field names of model/serving/wire/codec/apis.txt. Omitted fields get their
-defaults, and fields that the version does not have are ignored.
+Messages are dicts with the field names of model/serving/wire/codec/apis.txt. Omitted fields get
+their defaults, and fields that the version does not have are ignored.
 """
 import gzip
 import io
