@@ -162,7 +162,8 @@ def build_of(program: str) -> str:
 
 def passes(test: str, program: str) -> bool:
     """Runs a test file beside this one."""
-    done = subprocess.run([sys.executable, ROOT / "tests" / "real" / test, program],
+    done = subprocess.run([sys.executable, ROOT / "tests" / "real" / test],
+                          env={**os.environ, "ODRADEK_PROGRAM": program},
                           stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
     print(f"ok    {test}" if done.returncode == 0 else f"FAIL  {test}\n{done.stderr}", flush=True)
     return done.returncode == 0
