@@ -216,7 +216,6 @@ public:
     // What a power loss now surely keeps: bytes that are durable and are what was written.
     std::uint64_t durable_size(Instant now, FileId file) const;
     std::uint64_t used_bytes() const;  // On all devices.
-    std::uint64_t capacity_bytes() const { return devices_.front().conditions.room; }
 
     // Appends to the page cache. With an error nothing of it was kept.
     Completion append(Instant now, Chance&, FileId file, Ref<Blob> blob);

@@ -260,7 +260,6 @@ public:
     // clocks) says so first: what is parked is unparked, both ends are told while everything is as
     // it was. `told(node)` is called after each handler.
     void disturb(std::function<void(NodeId)> const& told);
-    std::uint64_t disturbances() const { return disturbances_; }
 
     // -- For tests and the end of a run
 

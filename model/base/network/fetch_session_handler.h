@@ -42,7 +42,6 @@ public:
     void on_lost();
 
     std::int32_t session() const { return session_; }
-    std::int32_t next_epoch() const { return epoch_; }
 
 private:
     std::vector<FetchPartition>::iterator place_of(TopicPartition partition);

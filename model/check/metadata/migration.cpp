@@ -44,11 +44,7 @@ void MigrationLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts
         if (change.verb != zookeeper::Verb::create && change.verb != zookeeper::Verb::set_data)
             continue;
         if (change.path == ControllerZNode::path()) {
-            bool const is_kraft =
-                read<ControllerZNode>(change.data).kraft_controller_epoch != no_epoch;
-            if (is_kraft != is_taken_over_)
-                taken_over_ = {fact.time, fact.event};
-            is_taken_over_ = is_kraft;
+            is_taken_over_ = read<ControllerZNode>(change.data).kraft_controller_epoch != no_epoch;
         } else if (StatePath const state(change.path); state.partition >= 0) {
             auto const topic = topics_.find(state.topic);
             if (topic != topics_.end())

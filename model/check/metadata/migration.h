@@ -35,7 +35,6 @@ private:
 
     std::int64_t seen_{0};  // The last zxid: each server states all of them.
     bool is_taken_over_{false};
-    Moment taken_over_{};
     Moment changed_{};  // When the log last said anything of a partition.
     std::map<std::string, TopicId, std::less<>> topics_;
     // What ZooKeeper has, and all that the log has said since.

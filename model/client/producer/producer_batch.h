@@ -120,7 +120,6 @@ public:
     ProducerBatch const& operator[](BatchId id) const { return batches_[id]; }
     // Counts the lives of a slot.
     std::uint32_t generation(BatchId id) const { return generations_[id]; }
-    std::size_t in_use() const { return batches_.size() - free_.size(); }
 
 private:
     sim::Numbered<ProducerBatch> batches_;

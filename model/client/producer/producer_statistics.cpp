@@ -9,7 +9,6 @@ void ProducerStatistics::acknowledged(sim::Instant now, std::uint64_t records, s
 {
     records_acknowledged += records;
     bytes_acknowledged += bytes;
-    ++batches_acknowledged;
     last_acknowledged = now;
     window.records += records;
     window.bytes += bytes;

@@ -31,9 +31,7 @@ struct ProducerStatistics {
     std::uint64_t records_unknown{0};     // Failed, and nobody knows whether they are in the log.
     std::uint64_t records_abandoned{0};   // Pending at the end of an earlier incarnation.
     std::uint64_t bytes_acknowledged{0};  // Of values.
-    std::uint64_t batches_acknowledged{0};
     std::uint64_t produce_requests{0};
-    std::uint64_t batch_retries{0};
     // From send() (at its time by the schedule, so that waiting for a slow producer counts) to the
     // acknowledgement.
     LatencyHistogram latency;

@@ -125,7 +125,6 @@ void Sender::conclude(Turn const& at, BatchId id, ProducePartitionResponse const
                      : is_retriable(error));
     if (can_retry) {
         at.out.note(words::BatchFails{named(at, queue), batch.records, error, batch.attempts + 1});
-        ++at.statistics.batch_retries;
         accumulator_.put_back(at.env, id, idempotent_);
     } else if (error == Error::duplicate_sequence_number) {
         // The broker has these records, but no longer knows where.

@@ -70,7 +70,6 @@ void TransactionManager::end(bool commit, TransactionVersion version)
            "only an open transaction can end");
     Error const why = last_error_;
     state_ = commit ? State::committing : State::aborting;
-    commit_ = commit;
     if (!commit)
         new_partitions_.clear();
     enqueue_new_partitions();

@@ -193,7 +193,6 @@ private:
     GroupMetadata group_;                             // Whose offsets are sent.
     std::vector<OffsetCommitPartition> offsets_;      // That are not taken yet.
     bool started_{false};                             // The coordinator knows of it.
-    bool commit_{false};
     bool end_sent_{false};
     bool bump_required_{false};
     bool ended_locally_{false};

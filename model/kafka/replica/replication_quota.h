@@ -31,7 +31,6 @@ public:
     ReplicationQuota(std::int64_t bound, std::int32_t samples, sim::Duration window);
 
     void set_bound(std::int64_t bound) { bound_ = bound; }
-    std::int64_t bound() const { return bound_; }
     void set_throttled(TopicId topic, ThrottledPartitions partitions);
     bool any_throttled() const { return !topics_.empty(); }
     bool is_throttled(TopicPartition partition) const;

@@ -16,7 +16,6 @@ public:
     SampledSum(std::int32_t samples, sim::Duration window);
 
     bool empty() const { return samples_.empty(); }
-    std::int64_t samples() const { return samples_max_; }
     std::int64_t window_ms() const { return window_ms_; }
 
     void record(sim::Instant now, std::int64_t value);

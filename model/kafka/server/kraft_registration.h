@@ -40,7 +40,6 @@ public:
 
     BrokerEpoch epoch() const { return lifecycle_.broker_epoch(); }  // -1 until it is registered.
     std::optional<NodeId> controller() const { return raft_.leader_node(); }
-    RaftClient const& raft() const { return raft_; }
     BrokerLifecycle const& lifecycle() const { return lifecycle_; }
 
 private:

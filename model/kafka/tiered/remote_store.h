@@ -45,7 +45,6 @@ public:
         std::uint64_t bytes_read{0};
     };
     Counters const& counters() const { return counters_; }
-    std::map<RemoteSegmentId, SegmentObjectsRef> const& objects() const { return objects_; }
 
 private:
     struct Fault {

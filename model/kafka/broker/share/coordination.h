@@ -13,7 +13,6 @@ namespace odradek::kafka::share {
 class Coordination {
 public:
     Coordinator* coordinator() { return &shares_; }
-    ShareCoordinator const& shares() const { return shares_; }
 
     void on_start(ServiceContext const& at);
     void on_metadata(ServiceContext const& at, MetadataDelta const& delta);

@@ -17,7 +17,6 @@ public:
     std::unique_ptr<BrokerService> clone() const override;
     Owner owner() const override { return Owner::share; }
     Coordinator* coordinator() override { return coordination_.coordinator(); }
-    Coordination const& coordination() const { return coordination_; }
 
     void on_start(ServiceContext const& at) override { coordination_.on_start(at); }
     void on_metadata(ServiceContext const& at, MetadataDelta const& delta) override;

@@ -45,14 +45,6 @@ ShareCoordinator::ShareCoordinator()
 {
 }
 
-ShareState const* ShareCoordinator::state(SharePartitionKey const& key) const
-{
-    for (Entry const& entry : shards_.entries())
-        if (StoredState const* const stored = entry.shard.committed.find(key))
-            return &stored->merged.state;
-    return nullptr;
-}
-
 // -- Requests -----------------------------------------------------------------------------------
 void ShareCoordinator::on_request(CoordinatorContext const& at, RequestId request,
                                   Message const& message)

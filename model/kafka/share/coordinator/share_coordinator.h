@@ -35,9 +35,6 @@ public:
     // The log prefixes that the broker must delete.
     std::vector<DeleteRecordsPartition> take_prunings() { return std::exchange(prunings_, {}); }
 
-    // The committed state; null if this broker does not have it.
-    ShareState const* state(SharePartitionKey const& key) const;
-
 private:
     enum DueKind : std::uint8_t { prune_due = first_kind, snapshot_due };
     // The entries of a request can belong to different shards, which commit independently.

@@ -66,8 +66,6 @@ public:
     // What the active one has in its memory; empty otherwise.
     ControllerContext const& context() const { return context_; }
     MetadataImage const& image() const { return context_.image(); }
-    // Events that wait, and the one that is being carried out.
-    std::size_t queue_size() const { return queue_.size(); }
 
 private:
     void put(Env const& env, ControllerEvent event, zookeeper::Client& client, Out& out);

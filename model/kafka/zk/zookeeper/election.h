@@ -31,7 +31,6 @@ public:
     sim::Instant next() const { return next_; }
     // Once it is settled.
     std::optional<ServerId> leader() const;
-    std::int64_t round() const { return round_; }
 
 private:
     bool has_majority(Vote const& vote) const;

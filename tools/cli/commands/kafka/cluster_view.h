@@ -32,7 +32,6 @@ public:
     std::optional<std::int64_t> end_of(kafka::TopicPartition partition) const;
     std::map<std::string, DescribedGroup> groups() const;
 
-    kafka::Cluster const* simulated() const { return cluster_; }
     SavedReal const* real() const { return real_; }
 
 private:

@@ -14,6 +14,7 @@
 #include "tools/cli/commands/replay/narrow_text.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/table.h"
 
 namespace odradek::cli {
 
@@ -58,16 +59,7 @@ std::string aligned(std::vector<std::vector<std::string>> const& rows)
             widths[i] = std::max(widths[i], row[i].size());
         }
     std::size_t const width = std::accumulate(widths.begin(), widths.end(), 2 * widths.size());
-    if (width > narrow_width)
-        return as_paragraphs(rows);
-    std::string text;
-    for (std::vector<std::string> const& row : rows) {
-        std::string line = " ";
-        for (std::size_t i = 0; i < row.size(); ++i)
-            line += fmt::format(" {:<{}} ", row[i], widths[i]);
-        text += line.substr(0, line.find_last_not_of(' ') + 1) + "\n";
-    }
-    return text;
+    return width > narrow_width ? as_paragraphs(rows) : aligned_text(rows, "l");
 }
 
 std::string state_of(Cluster const& cluster, NodeId node)

@@ -330,7 +330,6 @@ std::optional<std::int32_t> MetadataTail::active_controller() const
 {
     return reading_->zookeeper ? reading_->zookeeper->controller() : reading_->leader;
 }
-kafka::Epoch MetadataTail::leader_epoch() const { return reading_->leader_epoch; }
 std::string MetadataTail::topic_id(kafka::TopicId topic) const
 {
     return reading_->records.uuid_of(topic);

@@ -47,7 +47,6 @@ public:
     // node.id of the quorum's leader, or of the broker that is the controller, and the quorum's
     // epoch; nothing: nobody yet.
     std::optional<std::int32_t> active_controller() const;
-    kafka::Epoch leader_epoch() const;
     // "xBr7Cwu-SpK6Lq2XBe1tTw", as Kafka has drawn it.
     std::string topic_id(kafka::TopicId topic) const;
 
