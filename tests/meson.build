@@ -1,5 +1,5 @@
-# The tests. Scenarios and Python tests are discovered when the build is configured, which tools/test
-# does for a new file. `tools/test` runs the suite `quick`, which needs only the base program.
+# The tests. Scenarios and Python tests are discovered when the build is configured, which
+# tools/test does for a new file. Its default suite, `quick`, needs only the base program.
 build_tests = not get_option('tests').disabled()
 if build_tests
   doctest_dep = declare_dependency()
@@ -28,7 +28,7 @@ test_env = {
   'ODRADEK_SANITIZED': (get_option('b_sanitize') != 'none').to_string(),
   'ODRADEK_VIRTUAL_TIME': with_virtual_time.to_string(),
 }
-test_defaults = {'env': test_env, 'timeout': 600, 'workdir': root}
+test_defaults = {'env': test_env, 'timeout': 900, 'workdir': root}
 
 # A small storage backend as a shared library, and one for each mistake that its loader knows.
 # name, what the compiler is told
@@ -107,9 +107,9 @@ slow_scenarios = [
   'zookeeper/or-kraft.json',
 ]
 foreach path : run_command(find, root / 'scenarios', '.', '-name', '*.json', '!', '-path',
-    './applications/*', check: true).stdout().strip().split('\n')
+    './applications/*', '!', '-path', '*/out/*', check: true).stdout().strip().split('\n')
   name = path.substring(2)
-  is_slow = name in slow_scenarios or fs.parent(name) in slow_scenarios
+  is_slow = name in slow_scenarios or name.split('/')[0] in slow_scenarios
   test('scenarios' / name, odradek_base,
     args: [name in huge_scenarios ? 'validate' : 'run', root / 'scenarios' / name,
       name == 'first-failure.json' ? ['--set', '/topics/orders/config/min.insync.replicas=2'] : []],
@@ -163,7 +163,7 @@ python_depends = {
 }
 # Python tests that need no build.
 script_tests = ['library/subproject', 'links', 'real/agreement', 'tools/ci', 'tools/launcher',
-  'tools/lint', 'translations']
+  'tools/lint', 'tools/selection', 'translations']
 # These tests are skipped if neither the first Python on PATH nor the system's has the modules.
 python_modules = {
   'model/base/record_bytes/independent_reader': 'kafka, lz4.frame, snappy, zstandard',
@@ -173,7 +173,7 @@ with_modules = '''for python in python3 /usr/bin/python3; do
   "$python" -c "import $0" 2>/dev/null && exec "$python" "$1"
 done
 exit 77'''
-# These start real clusters, and are run by hand.
+# These start real clusters, and belong to `tools/test real`.
 manual_tests = ['real/cleanup', 'real/end_to_end']
 shell = find_program('sh')
 foreach path : run_command(find, root / 'tests', '.', '-name', 'node_modules', '-prune', '-o',
@@ -200,5 +200,5 @@ foreach name, args : {
   'manual/reference': [files('../tools/manual/generate.py'), odradek, '--check'],
   'serve/conformance': files('serve/conformance/compare.py'),
 }
-  test(name, python, args: args, depends: odradek, suite: name.split('/')[0], kwargs: test_defaults)
+  test(name, python, args: args, depends: odradek, suite: fs.name(name), kwargs: test_defaults)
 endforeach

@@ -36,6 +36,7 @@ test  py:lz4.frame               python3-lz4         python3-lz4         python-
 test  py:zstandard               python3-zstandard   python3-zstandard   python-zstandard py3-zstandard python3-zstandard     -
 test  py:yaml                    python3-yaml        python3-pyyaml      python-yaml     py3-yaml      python3-PyYAML         -
 test  cmd:parallel               parallel            parallel            parallel        parallel      gnu_parallel           parallel
+dev   cmd:mold                   mold                -                   mold            -             -                      -
 lint  cmd:clang-tidy             clang-tidy          clang-tools-extra   clang           clang-extra-tools clang-tools          llvm
 lint  cmd:clang-format           clang-format        clang-tools-extra   clang           clang-extra-tools clang-tools          clang-format
 lint  cmd:shellcheck             shellcheck          ShellCheck          shellcheck      shellcheck    ShellCheck             shellcheck
@@ -194,7 +195,7 @@ install_packages() {
 }
 
 # need WHO...: installs what these rows of the table lack. ODRADEK_INSTALL=no never installs: then
-# meson looks for what there is, and takes the rest from subprojects/*.wrap.
+# meson looks for what there is, and downloads the libraries that have a subprojects/*.wrap.
 # ODRADEK_INSTALL=unattended fails instead of asking for a password.
 need() {
   [ "${ODRADEK_INSTALL:-yes}" = no ] && return

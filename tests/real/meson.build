@@ -30,7 +30,7 @@ test_sources += files(
 real_tests = executable('real_tests', test_sources, real_support,
   link_with: test_main,
   cpp_args: jumbo_args,
-  override_options: test_options + test_unity,
+  override_options: test_options + ['unity=on', 'unity_size=12'],
   dependencies: [program_deps['odradek'], doctest_dep],
 )
 test('real', real_tests, args: '--test-suite-exclude=java', suite: 'real', kwargs: test_defaults)

@@ -1,16 +1,14 @@
-"""The base program hands commands that it lacks to the launcher, with the same result.
-
-    components_test.py PROGRAM
-"""
+"""The base program hands commands that it lacks to the launcher, with the same result."""
 
 import os
 import pathlib
 import subprocess
-import sys
 import tempfile
 import unittest
 
-PROGRAM = ""
+from harness import BUILD, PROGRAM, main
+
+BASE = BUILD / "tools/odradek-base"
 
 
 class Components(unittest.TestCase):
@@ -19,54 +17,41 @@ class Components(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = pathlib.Path(folder.name)
         self.launcher = self.folder / "launcher"
-        self.launcher.write_text('#!/bin/sh\necho "$2" >>requested\npart=-$2\nshift 2\n'
-                                 f'exec "{PROGRAM}${{part%-all}}" "$@"\n')
+        self.launcher.write_text(f'#!/bin/sh\necho "$1" >>requested\nshift\nexec "{PROGRAM}" "$@"')
         self.launcher.chmod(0o755)
 
-    def call(self, suffix, line, stdin=""):
+    def call(self, program, line, stdin=""):
         requested = self.folder / "requested"
         requested.write_text("")
-        done = subprocess.run([PROGRAM + suffix, *line.split()], cwd=self.folder, input=stdin,
+        done = subprocess.run([program, *line.split()], cwd=self.folder, input=stdin,
                               env={**os.environ, "ODRADEK_LAUNCHER": str(self.launcher)},
                               capture_output=True, text=True, check=False)
         return done.returncode, done.stdout, requested.read_text().split()
 
-    def test_a_command_requests_only_its_own_components(self):
-        for line, components in {
-            "--help": [], "explian": [], "invariants": [], "run first-failure --story": [],
-            "run leader-crash --out out": [], "explain first-failure": ["analysis"],
-            "new --brokers 5": ["importer"],
-            "help shrink": ["analysis"], "kafka-topics.sh --describe": ["kafka"],
-            "course --help": ["course"], "completions bash": ["all"], "serve --help": ["serve"],
-            "test --help": ["test"],
-            "run tiered-steady-state": ["extensions"], "run share-first-member": ["extensions"],
-            "run move-replica": ["extensions"], "validate tiered-steady-state": [],
-        }.items():
+    def test_the_base_program_runs_every_kind_of_scenario(self):
+        for line in ("--help", "explian", "invariants", "run first-failure --story",
+                     "run leader-crash --out out", "run tiered-steady-state",
+                     "run share-first-member", "run move-replica", "validate move-replica"):
             with self.subTest(line):
-                self.assertEqual(self.call("-base", line), (*self.call("", line)[:2], components))
+                self.assertEqual(self.call(BASE, line), self.call(PROGRAM, line))
 
-    def test_standard_input_reaches_the_component(self):
-        scenario = self.call("", "examples show leader-crash")[1]
-        code, _, components = self.call("-base", "run - --report html=r.html", scenario)
-        self.assertEqual((code, components), (0, ["analysis"]))
+    def test_other_commands_request_the_complete_program(self):
+        for line in ("explain first-failure", "new --brokers 5", "help shrink", "serve --help",
+                     "kafka-topics.sh --describe", "completions bash"):
+            with self.subTest(line):
+                self.assertEqual(self.call(BASE, line),
+                                 (*self.call(PROGRAM, line)[:2], ["--complete"]))
+
+    def test_standard_input_reaches_the_complete_program(self):
+        scenario = self.call(PROGRAM, "examples show leader-crash")[1]
+        code, _, requests = self.call(BASE, "run - --report html=r.html", scenario)
+        self.assertEqual((code, requests), (0, ["--complete"]))
         self.assertIn("leader-crash", (self.folder / "r.html").read_text())
-
-    def test_a_piped_scenario_reaches_the_extensions(self):
-        scenario = self.call("", "run share-first-member --print-resolved")[1]
-        for name in ("-", "/dev/stdin"):
-            code, _, components = self.call("-base", f"run {name}", scenario)
-            self.assertEqual((code, components), (0, ["extensions"]))
-
-    def test_a_sweep_is_merged_by_a_program_with_other_components(self):
-        for shard, suffix in ((1, "-base"), (2, "")):
-            self.call(suffix, f"sweep leader-crash --seeds 1..4 --shard {shard}/2 --out s{shard}")
-        self.assertEqual(self.call("", "merge s1 s2")[0], 0)
 
     def test_a_missing_launcher_is_an_error(self):
         self.launcher.unlink()
-        self.assertEqual(self.call("-base", "explain first-failure"), (74, "", []))
+        self.assertEqual(self.call(BASE, "explain first-failure"), (74, "", []))
 
 
 if __name__ == "__main__":
-    PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -55,12 +55,13 @@ class Launcher(unittest.TestCase):
         self.built("release", at=3000)
         self.assertEqual(self.says("run"), "release run")
 
-    def test_a_partial_program_is_used_until_the_complete_one_is_built(self) -> None:
+    def test_the_base_program_is_used_until_the_complete_one_is_built(self) -> None:
         self.built("release", at=3000, target="odradek-base")
-        self.built("release", at=3000, target="odradek-kafka")
         self.assertEqual(self.says("run"), "release-base run")
-        self.assertEqual(self.says("--component", "kafka", "x"), "release-kafka x")
+        # A build is requested, and fails here.
+        self.assertRaises(subprocess.CalledProcessError, self.says, "--complete", "x")
         self.built("release", at=3000)
+        self.assertEqual(self.says("--complete", "x"), "release x")
         self.assertEqual(self.says("run"), "release run")
 
     def test_the_options_of_a_program_test_do_not_install_kafka(self) -> None:

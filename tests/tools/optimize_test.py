@@ -1,18 +1,14 @@
-"""tools/optimize can read the digests of the program. The two builds are replaced by scripts.
-
-    optimize_test.py PROGRAM
-"""
+"""tools/optimize can read the digests of the program. The two builds are replaced by scripts."""
 
 import os
 import pathlib
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-PROGRAM = ""
+from harness import PROGRAM, ROOT
+
 # The "built" program runs a short scenario, with a duration that depends on the build.
 SETUP = r"""
 configure() { duration=${duration:+$SECOND_DURATION}; : "${duration:=1s}"; }
@@ -44,5 +40,4 @@ class Optimize(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    PROGRAM = os.path.abspath(sys.argv.pop(1))
     unittest.main()
