@@ -1,4 +1,5 @@
 subdir('explain')
 subdir('guided')
+subdir('history')
 subdir('shrink')
 subdir('view')

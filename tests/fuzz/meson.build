@@ -5,7 +5,7 @@ replay_main = static_library('replay_main', 'replay_corpus.cpp',
 foreach row : [
   ['bytes', 'read_bytes.cpp', 'corpus', '20', []],
   ['texts', 'read_texts.cpp', 'texts', '200', [analysis_lib]],
-  ['requests', 'read_requests.cpp', 'requests', '1000', [serving_lib]],
+  ['requests', 'read_requests.cpp', 'requests', '1000', [serving_lib, analysis_lib]],
 ]
   test('fuzz' / row[2],
     executable('replay_' + row[0], row[1], generated_headers,

@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
+#include "model/analysis/history/reader.h"
 #include "model/base/text/name_pattern.h"
-#include "model/check/history/reader.h"
 #include "model/scenario/reader.h"
 
 using namespace odradek::kafka;

@@ -11,7 +11,7 @@ subdir('serving')
 
 slow_suites = ['analysis', 'cluster', 'kafka/kraft', 'kafka/machine', 'kafka/share', 'kafka/zk',
   'serving']
-libs_of = {'analysis': analysis_lib, 'serving': serving_lib}
+libs_of = {'analysis': analysis_lib, 'check': analysis_lib, 'serving': [serving_lib, analysis_lib]}
 
 includes_of = {}
 sources_of = {}

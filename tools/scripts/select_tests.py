@@ -18,7 +18,7 @@ TESTS_OF = {
     "model": ["model/cluster"],
     "model/analysis/explain": ["model/analysis", "tools/explain"],
     "model/analysis/guided": ["model/analysis", "tools/guided_sweep"],
-    "model/analysis/history": ["model/analysis", "tools/check"],
+    "model/analysis/history": ["model/check", "tools/check"],
     "model/analysis/shrink": ["model/analysis", "tools/shrink"],
     "model/base/assignors": ["model/kafka/coordinator"],
     "model/base/catalog": ["model/check"],

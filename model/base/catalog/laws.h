@@ -19,7 +19,7 @@ struct Law {
     enum class Judged : std::uint8_t {
         always,
         on_request,     // An application may want it, and Kafka does not promise it.
-        in_histories,   // Of clients only (model/check/history/), not while a cluster runs.
+        in_histories,   // Of clients only (model/analysis/history/), not while a cluster runs.
         with_programs,  // Only in runs with program workloads (model/serving/wire/).
         with_tiering,
         with_share_groups,

@@ -1,18 +1,1 @@
-sources += files(
-  'anomalies.cpp',
-  'cycles.cpp',
-  'dependencies.cpp',
-  'edn.cpp',
-  'evidence.cpp',
-  'json_cursor.cpp',
-  'jumps.cpp',
-  'kinds.cpp',
-  'line_order.cpp',
-  'message_faults.cpp',
-  'operation_lines.cpp',
-  'operations.cpp',
-  'progress.cpp',
-  'reader.cpp',
-  'text_table.cpp',
-  'writer.cpp',
-)
+sources += files('operations.cpp', 'text_table.cpp', 'writer.cpp')

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "model/analysis/history/json_cursor.h"
 #include "model/base/record_bytes/batch_writer.h"
-#include "model/check/history/json_cursor.h"
 #include "model/scenario/json.h"
 #include "model/serving/programs/program_text.h"
 

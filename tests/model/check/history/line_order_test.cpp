@@ -7,7 +7,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "model/check/history/reader.h"
+#include "model/analysis/history/reader.h"
 #include "tests/model/check/history/told.h"
 
 namespace odradek::kafka::history::test {

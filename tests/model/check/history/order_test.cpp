@@ -1,7 +1,7 @@
 // The order in which clients send and poll. Facts are those of Jepsen's checker and its own tests.
 #include <doctest/doctest.h>
 
-#include "model/check/history/reader.h"
+#include "model/analysis/history/reader.h"
 #include "tests/model/check/history/told.h"
 
 namespace odradek::tests::order_test {

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "model/check/history/progress.h"
+#include "model/analysis/history/progress.h"
 #include "tests/model/check/history/told.h"
 
 namespace odradek::tests::progress_test {

@@ -2,8 +2,8 @@
 
 #include <doctest/doctest.h>
 
-#include "model/check/history/progress.h"
-#include "model/check/history/reader.h"
+#include "model/analysis/history/progress.h"
+#include "model/analysis/history/reader.h"
 #include "model/check/history/writer.h"
 #include "tests/model/check/history/told.h"
 

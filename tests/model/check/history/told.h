@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/check/history/anomalies.h"
+#include "model/analysis/history/anomalies.h"
 
 namespace odradek::kafka::history::test {
 

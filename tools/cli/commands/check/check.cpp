@@ -12,7 +12,7 @@
 
 #include <fmt/format.h>
 
-#include "model/check/history/reader.h"
+#include "model/analysis/history/reader.h"
 #include "tools/cli/commands/check/report.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/error_text.h"

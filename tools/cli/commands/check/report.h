@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "model/check/history/anomalies.h"
-#include "model/check/history/progress.h"
+#include "model/analysis/history/anomalies.h"
+#include "model/analysis/history/progress.h"
 #include "tools/cli/output/terminal.h"
 
 namespace odradek::cli {

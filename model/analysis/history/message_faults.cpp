@@ -2,7 +2,7 @@
 #include <map>
 #include <string_view>
 
-#include "model/check/history/searches.h"
+#include "model/analysis/history/searches.h"
 
 namespace odradek::kafka::history {
 

@@ -1,6 +1,6 @@
 // What the kinds of anomalies are called, mean, and when they are no errors.
+#include "model/analysis/history/anomalies.h"
 #include "model/base/catalog/laws.h"
-#include "model/check/history/anomalies.h"
 
 namespace odradek::kafka::history {
 

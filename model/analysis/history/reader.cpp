@@ -1,10 +1,10 @@
-#include "model/check/history/reader.h"
+#include "model/analysis/history/reader.h"
 
 #include <algorithm>
 #include <utility>
 
+#include "model/analysis/history/edn.h"
 #include "model/base/text/utf8.h"
-#include "model/check/history/edn.h"
 
 namespace odradek::kafka::history {
 

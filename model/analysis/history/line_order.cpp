@@ -1,4 +1,4 @@
-#include "model/check/history/line_order.h"
+#include "model/analysis/history/line_order.h"
 
 #include <algorithm>
 #include <tuple>

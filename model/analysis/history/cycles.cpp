@@ -2,8 +2,8 @@
 #include <array>
 #include <optional>
 
-#include "model/check/history/dependencies.h"
-#include "model/check/history/searches.h"
+#include "model/analysis/history/dependencies.h"
+#include "model/analysis/history/searches.h"
 
 namespace odradek::kafka::history {
 

@@ -1,6 +1,6 @@
-#include "model/check/history/edn.h"
+#include "model/analysis/history/edn.h"
 
-#include "model/check/history/json_cursor.h"
+#include "model/analysis/history/json_cursor.h"
 
 namespace odradek::kafka::history {
 

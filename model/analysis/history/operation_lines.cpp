@@ -1,4 +1,4 @@
-#include "model/check/history/operation_lines.h"
+#include "model/analysis/history/operation_lines.h"
 
 #include <algorithm>
 #include <array>
@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "model/analysis/history/json_cursor.h"
 #include "model/base/text/spelling.h"
-#include "model/check/history/json_cursor.h"
 
 namespace odradek::kafka::history {
 

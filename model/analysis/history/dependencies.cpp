@@ -1,4 +1,4 @@
-#include "model/check/history/dependencies.h"
+#include "model/analysis/history/dependencies.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/check/history/searches.h"
+#include "model/analysis/history/searches.h"
 
 namespace odradek::kafka::history {
 

@@ -1,8 +1,8 @@
 // The searches that find_anomalies() is made of. Each adds what it finds.
 #pragma once
 
-#include "model/check/history/anomalies.h"
-#include "model/check/history/evidence.h"
+#include "model/analysis/history/anomalies.h"
+#include "model/analysis/history/evidence.h"
 
 namespace odradek::kafka::history {
 

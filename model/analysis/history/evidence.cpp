@@ -1,4 +1,4 @@
-#include "model/check/history/evidence.h"
+#include "model/analysis/history/evidence.h"
 
 #include <algorithm>
 

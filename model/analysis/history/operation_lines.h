@@ -19,7 +19,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/check/history/line_order.h"
+#include "model/analysis/history/line_order.h"
 #include "model/check/history/operations.h"
 
 namespace odradek::kafka::history {

@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/check/history/json_cursor.h"
-#include "model/check/history/operation_lines.h"
+#include "model/analysis/history/json_cursor.h"
+#include "model/analysis/history/operation_lines.h"
 #include "model/check/history/operations.h"
 #include "model/scenario/diagnostics.h"
 

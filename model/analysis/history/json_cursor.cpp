@@ -1,4 +1,4 @@
-#include "model/check/history/json_cursor.h"
+#include "model/analysis/history/json_cursor.h"
 
 #include <algorithm>
 #include <charconv>

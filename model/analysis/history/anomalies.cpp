@@ -1,8 +1,8 @@
-#include "model/check/history/anomalies.h"
+#include "model/analysis/history/anomalies.h"
 
 #include <algorithm>
 
-#include "model/check/history/searches.h"
+#include "model/analysis/history/searches.h"
 
 namespace odradek::kafka::history {
 

@@ -1,4 +1,4 @@
-#include "model/check/history/progress.h"
+#include "model/analysis/history/progress.h"
 
 #include <algorithm>
 #include <span>

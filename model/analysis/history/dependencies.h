@@ -7,8 +7,8 @@
 #include <span>
 #include <vector>
 
-#include "model/check/history/anomalies.h"
-#include "model/check/history/evidence.h"
+#include "model/analysis/history/anomalies.h"
+#include "model/analysis/history/evidence.h"
 
 namespace odradek::kafka::history {
 

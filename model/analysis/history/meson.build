@@ -1,0 +1,15 @@
+sources += files(
+  'anomalies.cpp',
+  'cycles.cpp',
+  'dependencies.cpp',
+  'edn.cpp',
+  'evidence.cpp',
+  'json_cursor.cpp',
+  'jumps.cpp',
+  'kinds.cpp',
+  'line_order.cpp',
+  'message_faults.cpp',
+  'operation_lines.cpp',
+  'progress.cpp',
+  'reader.cpp',
+)
