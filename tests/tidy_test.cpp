@@ -14,7 +14,7 @@
 
 #include <fmt/format.h>
 
-#include "model/base/catalog/laws.h"
+#include "model/base/catalog/law_table.h"
 
 namespace odradek::tests::tidy_test {
 
@@ -464,7 +464,7 @@ TEST_CASE("the house: every law that is declared has a judge")
             source.is_in("model/serving/programs"))
             for (std::string const& line : source.lines)
                 judges += line;
-    for (kafka::Law const& law : kafka::laws) {
+    for (kafka::Law const& law : kafka::law_table) {
         CAPTURE(law.name);
         bool const is_judged =
             judges.find(fmt::format("law(\"{}\")", law.name)) != std::string::npos;

@@ -1,9 +1,7 @@
 // Where judges write: laws with their counts, and violations gathered by law, partition and cause.
 #pragma once
 
-#include <array>
 #include <cstdint>
-#include <iterator>
 #include <map>
 #include <string>
 #include <vector>
@@ -84,7 +82,7 @@ private:
         return seen_[law.value].heard == Heard::aside ? asides_ : violations_;
     }
 
-    std::array<Seen, std::size(laws)> seen_{};
+    std::vector<Seen> seen_ = std::vector<Seen>(laws.size());
     unsigned features_{0};  // One bit for each Law::Judged.
     std::vector<Violation> violations_;
     std::vector<Violation> asides_;

@@ -6,17 +6,16 @@
 units = [
   ['running', 'model', '2', ['model/cluster', 'model/kafka/machine']],
   ['client', 'model', '2', ['model/client']],
-  ['replica', 'model', '2', ['model/base/metadata', 'model/kafka/log', 'model/kafka/metadata',
-    'model/kafka/replica']],
-  ['server', 'model', '2', ['model/base/messages', 'model/base/network', 'model/base/observations',
-    'model/base/process', 'model/base/record', 'model/kafka/server']],
+  ['server', 'model', '2', ['model/base/messages', 'model/base/metadata', 'model/base/network',
+    'model/base/observations', 'model/base/process', 'model/base/record', 'model/kafka/log',
+    'model/kafka/metadata', 'model/kafka/replica', 'model/kafka/server']],
   ['outcome', 'model', '1', ['model/causes', 'model/cluster/actions', 'model/cluster/faults',
     'model/cluster/making', 'model/cluster/moves', 'model/cluster/outcome', 'model/cluster/share',
     'model/cluster/tiered']],
-  ['check', 'model', '1', ['model/check']],
+  ['check', 'model', '1', ['model/base/catalog', 'model/check']],
   ['controller', 'model', '1', ['model/base', 'model/kafka/controller', 'model/kafka/kraft',
     'model/kafka/zk']],
-  ['broker', 'model', '1', ['model/kafka']],
+  ['broker', 'model', '1', ['model', 'model/base/assignors']],
   ['scenario', 'model', 'g', ['model/base/switches', 'model/base/words', 'model/scenario']],
   ['analysis', 'analysis', '1', ['model/analysis']],
   ['gateway', 'serving', '2', ['model/serving/gateway', 'model/serving/observer',
@@ -37,7 +36,7 @@ units = [
     'tools/cli/runner/trials']],
   ['commands', 'cli', 'g', ['tools/cli']],
 ]
-unit_of = {'model': 'broker'}
+unit_of = {}
 foreach row : units
   foreach folder : row[3]
     unit_of += {folder: row[0]}

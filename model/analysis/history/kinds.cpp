@@ -1,6 +1,6 @@
 // What the kinds of anomalies are called, mean, and when they are no errors.
 #include "model/analysis/history/anomalies.h"
-#include "model/base/catalog/laws.h"
+#include "model/base/catalog/law_table.h"
 
 namespace odradek::kafka::history {
 
@@ -14,7 +14,7 @@ struct Row {
 // Most kinds break a law that runs are judged by, too: names and sentences stand there.
 consteval Row breach_of(std::string_view name)
 {
-    for (Law const& law : laws)
+    for (Law const& law : law_table)
         if (law.name == name && !law.broken.empty())
             return {law.name, law.broken};
     throw "no invariant with this name has a violation description";

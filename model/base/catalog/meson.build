@@ -1,1 +1,1 @@
-sources += files('cause_names.cpp', 'vocabulary.cpp')
+sources += files('cause_names.cpp', 'laws.cpp', 'vocabulary.cpp')

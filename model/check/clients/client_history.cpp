@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/observations/clients.h"
 #include "model/base/observations/controller.h"
 #include "model/base/observations/replicas.h"

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
+
 namespace odradek::kafka::check {
 
 void SequenceLaws::see(Fact const& fact)

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/check/transactions/fates.h"
 
 namespace odradek::kafka::check {

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/protocol/transaction_state.h"
 #include "model/base/words/reset_reason.h"
 

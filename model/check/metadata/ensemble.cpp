@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
+
 namespace odradek::kafka::check {
 
 using zookeeper::Transaction;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/messages/zk/zab.h"
 #include "model/check/metadata/state_path.h"
 #include "model/kafka/zk/zookeeper/data_tree.h"

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/messages/zk/zab.h"
 #include "model/check/metadata/state_path.h"
 

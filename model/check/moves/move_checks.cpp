@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/check/replication/ledger.h"
 
 namespace odradek::kafka::check {

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/check/transactions/fates.h"
 #include "sim/trace/one_line.h"
 

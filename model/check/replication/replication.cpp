@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/observations/clients.h"
 #include "model/base/record/search_near.h"
 #include "sim/trace/describe.h"

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
+
 namespace odradek::kafka::share_check {
 
 template <class Change>

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
+
 namespace odradek::kafka::share_check {
 
 void LeaderChecker::Transition::violates(LawId invariant, std::string_view verb,

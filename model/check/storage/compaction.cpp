@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/observations/replica_moves.h"
 #include "model/base/observations/replicas.h"
 #include "model/base/record_bytes/control_record.h"

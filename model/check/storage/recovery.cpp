@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/observations/replicas.h"
 
 namespace odradek::kafka::check {

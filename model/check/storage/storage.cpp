@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/observations/replica_moves.h"
 #include "model/check/batch_words.h"
 

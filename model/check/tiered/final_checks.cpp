@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/check/tiered/tier_checker.h"
 #include "model/kafka/replica/partition.h"

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/check/tiered/tier_checker.h"
 
 namespace odradek::kafka::tiered {

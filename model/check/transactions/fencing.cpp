@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/observations/clients.h"
 #include "model/base/record_bytes/control_record.h"
 #include "model/kafka/coordinator/internal_topic.h"

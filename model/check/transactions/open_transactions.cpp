@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/check/batch_words.h"
 #include "model/kafka/coordinator/coordinator_record.h"
 #include "model/kafka/transaction/transaction_log.h"

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/observations/groups.h"
 #include "model/base/record_bytes/control_record.h"
 #include "model/check/batch_words.h"

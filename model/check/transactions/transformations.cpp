@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/observations/clients.h"
 #include "model/base/observations/groups.h"
 #include "model/check/groups/committed_offsets.h"

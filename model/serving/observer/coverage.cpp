@@ -2,7 +2,7 @@
 
 #include <initializer_list>
 
-#include "model/base/catalog/laws.h"
+#include "model/base/catalog/law_table.h"
 
 namespace odradek::kafka::wire {
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/catalog/law_table.h"
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/situation.h"
 #include "model/serving/programs/program_text.h"

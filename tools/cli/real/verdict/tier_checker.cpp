@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/law_table.h"
 #include "model/base/observations/any.h"
 #include "model/check/records/partition_account.h"
 #include "model/check/replication/ledger.h"
