@@ -288,6 +288,14 @@ struct RunResult {
     std::uint64_t faults_skipped{0};  // Over the chaos budget.
     std::uint64_t messages{0};
     std::uint64_t bytes_on_the_wire{0};
+
+    // Defined in outcome/run_result.cpp, because they are slow to compile.
+    RunResult();
+    RunResult(RunResult const& other);
+    RunResult(RunResult&& other) noexcept;
+    RunResult& operator=(RunResult const& other);
+    RunResult& operator=(RunResult&& other) noexcept;
+    ~RunResult();
 };
 
 char const* to_string(RunResult::Verdict verdict);

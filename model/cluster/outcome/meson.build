@@ -9,6 +9,7 @@ sources += files(
   'notices_of_records.cpp',
   'replica_comparison.cpp',
   'results.cpp',
+  'run_result.cpp',
   'saturation.cpp',
   'server_incidents.cpp',
   'server_work.cpp',

@@ -1,6 +1,7 @@
 // What nearly every file of the command line includes, parsed once; see
 // model.h.
 #include <algorithm>
+#include <filesystem>
 #include <functional>
 #include <map>
 #include <optional>
