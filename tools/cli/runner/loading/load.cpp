@@ -12,8 +12,6 @@
 #include "sim/trace/one_line.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
-#include "tools/cli/output/error_text.h"
-#include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/folders/folder_mark.h"
 #include "tools/cli/runner/loading/gallery.h"
@@ -143,25 +141,6 @@ void tell_version(std::string const& file, kafka::ReadResult const& read,
                    "simulated; the latest version is \"{}\"\n",
                    sim::one_line(file), to_string(kafka::default_version),
                    to_string(kafka::simulated_versions().back()));
-}
-
-void print_diagnostics(std::vector<kafka::Diagnostic> const& diagnostics, bool invalid,
-                       OutputArguments const& arguments)
-{
-    if (invalid && arguments.format == "json")
-        fmt::print("{}", errors_json(diagnostics, ExitCode::invalid));
-    else if (invalid || !arguments.quiet)
-        fmt::print(stderr, "{}",
-                   paint_diagnostics(kafka::render(diagnostics),
-                                     Paint{shows_color(arguments.color, stderr)}));
-}
-
-void print_load_diagnostics(std::string const& file, kafka::ReadResult const& read,
-                            ScenarioArguments const& arguments)
-{
-    print_diagnostics(read.diagnostics, read.has_errors(), arguments);
-    if (!read.has_errors())
-        tell_version(file, read, arguments);
 }
 
 }  // namespace odradek::cli

@@ -6,4 +6,5 @@ sources += files(
   'load.cpp',
   'more_steps.cpp',
   'named_run.cpp',
+  'print_diagnostics.cpp',
 )
