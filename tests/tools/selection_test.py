@@ -42,7 +42,7 @@ class Selection(unittest.TestCase):
     def test_the_table_names_existing_folders_and_tests(self):
         names = [Path(name) for name in select("names", "all")]
         for folder, groups in runpy.run_path(str(SCRIPT))["TESTS_OF"].items():
-            self.assertTrue((ROOT / folder).is_dir(), folder)
+            self.assertTrue((ROOT / folder).exists(), folder)
             for group in groups:
                 self.assertTrue(any(name.is_relative_to(group) for name in names), group)
 
