@@ -126,7 +126,8 @@ foreach folder : ['regressions', 'real/features']
 endforeach
 
 # Every exhibit of the museum: the judge speaks of the flaw within its seeds, and the fix holds.
-test('museum', odradek, args: ['museum', 'run', '--all'], suite: 'museum', timeout: 600)
+test('museum', odradek, args: ['museum', 'run', '--all'], suite: 'museum', timeout: 600,
+  priority: 2)
 
 # So do those that are staged for real clusters: each with its control.
 test('museum-found', odradek,

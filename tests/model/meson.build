@@ -54,5 +54,5 @@ foreach suite, suite_sources : sources_of
       link_whole: [sim_lib, model_lib, libs_of.get(suite, []), cases, test_main],
       dependencies: [model_deps, threads_dep],
     ),
-    suite: suite in slow_suites ? 'model' : ['model', 'quick'], kwargs: test_defaults)
+    suite: suite in slow_suites ? 'model' : ['model', 'quick'], priority: 1, kwargs: test_defaults)
 endforeach

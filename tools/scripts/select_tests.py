@@ -79,7 +79,7 @@ def main(output: str, build: str, *selectors: str) -> None:
             sys.exit(f"odradek: no test belongs to {selector}; name a file or folder in tests/")
         names.update(found)
     if output == "names":
-        print(*sorted(names))
+        print(*(name for name in tests if name in names))  # In the order of their priority.
         return
     needed = {target for name in names for target in tests[name]["depends"]}
     targets = json.loads((info / "intro-targets.json").read_bytes())
