@@ -63,7 +63,7 @@ foreach name, libs : {
   commands_lib = static_library(name + '-commands', program_sources,
     cpp_args: ['-DODRADEK_COMPLETE=' + is_complete.to_string(),
       '-DODRADEK_REAL=' + with_real.to_string()],
-    override_options: ['unity=on', cold_optimization],
+    override_options: ['unity=' + (jumbo ? 'on' : 'off'), cold_optimization],
     dependencies: header_deps,
     build_by_default: false,
   )

@@ -1,5 +1,5 @@
-#include "model/kafka/metadata/topic_list.h"
 #include "model/kafka/zk/zk_controller/controller_requests.h"
+#include "model/kafka/metadata/topic_list.h"
 
 #include "model/base/messages/alter_partition.h"
 #include "model/base/messages/alter_partition_reassignments.h"

@@ -1,5 +1,5 @@
-#include "model/base/config/describe/java_double.h"
 #include "tools/cli/commands/kafka/described_quotas.h"
+#include "model/base/config/describe/java_double.h"
 
 #include <algorithm>
 #include <utility>

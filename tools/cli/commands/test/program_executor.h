@@ -41,8 +41,8 @@ private:
     SweepOptions const& options_;
     std::vector<ProgramChoice> choices_;
     std::string out_;
-    std::map<std::string, FileLock> locks_;      // By directory.
-    std::set<std::size_t> always_kept_;          // Runs that keep their folder if they pass.
+    std::map<std::string, FileLock> locks_;  // By directory.
+    std::set<std::size_t> always_kept_;      // Runs that keep their folder if they pass.
 };
 
 }  // namespace odradek::cli
