@@ -191,7 +191,7 @@ foreach path : run_command(find, root / 'tests', '.', '-name', 'node_modules', '
     suite: starts_kafka ? 'java' : name.split('/')[0],
     is_parallel: not starts_kafka,
     # The long tests start first, so that no core is idle at the end.
-    priority: 1,
+    priority: name.startswith('verdicts/') ? 3 : 1,
     kwargs: test_defaults,
   )
 endforeach

@@ -14,7 +14,7 @@ STATES = {
     "removedByOperator": "operator",
     "aborted": "aborted",
     "failed": "failed",
-    "unknown": "unknown",
+    "unknown": "unconfirmed",
     "lost": "lost",
 }
 UNIT_NS = {"s": 10**9, "ms": 10**6, "us": 10**3, "µs": 10**3, "ns": 1}

@@ -33,7 +33,8 @@ std::vector<LayeredFolder> const& layered_folders()
             {"check"},
             {"cluster"},
             {"causes"},
-            {"analysis", "serving"}}},
+            {"analysis"},
+            {"serving"}}},
         {"model/base/", {
             {"protocol", "versions", "switches", "config", "catalog", "text", "words", "external",
              "process/message", "process/names", "observations/observation", "messages/tagged"},

@@ -24,7 +24,7 @@ class Ci(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.root = pathlib.Path(folder.name)
-        for name in (".ci", "bin", "tools/cli/report/page", "tests/real"):
+        for name in (".ci", "bin", "tools/cli/report/page", "tools/scripts", "tests/real"):
             (self.root / name).mkdir(parents=True)
         for name in (".ci/run", "tools/test", "tools/lint", "tools/setup.sh",
                      "tools/scripts/test_summary.py", "tests/real/agreement.py",

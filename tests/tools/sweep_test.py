@@ -307,9 +307,9 @@ class Tables(SweepCase):
             "--set", "/workloads/payments/config/acks=all", "--seeds", "1..2")
 
     def test_a_sweep_begins_with_its_variants_and_marks_the_best_and_the_worst(self):
-        text = self.exits(0, *self.SLOW).stdout
+        text = self.exits(0, *self.SLOW, "-v").stdout
         table = text[: text.index("  2 ok")].splitlines()
-        quick, slow = (next(line for line in table if line.startswith(f"  latency={latency}"))
+        quick, slow = ("".join(line for line in table if line.startswith(f"  latency={latency}"))
                        for latency in ("1ms", "200ms"))
         self.assertRegex(quick, r"\d\+")
         self.assertRegex(slow, r"\d-")
