@@ -58,7 +58,7 @@ step_sweep() {
   words=$(xargs -r printf '%s\n' <<<"$ARGUMENTS") || fail 'arguments has an unmatched quote'
   mapfile -t arguments < <(printf %s "$words")
   mapfile -t scenarios < <(sed -E 's/^\s+|\s+$//g; /^$/d' <<<"$SCENARIOS")
-  if grep -qE '^--seeds(=|$)' <<<"$words"; then
+  if grep -qE '^--seeds?(=|$)' <<<"$words"; then
     [[ $SEEDS =~ ^(auto)?$ ]] || fail 'both seeds and arguments choose the seeds; remove one'
     SEEDS=
   elif [ "$SEEDS" = auto ]; then
