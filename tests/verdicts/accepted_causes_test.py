@@ -178,6 +178,15 @@ class Sweeps(unittest.TestCase):
         self.assertEqual((code, result["searchTotals"]["runs"]), (0, 4))
         self.assertGreater(counts(result)["acks-1", True], 1)
 
+    def test_a_guided_search_does_not_pass_if_a_run_does_not_recover(self):
+        wipe = {"every": "10s", "do": "disk-wipe", "target": "broker:*(1)", "for": "1s"}
+        scenario = {"version": 1, "name": "case", "run": {"kafka": "4.4", "duration": "50s"},
+                    "cluster": {"brokers": {"count": 3}}, "chaos": {"faults": [wipe]},
+                    "topics": {"t": {"assignment": {"0": [3]}}}}
+        code, result = call_json("sweep", scenario, "--strategy=guided", "--seeds=1", "--runs=8")
+        self.assertEqual(code, 2)
+        self.assertIn("not-recovered", [one["name"] for one in result["variants"][0]["notices"]])
+
     def test_the_summary_fits_one_screen_with_one_line_for_each_notice(self):
         scenario: dict = {**allowing(WEAK_ACKS), "chaos": {"profile": "moderate"}}
         for name in "ab":

@@ -59,6 +59,12 @@ void SearchTotals::add(kafka::guided::Trial const& trial, std::size_t states)
     // Later notices are caused by the added steps, such as an operator action that Kafka rejects.
     if (counts_.runs == 1)
         record_.result.notices = result.notices;
+    for (kafka::Notice const& notice : result.notices)
+        if (inconclusive && notice.name == "not-recovered" && !notice.expected)
+            add_notice(notice.name,
+                       fmt::format("run {} of the search: {}; a state in expect.final would save "
+                                   "such a run as a finding",
+                                   counts_.runs, notice.what));
     if (inconclusive && !result.inconclusive_because.empty())
         add_notice("search-run-unfinished", fmt::format("run {} of the search: {}", counts_.runs,
                                                         result.inconclusive_because));
