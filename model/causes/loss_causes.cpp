@@ -82,7 +82,7 @@ Cause single_replica_cause(std::string const& topic)
     DurabilityKeys const keys = durability_keys(topic);
     return {Cause::Kind::setting, fmt::format("{}replication-factor-1", keys.prefix),
             fmt::format("{} has one replica, so one power loss or disk failure loses acknowledged "
-                        "writes. Set {} to 3.",
+                        "writes. Set {} to 3, with at least three brokers.",
                         keys.topic, keys.replicas)};
 }
 

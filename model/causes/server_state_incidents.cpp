@@ -1,7 +1,10 @@
 #include "model/causes/server_state_incidents.h"
 
+#include <utility>
+
 #include <fmt/format.h>
 
+#include "model/base/observations/quorum.h"
 #include "model/base/observations/zookeeper.h"
 #include "model/causes/invariant_sets.h"
 
@@ -25,8 +28,8 @@ void ServerStateIncidents::see(check::Fact const& fact)
         failed_[failure->broker].insert(failure->replicas.begin(), failure->replicas.end());
     else if (auto const* loaded = get_if<CoordinatorLoaded>(&fact.is))
         on_coordinator(fact.time, *loaded);
-    else
-        see_zookeeper(fact);
+    see_zookeeper(fact);
+    see_quorum(fact);
 }
 
 // TransactionStateManager.loadTransactionMetadata only logs a warning if it finds no log.
@@ -67,6 +70,44 @@ void ServerStateIncidents::see_zookeeper(check::Fact const& fact)
                         "controller-epoch-once deposed-controller-fenced broker-epoch-monotonic "
                         "partition-state-forward",
                         broken_by_stale_metadata)};
+    add_for_every_partition(std::move(incident));
+}
+
+void ServerStateIncidents::see_quorum(check::Fact const& fact)
+{
+    if (auto const* commit = get_if<MetadataHighWatermarkAdvanced>(&fact.is)) {
+        nodes_with_metadata_.insert(commit->node.id);
+        emptied_voters_.erase(commit->node.id);
+        if (commit->as_leader)
+            voters_.clear();
+        for (ReplicaKey const& voter : commit->voters)
+            voters_.insert(voter.id);
+    }
+    auto const* const start = get_if<QuorumNodeStarted>(&fact.is);
+    if (start == nullptr || start->log_end > Offset{0} || start->epoch > Epoch{0} ||
+        !voters_.contains(start->node.id) || nodes_with_metadata_.erase(start->node.id) == 0)
+        return;
+    emptied_voters_.insert(start->node.id);
+    if (2 * emptied_voters_.size() < voters_.size())
+        return;
+    // The cluster forgets its topics and reuses its epochs, which can violate any invariant.
+    std::string invariants;
+    for (Law const& invariant : laws)
+        invariants += fmt::format("{} ", invariant.name);
+    add_for_every_partition(
+        {.cause = Cause{Cause::Kind::design, "metadata-quorum-data-lost",
+                        "Only the controllers' quorum stores the metadata of the cluster. It "
+                        "cannot recover unless a majority of its voters has kept its data."},
+         .evidence = fmt::format("{} started with an empty metadata log at {}; {} of {} voters "
+                                 "had then lost theirs",
+                                 *fact.process, to_string(fact.time), emptied_voters_.size(),
+                                 voters_.size()),
+         .time = fact.time,
+         .invariants = invariants});
+}
+
+void ServerStateIncidents::add_for_every_partition(Incident incident)
+{
     evidence_.incidents.push_back(incident);
     for (auto const& [broker, partitions] : hosted_)
         for (TopicPartition const id : partitions) {

@@ -65,8 +65,10 @@ class Causes(Case):
         self.assertEqual(self.names(*pipeline), {"member-blocked-on-deleted-topic"})
 
     def test_a_violation_without_evidence_gets_no_cause(self):
-        wiped = scenario({"timeline": [{"at": "10s", "do": "disk-wipe", "target": "controllers"}]})
-        self.assertIn(None, self.names(*wiped))
+        lying_disk = scenario({"timeline": [
+            {"at": "8s", "do": "disk", "target": "controllers", "with": {"fsyncLies": 1}},
+            {"at": "14s", "do": "power-loss", "target": "controllers", "for": "1s"}]})
+        self.assertIn(None, self.names(*lying_disk))
 
     def test_the_allow_entry_makes_the_run_pass(self):
         cause = self.violations(*scenario(DELETED_TOPIC))[0]["cause"]

@@ -197,6 +197,13 @@ class OtherCauses(unittest.TestCase):
             del given["workloads"]["g"]
             self.assertEqual(causes(run(given)), {("design", name)})
 
+    def test_a_metadata_quorum_that_loses_its_disks(self):
+        for kraft_version in 0, 1:
+            given = scenario([step(15, "disk-wipe", "controllers", 5)])
+            given["cluster"] |= {"controllers": {"count": 3},
+                                 "features": {"kraft.version": kraft_version}}
+            self.assertEqual(causes(run(given)), {("design", "metadata-quorum-data-lost")})
+
     def test_a_failed_snapshot_flush_is_no_clean_shutdown(self):
         done = odradek("run", "--exhibit", "clean-marker-needs-flushed-logs", "--with-fix",
                        "--seeds", "10..16", "--jobs", "1", "--format", "json")

@@ -33,6 +33,7 @@ constexpr std::string_view causes_without_switch[] = {
     "lookup-stops-at-deleted-segment",
     "marker-skipped-without-metadata",
     "member-blocked-on-deleted-topic",
+    "metadata-quorum-data-lost",
     "migration-znode-left",
     "min-insync-replicas-1",
     "missing-group-is-fatal",

@@ -111,7 +111,7 @@ std::optional<FinalState::Lack> find_shortfalls(std::string const& state, Finish
 {
     for (Topic const& topic : run.scenario.topics)
         if (!run.cluster.has_topic(topic.name))
-            return {{fmt::format("topic {} was never created", topic.name)}};
+            return {{fmt::format("topic {} does not exist", topic.name)}};
     std::optional<FinalState::Lack> first;
     if (state == "lag-zero") {
         first = remaining_lag(run);
