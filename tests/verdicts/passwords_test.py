@@ -16,7 +16,8 @@ SCENARIO = {
     "version": 1,
     "name": "secure",
     "run": {"kafka": "4.4", "duration": "8s"},
-    "cluster": {"brokers": {"count": 1}, "config": {"ssl.keystore.password": SECRET}},
+    "cluster": {"brokers": {"count": 1}, "config": {
+        "ssl.keystore.password": SECRET, "listener.name.internal.plain.sasl.jaas.config": JAAS}},
     "topics": {"t": {"replicationFactor": 1}},
     "workloads": {
         "p": {"type": "producer", "topic": "t", "rate": "5/s", "config": {"sasl.jaas.config": JAAS}}

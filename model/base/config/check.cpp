@@ -217,6 +217,13 @@ std::string part_of(ConfigKey const& key)
     return key.since ? fmt::format(" (Kafka {})", to_string(*key.since)) : "";
 }
 
+// Such as listener.name.internal.plain.sasl.jaas.config.
+bool is_listener_security_key(std::string_view name)
+{
+    return name.starts_with("listener.name.") &&
+           (name.find(".ssl.") != name.npos || name.find(".sasl.") != name.npos);
+}
+
 ConfigKey const* find_in(std::vector<Scope> const& scopes, std::string_view name)
 {
     for (Scope scope : scopes) {
@@ -232,7 +239,8 @@ std::vector<ConfigProblem> check_config(std::vector<Scope> const& scopes, KafkaV
                                         std::string_view name, std::string_view written)
 {
     ConfigKey const* key = find_in(scopes, name);
-    if (key == nullptr && scopes.front() <= Scope::controller && is_remote_plugin_key(name))
+    if (key == nullptr && scopes.front() <= Scope::controller &&
+        (is_remote_plugin_key(name) || is_listener_security_key(name)))
         return {{.severity = Severity::warning,
                  .key = std::string{name},
                  .message = fmt::format("{} has no effect in a simulation", name)}};
