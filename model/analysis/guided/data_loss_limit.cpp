@@ -5,6 +5,7 @@
 #include "model/cluster/faults/chaos_budget.h"
 #include "model/cluster/steps/selection.h"
 #include "model/kafka/controller/decision.h"
+#include "model/scenario/extensions.h"
 
 namespace odradek::kafka::guided {
 
@@ -25,6 +26,19 @@ bool has_full_isrs(Situation const& cluster)
         full = full && partition.has_leader() && partition.isr.size() == partition.replicas.size();
     });
     return full;
+}
+
+// Each lost ShareFetch response is a delivery attempt. Repeated resets exhaust the delivery limit
+// within milliseconds, and Kafka then drops the records by design (KIP-932).
+bool resets_share_consumer(Move const& move, Situation const& cluster)
+{
+    auto const* const link = std::get_if<LinkDetails>(&move.action.with);
+    return link != nullptr && link->is.reset &&
+           std::ranges::any_of(move.impact.touched, [&](NodeId node) {
+               auto const client = cluster.roster.client_number(node);
+               return client &&
+                      share_spec_of(cluster.workload(cluster.roster.plans()[*client])) != nullptr;
+           });
 }
 
 bool needs_exclusive_loss(Situation const& cluster, bool timeline_stops_brokers)
@@ -86,10 +100,28 @@ bool DataLossLimit::endangers(Move const& fault, Move const& loss, Roster const&
     });
 }
 
+// DeleteRecords waits only for the replicas on live brokers (KIP-107). Later faults are fair.
+bool DataLossLimit::disturbs_deletion(Move const& fault, Move const& deletion,
+                                      Roster const& roster) const
+{
+    constexpr sim::Duration propagation_time{2'000'000'000};
+    return deletion.action.verb == Verb::delete_records &&
+           fault.at < deletion.at + propagation_time &&
+           deletion.at < fault.end() + recovery_time_ &&
+           std::ranges::any_of(fault.impact.touched,
+                               [&](NodeId node) { return roster.is_server(node); });
+}
+
 bool DataLossLimit::allows(Move const& move, std::vector<Move> const& earlier,
                            Situation const& cluster) const
 {
+    if (resets_share_consumer(move, cluster) ||
+        (move.action.verb == Verb::delete_records && !has_full_isrs(cluster)))
+        return false;
     auto const conflicts = [&](Move const& other) {
+        if (disturbs_deletion(move, other, cluster.roster) ||
+            disturbs_deletion(other, move, cluster.roster))
+            return true;
         if (!endangers(move, other, cluster.roster) && !endangers(other, move, cluster.roster))
             return false;
         if (other.at > move.at)

@@ -1,5 +1,5 @@
-// Keeps the built-in faults within Kafka's guarantees while a broker loses data. README.md has the
-// rules.
+// Keeps the built-in faults within Kafka's guarantees against data loss. The rules are in
+// tools/manual/reference/guided-search.md.
 #pragma once
 
 #include "model/analysis/guided/move.h"
@@ -20,6 +20,7 @@ public:
 
 private:
     bool endangers(Move const& fault, Move const& loss, Roster const& roster) const;
+    bool disturbs_deletion(Move const& fault, Move const& deletion, Roster const& roster) const;
 
     std::vector<Move> timeline_;  // The scenario's steps that can conflict with a move.
     sim::Duration recovery_time_;

@@ -154,6 +154,41 @@ TEST_CASE("no other broker crashes while one loses data, unless the budget permi
     CHECK(overlaps({"/chaos/budget/keepInSync=0"}) > 0);
 }
 
+TEST_CASE("a share consumer's connections are not reset, unless the budget permits it")
+{
+    auto const resets = [](std::vector<std::string> set) {
+        set.emplace_back("/run/kafka=4.4");
+        set.emplace_back("/cluster/config/offsets.topic.num.partitions=1");
+        set.emplace_back("/cluster/config/share.coordinator.state.topic.num.partitions=1");
+        set.emplace_back(R"(/workloads/workers={"type":"share-group","group":"w","members":4,
+                                                "topics":["orders"]})");
+        int count = 0;
+        for (Trial const& trial : trials_of(small_scenario(set), 120))
+            for (Step const& step : trial.steps)
+                if (auto const* link = std::get_if<LinkDetails>(&step.action.with))
+                    for (Selector const& side : step.action.between)
+                        for (SelectorTerm const& term : side.terms)
+                            count += link->is.reset && term.name == "workers";
+        return count;
+    };
+    CHECK(resets({}) == 0);
+    CHECK(resets({"/chaos/budget/keepInSync=0"}) > 0);
+}
+
+TEST_CASE("records are not deleted while a broker is down, unless the budget permits it")
+{
+    auto const deletions = [](std::vector<std::string> set) {
+        set.emplace_back(R"(/timeline=[{"at":"4s","do":"crash","target":"broker:3"}])");
+        int count = 0;
+        for (Trial const& trial : trials_of(small_scenario(set), 200))
+            for (Step const& step : trial.steps)
+                count += step.action.verb == Verb::delete_records && begin_of(step) > 15_s;
+        return count;
+    };
+    CHECK(deletions({}) == 0);
+    CHECK(deletions({"/chaos/budget/keepInSync=0"}) > 0);
+}
+
 TEST_CASE("a stopped run is no trial")
 {
     guided::Search search(small_scenario(), seed);
