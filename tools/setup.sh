@@ -67,6 +67,8 @@ package-test cmd:groff           groff-base          -                   -      
 package-test cmd:shellcheck      shellcheck          -                   -               -             -                      -
 package-test system-py:yaml      python3-yaml        -                   -               -             -                      -
 chroot cmd:debootstrap           debootstrap         -                   -               -             -                      -
+cpython system-py:test.test_socket libpython3.11-testsuite -        -               -             -                      -
+cpython cmd:ip                   iproute2            iproute             iproute2        iproute2      iproute2               -
 bench hdr:benchmark/benchmark.h  libbenchmark-dev    google-benchmark-devel benchmark    benchmark-dev benchmark-devel        google-benchmark
 '
 

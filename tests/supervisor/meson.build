@@ -1,7 +1,7 @@
 if with_virtual_time
   test('supervisor',
     executable('supervisor_tests', 'supervisor_test.cpp',
-      cpp_args: '-DSUPERVISOR_PROBES="@0@/probes.py"'.format(meson.current_source_dir()),
+      cpp_args: '-DSUPERVISOR_TESTS="@0@"'.format(meson.current_source_dir()),
       link_whole: test_main,
       dependencies: [program_deps['odradek'], doctest_dep],
       override_options: test_options,

@@ -99,6 +99,38 @@ def private_directory():
         file.write("kept")
     os.rename("/odradek/a/b/new", "/odradek/file")
     assert sorted(os.listdir("/odradek")) == ["a", "file"]
+    os.chdir("/odradek/a")
+    assert os.getcwd() == os.readlink("/proc/self/cwd") == "/odradek/a"
+
+
+def kernel_files():
+    for name in ("meminfo", "loadavg", "uptime", "stat", "cpuinfo", "vmstat", "net/dev",
+                 "self/statm", "self/status", "self/stat", "self/io", "sys/kernel/random/uuid"):
+        with contextlib.suppress(FileNotFoundError), open("/proc/" + name) as file:
+            print(file.read())
+    assert os.statvfs("/odradek").f_bavail * 2 == os.statvfs("/odradek").f_blocks
+
+
+def file_dates():
+    with open("/odradek/log", "wb", 0) as file:
+        time.sleep(100)
+        file.write(b"x")
+        time.sleep(100)
+    assert int(os.stat("/odradek/log").st_mtime) == 1_700_000_100
+    assert int(os.stat("/odradek").st_mtime) == 1_700_000_000
+    print(os.stat("/odradek/log").st_ctime_ns, subprocess.check_output(["ls", "-l", "/odradek"]))
+
+
+def timer_order():
+    import ctypes
+
+    libc, poller = ctypes.CDLL(None), select.epoll()
+    timers = [libc.timerfd_create(time.CLOCK_REALTIME, 0) for _ in range(8)]
+    for timer in timers:
+        libc.timerfd_settime(timer, 1, (ctypes.c_long * 4)(0, 0, 1_700_003_600, 0), None)
+        poller.register(timer)
+    with takes(3600):
+        assert [timer for timer, _ in poller.poll()] == timers
 
 
 def children():
@@ -227,8 +259,8 @@ def named_pipe():
     open("/odradek/pipe")
 
 
-def unknown_port():
-    socket.create_connection(("127.0.0.1", 10))
+def other_host():
+    socket.create_connection(("192.0.2.1", 10))
 
 
 def datagram():

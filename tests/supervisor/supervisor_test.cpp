@@ -2,13 +2,16 @@
 #include "tools/cli/host/supervisor/supervisor.h"
 
 #include <csignal>
+#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <future>
 #include <optional>
+#include <sstream>
 #include <utility>
 
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -16,6 +19,22 @@ namespace odradek::tests::supervision {
 
 using namespace supervisor;
 using namespace std::chrono_literals;
+
+std::string probe_command(char const* file, std::string const& name)
+{
+    return fmt::format("exec python3 -BSu \"{}/{}\" {}", SUPERVISOR_TESTS, file, name);
+}
+
+std::string native_output(std::string const& command)
+{
+    // NOLINTNEXTLINE(cert-env33-c): the commands are constants.
+    std::FILE* const pipe = ::popen(("PATH=/usr/bin:/bin; " + command).c_str(), "r");
+    std::string output;
+    for (int byte = 0; (byte = std::fgetc(pipe)) != EOF;)
+        output += static_cast<char>(byte);
+    CHECK(::pclose(pipe) == 0);
+    return output;
+}
 
 class Host {
 public:
@@ -44,9 +63,9 @@ public:
     }
 
     // Returns its output.
-    std::string probe(std::string const& name)
+    std::string probe(std::string const& name, char const* file = "probes.py")
     {
-        start("exec python3 -BSu \"" SUPERVISOR_PROBES "\" " + name);
+        start(probe_command(file, name));
         run();
         return output;
     }
@@ -59,9 +78,7 @@ public:
 private:
     static PortState port_state(ProgramId, std::uint16_t port)
     {
-        return port == 8                ? PortState::refusing
-               : port == 7 || port == 9 ? PortState::listening
-                                        : PortState::unknown;
+        return port == 7 || port == 9 ? PortState::listening : PortState::refusing;
     }
 
     void handle(Event const& event)
@@ -82,7 +99,8 @@ TEST_CASE("programs see Linux's behaviour, and concurrent runs of a seed agree t
     for (std::string const name :
          {"timeouts", "wakeups", "randomness", "identity", "thread_order", "children",
           "process_pool", "file_locks", "signals", "connections", "event_loop", "bad_address",
-          "native_clocks", "main_thread_exits_first"}) {
+          "native_clocks", "main_thread_exits_first", "kernel_files", "file_dates",
+          "timer_order"}) {
         auto second = std::async(std::launch::async, [&] {
             Host host;
             host.probe(name);
@@ -96,6 +114,18 @@ TEST_CASE("programs see Linux's behaviour, and concurrent runs of a seed agree t
         CHECK(output == host.output);
         CHECK(end.count() == host.control.now().count());
     }
+}
+
+TEST_CASE("probes print the same natively and under the supervisor")
+{
+    std::istringstream names(native_output(probe_command("linux_probes.py", "")));
+    int count = 0;
+    for (std::string name; names >> name; ++count) {
+        INFO(name);
+        CHECK(Host().probe(name, "linux_probes.py") ==
+              native_output(probe_command("linux_probes.py", name)));
+    }
+    CHECK(count > 10);
 }
 
 TEST_CASE("the seed decides random numbers and the order of threads")
@@ -165,7 +195,7 @@ TEST_CASE("behaviour that cannot be controlled is named")
     };
     CHECK(message("spin", Error::Kind::spinning).starts_with("has a spinning thread: \"python3\""));
     CHECK(message("named_pipe").find("system call openat") != std::string::npos);
-    CHECK(message("unknown_port") == "connects to 127.0.0.1:10");
+    CHECK(message("other_host") == "connects to 192.0.2.1:10");
     CHECK(message("datagram") == "sends a datagram to 127.0.0.1:8125");
     CHECK(message("unsupported_call") == "uses the system call chroot");
     CHECK_THROWS_WITH(Host().control.start(0, {"/no/such/file", {"file"}}),

@@ -72,6 +72,7 @@ public:
         if (record.outcome == Outcome::broken)  // So that a replay gets as far as the error.
             recorder_.append({.kind = kafka::ExternalInput::Kind::settle, .time = cluster_.now()});
         recorder_.flush();
+        result.unknown_ports = cluster_.unknown_ports();
         if (record.outcome != Outcome::interrupted)
             result.recorded = recorder_.replay(cluster_.now());
         for (std::string const& failure : {recorder_.write_error(), save_data()})

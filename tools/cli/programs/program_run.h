@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -31,6 +32,8 @@ struct ProgramRun {
     // Replays the run without the programs, in any Cluster. It outlives the folder. Null if the run
     // was interrupted, or the recording is incomplete.
     std::shared_ptr<kafka::Scenario const> recorded;
+    // In virtual time, these refused a connection because the run had no listener there.
+    std::set<std::uint16_t> unknown_ports;
 };
 
 // Writes the recording and programs/ (output and data files) to `folder`, which must exist; if it

@@ -158,6 +158,12 @@ void VirtualClock::begin_slice(Time tick, std::int64_t ticks)
     page_->ticks_left = ticks;
 }
 
+void VirtualClock::set_cpu_times(Time process, Time thread)
+{
+    page_->origins_ns[CLOCK_PROCESS_CPUTIME_ID] = (process - now()).count();
+    page_->origins_ns[CLOCK_THREAD_CPUTIME_ID] = (thread - now()).count();
+}
+
 void VirtualClock::charge_call()
 {
     constexpr std::int64_t ticks_per_call = 4;

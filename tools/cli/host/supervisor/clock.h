@@ -31,6 +31,8 @@ public:
 
     // Each reading costs one tick, so that a loop that waits for a time ends.
     void begin_slice(Time tick, std::int64_t ticks);
+    // The CPU clocks start at these readings, and run during the slice.
+    void set_cpu_times(Time process, Time thread);
     void charge_call();
     bool is_slice_over() const { return page_->ticks_left <= 0; }
 

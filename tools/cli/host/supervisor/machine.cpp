@@ -20,6 +20,7 @@ static int reap_threads(Process& process)
 Machine::Machine(Settings machine_settings)
     : settings(std::move(machine_settings)),
       clock(settings.start_date),
+      file_times(settings),
       watchdog(settings),
       channels(events)
 {
@@ -39,6 +40,8 @@ Program* Machine::find_program(ProgramId id)
 
 Thread& Machine::add_thread(Process& process, Tracee tracee)
 {
+    if (process.threads.empty())
+        process.start_time = clock.now();
     process.program.real_ids[++last_virtual_id] = tracee.id();
     return process.threads.emplace_back(Thread{process, tracee, last_virtual_id});
 }

@@ -6,6 +6,7 @@
 
 #include "tools/cli/host/supervisor/channels.h"
 #include "tools/cli/host/supervisor/clock.h"
+#include "tools/cli/host/supervisor/file_times.h"
 #include "tools/cli/host/supervisor/host/watchdog.h"
 #include "tools/cli/host/supervisor/program.h"
 
@@ -27,11 +28,14 @@ struct Machine {
 
     Settings const settings;
     VirtualClock clock;
+    FileTimes file_times;
     Watchdog watchdog;
     std::vector<Event> events;
     std::map<ProgramId, Program> programs;
     Channels channels;
     pid_t last_virtual_id{supervisor_virtual_id};
+    int last_segment_id{0};
+    std::uint64_t last_timer_number{0};
 };
 
 }  // namespace odradek::supervisor

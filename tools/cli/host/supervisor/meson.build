@@ -13,11 +13,13 @@ endif
 sources += files(
   'channels.cpp',
   'clock.cpp',
+  'file_times.cpp',
   'machine.cpp',
   'program.cpp',
   'scheduler.cpp',
   'supervisor.cpp',
   'thread.cpp',
+  'timer.cpp',
 )
 subdir('calls')
 subdir('host')

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
+#include <utility>
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -35,7 +36,10 @@ OpenFile Process::file(int descriptor)
             throw host_error("reading " + path);
         return {};
     }
-    OpenFile found{.inode = status.st_ino, .is_anonymous = (status.st_mode & S_IFMT) == 0};
+    OpenFile found{.device = status.st_dev,
+                   .inode = status.st_ino,
+                   .is_regular = S_ISREG(status.st_mode),
+                   .is_anonymous = (status.st_mode & S_IFMT) == 0};
     if (S_ISSOCK(status.st_mode) || S_ISFIFO(status.st_mode) || found.is_anonymous) {
         found.kind = S_ISSOCK(status.st_mode) ? OpenFile::Kind::socket : OpenFile::Kind::pipe;
         found.is_blocking = has_blocking_mode(id, descriptor);
@@ -46,22 +50,79 @@ OpenFile Process::file(int descriptor)
     return file_cache[descriptor] = found;
 }
 
+siginfo_t make_signal(int number, int code, pid_t sender)
+{
+    siginfo_t info{};
+    info.si_signo = number;
+    info.si_code = code;
+    info.si_pid = sender;
+    info.si_uid = sender == 0 ? 0 : ::getuid();
+    return info;
+}
+
+// The kernel lets no process send the codes of kill() and of its own signals. They travel in
+// si_errno, plus this offset.
+constexpr int disguised_signal_code = 1000;
+
 // Like the kernel, this prefers the main thread. Python depends on that.
-void Process::send_signal(int number, Thread* target)
+void Process::send_signal(siginfo_t info, Thread* target)
 try {
+    int const number = info.si_signo;
+    if (info.si_code >= 0 || info.si_code == SI_TKILL)
+        info.si_errno = disguised_signal_code + std::exchange(info.si_code, SI_QUEUE);
     if (target == nullptr && leader().state != Thread::State::ended &&
         (leader().tracee.signal_mask() >> (number - 1) & 1) == 0)
         target = &leader();
     if (target != nullptr) {
-        ::syscall(SYS_tgkill, leader().tracee.id(), target->tracee.id(), number);
+        ::syscall(SYS_rt_tgsigqueueinfo, leader().tracee.id(), target->tracee.id(), number, &info);
         target->wake_for_signal();
     } else {
-        ::kill(leader().tracee.id(), number);
+        ::syscall(SYS_rt_sigqueueinfo, leader().tracee.id(), number, &info);
         wake_threads();
     }
 } catch (Error& error) {
     error.program = program.id;
     throw;
+}
+
+void Process::restore_signal(siginfo_t& info)
+{
+    if (info.si_code == SI_QUEUE && info.si_errno != 0) {
+        info.si_code = std::exchange(info.si_errno, 0) - disguised_signal_code;
+    } else if (info.si_code == SI_USER) {  // Such as SIGPIPE.
+        info.si_pid = program.to_virtual(info.si_pid);
+    } else if (info.si_code == SI_TIMER) {
+        if (auto const timer = timers.find(info.si_timerid); timer != timers.end()) {
+            timer->second.is_queued = false;
+            info.si_overrun = timer->second.overrun = std::exchange(timer->second.missed, 0);
+        }
+    } else if (info.si_signo == SIGCHLD && info.si_code > 0) {
+        info.si_pid = program.to_virtual(info.si_pid);
+        info.si_utime = info.si_stime = 0;
+    }
+}
+
+void Process::fire_timers(Time now)
+{
+    for (auto& [id, timer] : timers) {
+        auto const count = static_cast<int>(std::min<std::uint64_t>(timer.expire(now), 1 << 30));
+        if (count == 0 || timer.signal == 0)
+            continue;
+        Thread* const target = program.find_thread(timer.thread);
+        if (id == SignalTimer::alarm_id) {
+            send_signal(make_signal(SIGALRM, SI_KERNEL, 0));
+        } else if (timer.is_queued &&
+                   (target != nullptr ? *target : leader()).tracee.is_pending(timer.signal)) {
+            timer.missed = std::min(timer.missed, INT32_MAX - count) + count;
+        } else if (target != nullptr || timer.thread == 0) {
+            siginfo_t info = make_signal(timer.signal, SI_TIMER, 0);
+            info.si_timerid = id;
+            info.si_overrun = timer.missed = count - 1;
+            info.si_value = timer.value;
+            timer.is_queued = true;
+            send_signal(info, target);
+        }
+    }
 }
 
 void Process::wake_threads()
@@ -123,6 +184,35 @@ void Program::notify_all()
             (thread.wait->kind == Wait::Kind::any_file || thread.wait->kind == Wait::Kind::files))
             thread.wake();
     });
+}
+
+// The two ends of a pipe have one inode. The peer of a socket is unknown.
+void Program::notify_peer(OpenFile const& file)
+{
+    if (file.kind == OpenFile::Kind::pipe)
+        notify(file.inode);
+    else
+        notify_all();
+}
+
+FileTimer* Program::find_timer(OpenFile const& file)
+{
+    auto const found = file_timers.find(file.inode);
+    return file.kind == OpenFile::Kind::pipe && found != file_timers.end() ? &found->second
+                                                                           : nullptr;
+}
+
+// epoll reports files in the order in which they became ready, so it must not depend on inodes.
+void Program::fire_file_timers(Time now)
+{
+    std::map<std::pair<Time, std::uint64_t>, ino_t> due;
+    for (auto const& [inode, timer] : file_timers)
+        if (!timer.is_readable && timer.deadline <= now)
+            due[{timer.deadline, timer.number}] = inode;
+    for (auto const& [order, inode] : due) {
+        file_timers.at(inode).set_readable(true);
+        notify(inode);
+    }
 }
 
 void Program::fill_random(Tracee target, Address address, std::size_t size)

@@ -3,8 +3,10 @@
 
 #include <array>
 #include <cstdint>
+#include <deque>
 #include <list>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 
@@ -12,6 +14,7 @@
 
 #include "sim/random/words.h"
 #include "tools/cli/host/supervisor/thread.h"
+#include "tools/cli/host/supervisor/timer.h"
 
 namespace odradek::supervisor {
 
@@ -28,8 +31,12 @@ struct OpenFile {
         pipe,  // Includes eventfd and other anonymous files, which share one inode.
     };
 
+    bool can_wait() const { return kind == Kind::socket || kind == Kind::pipe; }
+
     Kind kind{};
+    dev_t device{0};
     ino_t inode{0};
+    bool is_regular{false};
     bool is_blocking{true};
     bool is_anonymous{false};
 };
@@ -38,34 +45,62 @@ struct OpenFile {
 struct SocketState {
     enum class Kind : std::uint8_t { native, tcp, udp };
 
+    bool is_unconnected_tcp() const { return kind == Kind::tcp && peer.sin_port == 0; }
+
     Kind kind{};
+    bool is_stream{true};
     sockaddr_in local{AF_INET};
     sockaddr_in peer{};
-    int connect_error{0};
-    Time receive_timeout{};  // 0: none.
-    Time send_timeout{};
+    int connect_error{0};        // Until the program has seen it.
+    bool was_refused{false};     // Its Unix socket is then used up.
+    bool rejects_writes{false};  // After a reset, or its own shutdown.
+    bool is_bound{false};
+    bool is_listening{false};
+    std::map<std::pair<int, int>, std::string> options{};  // By level and name.
+};
+
+// A connection to a port of the program itself, until it is accepted.
+struct PendingConnection {
+    sockaddr_in from;
+    sockaddr_in to;
+};
+
+struct SharedSegment {
+    key_t key{0};
+    int real_id{0};
+    std::shared_ptr<void> attachment;  // Ours, which keeps it alive until the program removes it.
 };
 
 struct SignalAction {
     bool has_handler{false};
+    bool is_ignored{false};
     std::uint64_t flags{0};
 };
+
+// A signal as its receiver sees it. `sender` is a virtual ID.
+siginfo_t make_signal(int number, int code, pid_t sender);
 
 struct Process {
     Thread& leader() { return threads.front(); }
     OpenFile file(int descriptor);
-    void send_signal(int number, Thread* target = nullptr);  // Not SIGKILL.
+    void send_signal(siginfo_t info, Thread* target = nullptr);  // Not SIGKILL.
+    void restore_signal(siginfo_t& info);  // For a signal that one of its threads receives.
+    void fire_timers(Time now);
     void wake_threads();
 
     Program& program;
     pid_t parent_id{supervisor_virtual_id};
+    Time start_time{};
+    Time cpu_time{};  // The sum of its threads' earlier slices.
     std::list<Thread> threads{};
     Address shared_memory{0};
     std::map<int, OpenFile> file_cache{};
     std::array<SignalAction, NSIG> signal_actions{};
     pid_t vfork_parent{0};  // The virtual ID of a thread.
-    Time alarm{never};
-    Time alarm_interval{};
+    std::map<int, SignalTimer> timers{};
+    int created_timers{0};
+    bool has_other_user{false};  // It cannot open files in the private directory.
+    bool is_stopped{false};      // Until SIGCONT.
     bool has_ended{false};
 };
 
@@ -87,6 +122,9 @@ struct Program {
     // Wakes the threads that may wait for this file, or for any file.
     void notify(ino_t inode);
     void notify_all();
+    void notify_peer(OpenFile const& file);  // The other end of a pipe or socket.
+    FileTimer* find_timer(OpenFile const& file);
+    void fire_file_timers(Time now);
     void fill_random(Tracee target, Address address, std::size_t size);
 
     ProgramId id;
@@ -96,8 +134,11 @@ struct Program {
     std::map<pid_t, pid_t> real_ids{};  // By virtual ID. Includes processes that have ended.
     std::set<pid_t> zombies{};
     std::map<ino_t, SocketState> sockets{};
-    std::set<std::string> bound_names{};  // Of its Unix sockets.
+    std::set<std::string> bound_names{};                                // Of its Unix sockets.
+    std::map<std::uint16_t, std::deque<PendingConnection>> backlogs{};  // By port.
     std::uint16_t allocated_ports{0};
+    std::map<ino_t, FileTimer> file_timers{};
+    std::map<int, SharedSegment> segments{};  // By virtual ID.
     // Its pipes carry more than wake-ups, so a read may make room for a waiting writer.
     bool pipes_may_fill{false};
 };

@@ -24,15 +24,33 @@ constexpr int idle_weight = 4;  // Busy time accumulates above 80 % utilization.
 // run to end. The growth is slow, so that a burst of real work does not cause timeouts.
 Time tick_after(Time busy) { return 1us + 1us * (busy / 250ms); }
 
+Time next_activity(Program const& program)
+{
+    Time next = never;
+    for (auto const& [inode, timer] : program.file_timers)
+        next = std::min(next, timer.is_readable ? never : timer.deadline);
+    for (Process const& process : program.processes) {
+        if (process.is_stopped)
+            continue;
+        for (auto const& [id, timer] : process.timers)
+            next = std::min(next, timer.deadline);
+        for (Thread const& thread : process.threads)
+            if (thread.state == Thread::State::runnable)
+                next = Time{};
+            else if (thread.state == Thread::State::waiting)
+                next = std::min(next, thread.wait->deadline);
+    }
+    return next;
+}
+
 }  // namespace
 
 void Scheduler::collect_runnable(Process& process)
 {
     Time const now = machine_.clock.now();
-    if (process.alarm <= now) {
-        process.alarm = process.alarm_interval > 0s ? now + process.alarm_interval : never;
-        process.send_signal(SIGALRM);
-    }
+    if (process.is_stopped)
+        return;
+    process.fire_timers(now);
     for (Thread& thread : process.threads) {
         if (thread.state == Thread::State::waiting && thread.wait->deadline <= now) {
             if (thread.wait->timeout_result)
@@ -49,21 +67,27 @@ bool Scheduler::run_slice()
 {
     runnable_.clear();
     for (auto& [id, program] : machine_.programs)
-        if (!program.is_paused)
+        if (!program.is_paused) {
+            program.fire_file_timers(machine_.clock.now());
             for (Process& process : program.processes)
                 collect_runnable(process);
+        }
     if (runnable_.empty())
         return false;
     Time const start = machine_.clock.now();
     busy_ = std::max(busy_ - idle_weight * std::min(start - last_slice_end_, busy_), Time{});
     Thread& thread = *runnable_[random_.below(runnable_.size())];
+    machine_.clock.set_cpu_times(thread.process.cpu_time, thread.cpu_time);
     try {
         run(thread);
     } catch (Error& error) {
         error.program = thread.process.program.id;
+        machine_.channels.exchange();  // Its last lines may show what it was doing.
         throw;
     }
     last_slice_end_ = machine_.clock.now();
+    thread.cpu_time += last_slice_end_ - start;
+    thread.process.cpu_time += last_slice_end_ - start;
     busy_ = std::min(busy_ + (last_slice_end_ - start), max_busy_time);
     machine_.channels.exchange();
     machine_.remove_ended();
@@ -101,7 +125,8 @@ void Scheduler::run(Thread& thread)
     for (; stops < max_stops && !clock.is_slice_over(); ++stops) {
         if (std::exchange(thread.has_unhandled_call, false))
             handle_call(machine_, thread);
-        if (thread.state != Thread::State::runnable || !run_to_next_stop(thread))
+        if (thread.state != Thread::State::runnable || thread.process.is_stopped ||
+            !run_to_next_stop(thread))
             return;
     }
     if (stops == max_stops)
@@ -113,13 +138,7 @@ Time Scheduler::next_wakeup() const
     Time next = never;
     for (auto& [id, program] : machine_.programs)
         if (!program.is_paused)
-            program.for_each_thread([&](Thread const& thread) {
-                next = std::min(next, thread.process.alarm);
-                if (thread.state == Thread::State::runnable)
-                    next = Time{};
-                else if (thread.state == Thread::State::waiting)
-                    next = std::min(next, thread.wait->deadline);
-            });
+            next = std::min(next, next_activity(program));
     return std::max(next, machine_.clock.now());
 }
 

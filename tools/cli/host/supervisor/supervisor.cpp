@@ -46,7 +46,7 @@ try {
 void Supervisor::signal(ProgramId id, int number)
 {
     if (Program* const program = state_->machine.find_program(id))
-        program->processes.front().send_signal(number);
+        program->processes.front().send_signal(make_signal(number, SI_USER, supervisor_virtual_id));
 }
 
 void Supervisor::kill(ProgramId id)

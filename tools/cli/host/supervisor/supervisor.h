@@ -24,19 +24,16 @@ using ConnectionId = std::uint64_t;
 // Programs see Settings::private_directory at this path, which is the same in every run.
 inline constexpr std::string_view private_mount = "/odradek";
 
-enum class PortState : std::uint8_t {
-    listening,
-    refusing,
-    unknown,  // Connecting to it is an Error.
-};
+enum class PortState : std::uint8_t { listening, refusing };
 
 struct Settings {
     std::uint64_t seed{0};
     std::chrono::nanoseconds start_date{};  // The wall-clock time at time 0, since 1970.
-    std::string private_directory;          // An absolute path.
+    std::string private_directory;          // An absolute path without symbolic links.
     // The real CPU time that a thread may use without a system call.
     std::chrono::milliseconds spin_limit{10'000};
-    // Called when a program connects to a loopback port. It must not call the supervisor.
+    // Called when a program connects to a loopback port that is not its own. It must not call the
+    // supervisor.
     std::function<PortState(ProgramId, std::uint16_t port)> port_state;
     std::function<bool()> is_cancelled;  // Optional. Polled while a thread runs for a long time.
 };
@@ -66,8 +63,8 @@ struct Event {
     std::string bytes{};
 };
 
-// The supervisor can only be destroyed afterwards. The message of `unsupported` is a predicate
-// without a subject: "connects to 127.0.0.1:5432".
+// Afterwards, only take_events() may be called. The message of `unsupported` is a predicate
+// without a subject: "connects to 192.0.2.1:5432".
 struct Error : std::runtime_error {
     enum class Kind : std::uint8_t {
         unavailable,   // This machine does not permit ptrace or seccomp.

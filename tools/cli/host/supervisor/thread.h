@@ -57,8 +57,10 @@ struct Thread {
     Registers call{};  // At the start of the current system call.
     std::optional<Registers> next_registers{};
     int next_signal{0};
-    bool must_repeat_call{false};  // Once more before it waits, as a signal may be pending.
+    bool must_repeat_call{false};   // Once more before it waits, as a signal may be pending.
+    bool has_false_sigpipe{false};  // It is pending for a write that we let succeed.
     std::optional<Wait> wait{};
+    Time cpu_time{};        // The sum of its earlier slices.
     Address exit_futex{0};  // See set_tid_address(2).
 };
 

@@ -181,6 +181,12 @@ void ProgramCluster::on_killed(std::uint32_t client)
         logs_.at(client).end_stream(now(), stream);
 }
 
+void ProgramCluster::on_unknown_port(std::uint32_t client, std::uint16_t port)
+{
+    if (unknown_ports_.insert(port).second)
+        logs_.at(client).note(now(), fmt::format("nothing listens on port {} in this run", port));
+}
+
 void ProgramCluster::flush_files()
 {
     recorder_.flush();

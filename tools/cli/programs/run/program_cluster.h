@@ -6,6 +6,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -42,6 +43,8 @@ public:
     void on_output(std::uint32_t client, OutputStream stream, std::string_view bytes);
     void on_exit(std::uint32_t client, int status);
     void on_killed(std::uint32_t client);
+    void on_unknown_port(std::uint32_t client, std::uint16_t port);  // It refuses a connection.
+    std::set<std::uint16_t> const& unknown_ports() const { return unknown_ports_; }
     void log_rejection(kafka::ConnectionId connection, std::string const& problem);
     void flush_files();
     void close_logs();  // Call it when no program runs any more.
@@ -69,6 +72,7 @@ private:
     std::vector<std::uint32_t> client_of_connection_;
     std::deque<kafka::ExternalOutput> commands_;
     std::vector<kafka::ExternalOutput> outputs_;
+    std::set<std::uint16_t> unknown_ports_;
     InputBudget budget_;
     State state_{State::running};
     std::uint64_t reviewed_events_{0};

@@ -1,6 +1,7 @@
 // Runs the programs under the supervisor, taking turns with the cluster. It uses no real port.
 #include <algorithm>
 #include <csignal>
+#include <filesystem>
 #include <map>
 #include <set>
 #include <utility>
@@ -131,7 +132,7 @@ public:
     }
 
     void run()
-    {
+    try {
         while (cluster_.is_running()) {
             bool const has_run = supervisor_.run_slice();
             if (submit_events() || has_run)
@@ -139,6 +140,9 @@ public:
             else
                 skip_idle_time();
         }
+    } catch (supervisor::Error const&) {
+        submit_events();  // For the logs.
+        throw;
     }
 
 private:
@@ -258,13 +262,14 @@ public:
     void run(ProgramCluster& cluster, LaunchBuilder& launches) override
     {
         using supervisor::PortState;
-        settings_.private_directory = launches.private_directory();
-        settings_.port_state = [&](supervisor::ProgramId, std::uint16_t port) {
+        settings_.private_directory = std::filesystem::canonical(launches.private_directory());
+        settings_.port_state = [&](supervisor::ProgramId program, std::uint16_t port) {
             auto const broker = brokers_.find(port);
             if (broker == brokers_.end())
-                return PortState::unknown;
-            return cluster.is_listening(broker->second) ? PortState::listening
-                                                        : PortState::refusing;
+                cluster.on_unknown_port(program, port);
+            return broker != brokers_.end() && cluster.is_listening(broker->second)
+                       ? PortState::listening
+                       : PortState::refusing;
         };
         try {
             SupervisedPrograms(settings_, brokers_, cluster, launches).run();

@@ -53,14 +53,25 @@ void Call::replace(int index, std::uint64_t value)
     is_modified_ = true;
 }
 
-void Call::replace_with_bytes(int index, std::string_view bytes)
+void Call::replace_number(long number)
 {
+    modified_.orig_rax = static_cast<std::uint64_t>(number);
+    is_modified_ = true;
+}
+
+Address Call::store(std::string_view bytes)
+{
+    constexpr std::size_t alignment = 8;
     std::span<char> const free = machine.clock.scratch().subspan(scratch_used_);
     ENSURE(bytes.size() < free.size(), "the arguments of a call fit into the scratch memory");
     free[bytes.copy(free.data(), bytes.size())] = '\0';
-    replace(index, process.shared_memory + VirtualClock::scratch_offset + scratch_used_);
-    scratch_used_ += bytes.size() + 1;
+    return process.shared_memory + VirtualClock::scratch_offset +
+           std::exchange(scratch_used_, scratch_used_ + (bytes.size() / alignment + 1) * alignment);
 }
+
+void Call::replace_with_bytes(int index, std::string_view bytes) { replace(index, store(bytes)); }
+
+Outcome Call::proceed() { return is_modified_ ? Outcome{execute()} : Continue{}; }
 
 int Call::continue_to_event()
 {
@@ -129,6 +140,11 @@ Outcome Call::wait(Wait reason) const
     if (reason.timeout_result && reason.deadline <= now())
         return *reason.timeout_result;
     return reason;
+}
+
+bool is_valid(timespec value)
+{
+    return value.tv_sec >= 0 && value.tv_nsec >= 0 && value.tv_nsec < nanoseconds_per_second;
 }
 
 Time to_time(timespec value)

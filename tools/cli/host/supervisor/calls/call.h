@@ -29,12 +29,14 @@ public:
     int integer(int index) const { return static_cast<int>(argument(index)); }
     Time now() const { return machine.clock.now(); }
 
-    // These two affect execute() and attempt(); the program keeps its own arguments.
+    // These three affect execute() and attempt(); the program keeps its own arguments.
+    void replace_number(long number);
     void replace(int index, std::uint64_t value);
     void replace_with_bytes(int index, std::string_view bytes);
-    bool is_modified() const { return is_modified_; }
+    Address store(std::string_view bytes);  // In the program's memory, for this call.
 
-    // Only one of the next three may be used, once.
+    // Only one of the next four may be used, once.
+    Outcome proceed();              // Leaves the call to the kernel, with the replaced arguments.
     long execute();                 // For a call that does not block.
     std::optional<long> attempt();  // Empty if it would block.
     int execute_to_event();         // Returns a PTRACE_EVENT_*, or 0 if the call has returned.
@@ -62,6 +64,7 @@ private:
     std::size_t scratch_used_{0};
 };
 
+bool is_valid(timespec value);
 Time to_time(timespec value);
 Time to_time(timeval value);
 timespec to_timespec(Time time);

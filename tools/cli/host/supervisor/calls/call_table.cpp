@@ -12,20 +12,19 @@ namespace {
 constexpr std::string_view untraced_calls =
     "brk mmap munmap mremap mprotect madvise msync mincore mlock mlock2 munlock mlockall "
     "munlockall membarrier get_mempolicy set_mempolicy mbind pkey_alloc pkey_free pkey_mprotect "
-    "shmat memfd_create "
-    "fstat fstatfs lseek pread64 pwrite64 preadv pwritev fsync fdatasync sync syncfs "
-    "sync_file_range ftruncate fallocate fadvise64 readahead copy_file_range getdents getdents64 "
-    "fchdir getcwd fchmod fchown umask fgetxattr fsetxattr flistxattr fremovexattr "
-    "dup pipe pipe2 socketpair eventfd eventfd2 epoll_create epoll_create1 signalfd signalfd4 "
-    "listen inotify_init inotify_init1 inotify_rm_watch "
+    "shmdt memfd_create "
+    "lseek pread64 preadv sync syncfs sync_file_range fadvise64 readahead getdents getdents64 "
+    "fchdir fchmod fchown umask fgetxattr fsetxattr flistxattr fremovexattr "
+    "dup pipe pipe2 eventfd eventfd2 epoll_create epoll_create1 signalfd signalfd4 "
+    "inotify_init inotify_init1 inotify_rm_watch "
     "rt_sigprocmask rt_sigreturn rt_sigpending sigaltstack arch_prctl set_robust_list "
     "getuid geteuid getgid getegid getresuid getresgid getgroups capget "
-    "setuid setgid setreuid setregid setresuid setresgid setgroups setfsuid setfsgid "
+    "setgid setregid setresgid setgroups setfsuid setfsgid "
     "exit_group getrlimit setrlimit sched_get_priority_max sched_get_priority_min";
 
 // Programs expect these to be missing from some kernels, and use older calls instead.
 constexpr std::string_view missing_calls =
-    "rseq io_uring_setup pidfd_open pidfd_send_signal clone3 "
+    "rseq io_setup io_uring_setup pidfd_open pidfd_send_signal clone3 "
     "openat2 preadv2 pwritev2 splice tee vmsplice";
 constexpr std::size_t first_missing_number = SYS_faccessat2 + 1;
 
@@ -35,8 +34,10 @@ CallTable::CallTable() : handlers_(first_missing_number)
 {
     add_untimed(missing_calls, [](Call&) { return -ENOSYS; });
     for (auto const add_group :
-         {add_exec_calls, add_file_calls, add_futex_calls, add_path_calls, add_poll_calls,
-          add_process_calls, add_signal_calls, add_socket_calls, add_system_calls, add_time_calls})
+         {add_exec_calls, add_file_calls, add_file_status_calls, add_futex_calls, add_path_calls,
+          add_poll_calls, add_process_calls, add_shared_memory_calls, add_signal_calls,
+          add_socket_calls, add_socket_option_calls, add_system_calls, add_time_calls,
+          add_timer_calls, add_transfer_calls})
         add_group(*this);
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <linux/filter.h>
+#include <sys/uio.h>
 
 #include "tools/cli/host/supervisor/calls/call.h"
 
@@ -35,20 +36,48 @@ private:
 
 void add_exec_calls(CallTable& table);
 void add_file_calls(CallTable& table);
+void add_file_status_calls(CallTable& table);
 void add_futex_calls(CallTable& table);
 void add_path_calls(CallTable& table);
 void add_poll_calls(CallTable& table);
 void add_process_calls(CallTable& table);
+void add_shared_memory_calls(CallTable& table);
 void add_signal_calls(CallTable& table);
 void add_socket_calls(CallTable& table);
+void add_socket_option_calls(CallTable& table);
 void add_system_calls(CallTable& table);
 void add_time_calls(CallTable& table);
+void add_timer_calls(CallTable& table);
+void add_transfer_calls(CallTable& table);
 
 // -- Shared between the groups
+
+// The indexes of a path argument, and of the directory that it is relative to.
+struct PathArgument {
+    int index{0};
+    std::optional<int> directory{};
+};
+
 std::string real_path(Call const& call, std::string path);
-void translate_path(Call& call, int index);
+std::string translate_path(Call& call, int index);           // Returns the program's own path.
+std::string host_path(Call const& call, PathArgument path);  // Valid in this process.
+// Empty if the program may read the real file.
+std::optional<std::string> stable_kernel_file(Call const& call, std::string const& path);
+void stamp_file(Call const& call, OpenFile const& file);
+void stamp_path(Call const& call, std::string const& host_path);
+
+std::vector<iovec> transfer_buffers(Call const& call);
+Outcome read_timer_file(Call& call, FileTimer& timer, OpenFile const& file);
 long wake_futex(Process& process, Wait::Futex const& futex, int count);
-// Throws an Error if the call sends a datagram out of the program.
-void refuse_datagram(Call const& call, ino_t socket);
+
+SocketState& socket_state(Call const& call, int descriptor);
+Time socket_timeout(Program const& program, OpenFile const& file, int option);  // Or `never`.
+// Stores a result in the arguments `index` (a buffer) and `index + 1` (its size).
+long store_sized(Call const& call, int index, std::string_view value);
+// These two adapt the address arguments of a transfer. The first returns 0 or a negated errno. The
+// second returns the socket if it is TCP, and throws an Error if a datagram would leave the
+// program.
+long prepare_receive(Call& call, OpenFile const& file);
+SocketState* prepare_send(Call& call, OpenFile const& file);
 
 }  // namespace odradek::supervisor

@@ -3,7 +3,6 @@
 #include <fstream>
 
 #include <elf.h>
-#include <fmt/format.h>
 #include <sys/ptrace.h>
 #include <sys/shm.h>
 
@@ -28,6 +27,7 @@ Address attach_clock(Call& call)
     registers.rdx = SHM_EXEC;
     call.tracee.set_registers(registers);
     call.continue_to_event();  // Its entry.
+    call.continue_to_event();  // The seccomp filter.
     call.continue_to_event();
     call.tracee.write_code(registers.rip, code);
     call.tracee.set_signal_mask(mask);
@@ -61,8 +61,7 @@ void edit_auxiliary_vector(Call& call)
 
 bool names_32_bit_executable(Call const& call)
 {
-    auto const path = std::filesystem::path(fmt::format("/proc/{}/cwd", call.tracee.id())) /
-                      real_path(call, call.tracee.read_path(call.argument(0)));
+    std::filesystem::path const path = host_path(call, {0});
     std::string magic(EI_CLASS + 1, '\0');
     if (std::error_code ignored; is_regular_file(path, ignored))
         std::ifstream(path).read(magic.data(), std::ssize(magic));
@@ -87,7 +86,10 @@ Outcome on_exec(Call& call)
         throw unsupported("runs a 32-bit executable");
     call.process.shared_memory = attach_clock(call);
     edit_auxiliary_vector(call);
-    call.process.signal_actions = {};
+    for (SignalAction& action : call.process.signal_actions)
+        action = {.is_ignored = action.is_ignored};
+    std::erase_if(call.process.timers,
+                  [](auto const& timer) { return timer.first != SignalTimer::alarm_id; });
     call.thread.exit_futex = 0;
     call.machine.forget_files(call.process);
     call.machine.release_vfork_parent(call.process);

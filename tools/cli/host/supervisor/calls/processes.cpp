@@ -6,6 +6,7 @@
 #include <sys/ptrace.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 #include "tools/cli/host/supervisor/calls/call_table.h"
 
@@ -18,7 +19,8 @@ Process& fork_process(Process& parent)
     return parent.program.processes.emplace_back(Process{.program = parent.program,
                                                          .parent_id = parent.leader().virtual_id,
                                                          .shared_memory = parent.shared_memory,
-                                                         .signal_actions = parent.signal_actions});
+                                                         .signal_actions = parent.signal_actions,
+                                                         .has_other_user = parent.has_other_user});
 }
 
 Outcome on_clone(Call& call)
@@ -113,6 +115,13 @@ void add_identity_calls(CallTable& table)
         call.thread.exit_futex = call.argument(0);
         call.execute();
         return call.thread.virtual_id;
+    });
+    table.add_untimed("setuid setreuid setresuid", [](Call& call) {
+        int const effective = call.integer(call.number() == SYS_setuid ? 0 : 1);
+        long const result = call.execute();
+        if (result == 0 && effective != -1)
+            call.process.has_other_user = static_cast<uid_t>(effective) != ::geteuid();
+        return result;
     });
     table.add("getpgrp setsid", execute_for_id);
     table.add("getpgid getsid", [](Call& call) {

@@ -1,7 +1,7 @@
 // Signals. We send them while their receivers are stopped, so they arrive at repeatable points.
 #include <algorithm>
+#include <utility>
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include "tools/cli/host/supervisor/calls/call_table.h"
@@ -19,22 +19,36 @@ Outcome on_signal_action(Call& call)
     if (auto const number = static_cast<unsigned>(call.integer(0));
         call.argument(1) != 0 && number < NSIG) {
         auto const action = call.tracee.read<KernelAction>(call.argument(1));
-        call.process.signal_actions[number] = {action.handler > 1, action.flags};
+        call.process.signal_actions[number] = {action.handler > 1, action.handler == 1,
+                                               action.flags};
     }
     return Continue{};
 }
 
-long deliver_signal(Call& call, int number, Process& process, Thread* thread = nullptr)
+long deliver_signal(Call& call, siginfo_t const& info, Process& process, Thread* thread = nullptr)
 {
+    int const number = info.si_signo;
     if (number < 0 || number >= NSIG)
         return -EINVAL;
-    if (number == SIGSTOP || number == SIGTSTP || number == SIGTTIN || number == SIGTTOU)
-        throw unsupported(fmt::format("stops a process with signal {}", number));
+    if (number == SIGSTOP || number == SIGCONT)
+        process.is_stopped = number == SIGSTOP;
     if (number == SIGKILL)
         call.machine.kill_process(process);
-    else if (number != 0 && number != SIGCONT)  // No process is stopped.
-        process.send_signal(number, thread);
+    else if (number != 0 && number != SIGSTOP)
+        process.send_signal(info, thread);
     return 0;
+}
+
+// The signal is the argument `index`. The calls that queue one have its details in the next.
+siginfo_t signal_argument(Call const& call, int index)
+{
+    if (call.number() != SYS_rt_sigqueueinfo && call.number() != SYS_rt_tgsigqueueinfo)
+        return make_signal(call.integer(index), call.number() == SYS_kill ? SI_USER : SI_TKILL,
+                           call.process.leader().virtual_id);
+    auto info = call.tracee.read<siginfo_t>(call.argument(index + 1));
+    info.si_signo = call.integer(index);
+    info.si_errno = 0;
+    return info;
 }
 
 // A program can signal only its own processes.
@@ -42,48 +56,40 @@ Outcome on_kill(Call& call)
 {
     pid_t const target = call.program.to_real(call.integer(0));
     pid_t const group = target == 0 ? ::getpgid(call.tracee.id()) : -target;
+    siginfo_t const info = signal_argument(call, 1);
     long result = call.program.zombies.contains(call.integer(0)) ? 0 : -ESRCH;
     for (Process& process : call.program.processes) {
         bool const matches = target > 0     ? process.leader().virtual_id == call.integer(0)
                              : target == -1 ? &process != &call.process
                                             : ::getpgid(process.leader().tracee.id()) == group;
         if (matches && !process.has_ended)
-            result = deliver_signal(call, call.integer(1), process);
+            result = deliver_signal(call, info, process);
     }
     return result;
 }
 
 Outcome on_thread_kill(Call& call)
 {
-    int const first = call.number() == SYS_tgkill ? 1 : 0;
+    int const first = call.number() == SYS_tkill ? 0 : 1;
     Thread* const target = call.program.find_thread(call.integer(first));
     return target != nullptr
-               ? deliver_signal(call, call.integer(first + 1), target->process, target)
+               ? deliver_signal(call, signal_argument(call, first + 1), target->process, target)
                : -ESRCH;
-}
-
-// The C library ignores its internal signals unless the process itself has sent them.
-void translate_sender(Process& receiver, siginfo_t& info)
-{
-    if (info.si_code == SI_USER || info.si_code == SI_TKILL) {
-        info.si_pid = receiver.leader().virtual_id;
-    } else if (info.si_signo == SIGCHLD) {
-        info.si_pid = receiver.program.to_virtual(info.si_pid);
-        info.si_utime = info.si_stime = 0;
-    }
 }
 
 Outcome on_signal_wait(Call& call)
 {
     Time const deadline = call.deadline_after(call.timespec_argument(2));
+    Address const details = call.store(bytes_of(siginfo_t{}));
+    call.replace(1, details);
     call.replace_with_bytes(2, bytes_of(timespec{}));
     long const result = call.execute();
     if (result == -EAGAIN)
         return call.wait({.deadline = deadline, .timeout_result = -EAGAIN});
-    if (result > 0 && call.argument(1) != 0) {
-        auto info = call.tracee.read<siginfo_t>(call.argument(1));
-        translate_sender(call.process, info);
-        call.tracee.write(call.argument(1), info);
+    if (result > 0) {
+        auto info = call.tracee.read<siginfo_t>(details);
+        call.process.restore_signal(info);
+        call.tracee.write_unless_null(call.argument(1), info);
     }
     return result;
 }
@@ -129,10 +135,18 @@ void handle_signal(Machine& machine, Thread& thread, int number)
     if (number == SIGSEGV && info.si_code == SI_KERNEL &&
         emulate_cycle_counter(machine.clock, thread))
         return;
-    translate_sender(thread.process, info);
+    if (number == SIGPIPE && std::exchange(thread.has_false_sigpipe, false))
+        return;
+    thread.process.restore_signal(info);
     thread.tracee.set_signal_info(info);
-    thread.next_signal = number;
     SignalAction& action = thread.process.signal_actions.at(static_cast<std::size_t>(number));
+    if ((number == SIGTSTP || number == SIGTTIN || number == SIGTTOU) && !action.has_handler) {
+        // Linux discards these in an orphaned process group, such as that of a session's leader.
+        thread.process.is_stopped =
+            !action.is_ignored && ::getpgid(thread.tracee.id()) != ::getsid(thread.tracee.id());
+        return;
+    }
+    thread.next_signal = number;
     if (thread.wait && action.has_handler)
         interrupt_wait(thread, action, machine.clock.now());
     if ((action.flags & SA_RESETHAND) != 0)
@@ -142,8 +156,8 @@ void handle_signal(Machine& machine, Thread& thread, int number)
 void add_signal_calls(CallTable& table)
 {
     table.add_untimed("rt_sigaction", on_signal_action);
-    table.add("kill", on_kill);
-    table.add("tkill tgkill", on_thread_kill);
+    table.add("kill rt_sigqueueinfo", on_kill);
+    table.add("tkill tgkill rt_tgsigqueueinfo", on_thread_kill);
     table.add("rt_sigtimedwait", on_signal_wait);
     table.add("pause rt_sigsuspend", [](Call& call) {
         if (!call.thread.wait)  // The call may unblock a pending signal.

@@ -14,11 +14,6 @@ namespace odradek::supervisor {
 
 namespace {
 
-SocketState& socket_state(Call const& call, int descriptor)
-{
-    return call.program.sockets[call.process.file(descriptor).inode];
-}
-
 std::string address_text(sockaddr_in const& address)
 {
     std::array<char, INET_ADDRSTRLEN> host{};
@@ -52,17 +47,6 @@ void replace_address(Call& call, std::string_view name)
     call.replace(2, address.size);
 }
 
-// Stores a result in the arguments `index` (a buffer) and `index + 1` (its size).
-long store_sized(Call const& call, int index, std::string_view value)
-{
-    if (call.argument(index) == 0)
-        return 0;
-    auto const room = call.tracee.read<socklen_t>(call.argument(index + 1));
-    call.tracee.write_bytes(call.argument(index), value.substr(0, room));
-    call.tracee.write(call.argument(index + 1), static_cast<socklen_t>(value.size()));
-    return 0;
-}
-
 // Empty for another address family.
 std::string unix_name(Call const& call, Address pointer, std::uint64_t size)
 {
@@ -80,13 +64,26 @@ Error foreign_unix_socket(std::string name)
     return unsupported("connects to the Unix socket " + name);
 }
 
+bool creates_stream(Call const& call)
+{
+    return (call.integer(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) == SOCK_STREAM;
+}
+
+Outcome on_socket_pair(Call& call)
+{
+    long const result = call.execute();
+    if (result == 0)
+        for (int const descriptor : call.tracee.read<std::array<int, 2>>(call.argument(3)))
+            socket_state(call, descriptor) = {.is_stream = creates_stream(call)};
+    return result;
+}
+
 Outcome on_socket(Call& call)
 {
-    if (call.integer(0) == AF_UNIX || call.integer(0) == AF_NETLINK)
-        return Continue{};
-    if (call.integer(0) != AF_INET)
+    bool const is_internet = call.integer(0) == AF_INET;
+    if (!is_internet && call.integer(0) != AF_UNIX && call.integer(0) != AF_NETLINK)
         return -EAFNOSUPPORT;
-    bool const is_tcp = (call.integer(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) == SOCK_STREAM;
+    bool const is_tcp = is_internet && creates_stream(call);
     if (is_tcp && call.integer(2) != 0 && call.integer(2) != IPPROTO_TCP)
         return -EPROTONOSUPPORT;
     if (is_tcp) {
@@ -95,8 +92,11 @@ Outcome on_socket(Call& call)
     }
     long const descriptor = call.execute();
     if (descriptor >= 0)
-        socket_state(call, static_cast<int>(descriptor)) = {is_tcp ? SocketState::Kind::tcp
-                                                                   : SocketState::Kind::udp};
+        socket_state(call, static_cast<int>(descriptor)) = {.kind = is_tcp ? SocketState::Kind::tcp
+                                                                    : is_internet
+                                                                        ? SocketState::Kind::udp
+                                                                        : SocketState::Kind::native,
+                                                            .is_stream = creates_stream(call)};
     return descriptor;
 }
 
@@ -123,6 +123,8 @@ Outcome connect_native(Call& call)
             return -ENOENT;
     if (!name.starts_with('\0') && ::access(name.c_str(), F_OK) != 0)
         return -ENOENT;
+    if (name.starts_with(call.machine.settings.private_directory + "/"))
+        return -ECONNREFUSED;  // Such as the socket of an earlier incarnation.
     throw foreign_unix_socket(name);
 }
 
@@ -130,13 +132,11 @@ Outcome connect_native(Call& call)
 Outcome connect_to_caller(Call& call, SocketState& socket, sockaddr_in const& address)
 {
     std::uint16_t const port = ntohs(address.sin_port);
-    PortState const state = is_local_address(address)
-                                ? call.machine.settings.port_state(call.program.id, port)
-                                : PortState::unknown;
-    if (state == PortState::unknown)
+    if (!is_local_address(address))
         throw unsupported("connects to " + address_text(address));
+    PortState const state = call.machine.settings.port_state(call.program.id, port);
     OpenFile const file = call.process.file(call.integer(0));
-    if (state == PortState::refusing && file.is_blocking)
+    if (state != PortState::listening && file.is_blocking)
         return -ECONNREFUSED;
     replace_address(call, call.machine.channels.listener_name());
     if (long const result = call.execute(); result < 0)
@@ -146,10 +146,21 @@ Outcome connect_to_caller(Call& call, SocketState& socket, sockaddr_in const& ad
         call.machine.channels.accept(call.process, file.inode, port);
     } else {
         socket.connect_error = ECONNREFUSED;
+        socket.was_refused = socket.rejects_writes = true;
         call.machine.channels.refuse(call.process);
     }
     call.program.notify(file.inode);
     return file.is_blocking ? 0 : -EINPROGRESS;
+}
+
+Outcome connect_to_own_port(Call& call, SocketState& socket, sockaddr_in const& address)
+{
+    Outcome outcome = connect_within_program(call, own_port_name(call, address));
+    if (long const* const result = std::get_if<long>(&outcome); result != nullptr && *result == 0) {
+        socket.peer = address;
+        call.program.backlogs[ntohs(address.sin_port)].push_back({socket.local, address});
+    }
+    return outcome;
 }
 
 Outcome on_connect(Call& call)
@@ -159,57 +170,111 @@ Outcome on_connect(Call& call)
         return connect_native(call);
     if (socket.connect_error != 0)
         return -std::exchange(socket.connect_error, 0);
-    auto const address = call.tracee.read<sockaddr_in>(call.argument(1));
+    if (socket.was_refused)
+        return -ECONNABORTED;
+    auto address = call.tracee.read<sockaddr_in>(call.argument(1));
+    if (address.sin_addr.s_addr == INADDR_ANY)
+        address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     if (socket.local.sin_port == 0)
         socket.local = ephemeral_address(call.program);
+    if (socket.local.sin_addr.s_addr == INADDR_ANY)
+        socket.local.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     if (socket.kind == SocketState::Kind::udp) {  // getaddrinfo() does this without sending.
         socket.peer = address;
         return 0;
     }
-    if (std::string const name = own_port_name(call, address);
-        is_local_address(address) && call.program.bound_names.contains(name)) {
-        socket.peer = address;
-        return connect_within_program(call, name);
+    if (socket.peer.sin_port != 0)
+        return -EISCONN;
+    return is_local_address(address) &&
+                   call.program.bound_names.contains(own_port_name(call, address))
+               ? connect_to_own_port(call, socket, address)
+               : connect_to_caller(call, socket, address);
+}
+
+long bind_name(Call& call, std::string const& name)
+{
+    replace_address(call, name);
+    long const result = call.execute();
+    if (result == 0)
+        call.program.bound_names.insert(name);
+    if (result == 0 && !name.starts_with('\0'))
+        stamp_path(call, name.starts_with('/')
+                             ? name
+                             : fmt::format("/proc/{}/cwd/{}", call.tracee.id(), name));
+    return result;
+}
+
+long bind_port(Call& call, SocketState& socket, sockaddr_in address)
+{
+    if (socket.local.sin_port != 0)
+        return -EINVAL;
+    if (address.sin_port == 0)
+        address.sin_port = ephemeral_address(call.program).sin_port;
+    if (socket.kind == SocketState::Kind::tcp) {
+        if (long const result = bind_name(call, own_port_name(call, address)); result != 0)
+            return result;
+        call.program.backlogs.erase(ntohs(address.sin_port));
+        socket.is_bound = true;
     }
-    return socket.peer.sin_port != 0 ? -EISCONN : connect_to_caller(call, socket, address);
+    socket.local = address;
+    return 0;
 }
 
 Outcome on_bind(Call& call)
 {
     SocketState& socket = socket_state(call, call.integer(0));
-    std::string name = unix_name(call, call.argument(1), call.argument(2));
-    if (socket.kind != SocketState::Kind::native) {
-        socket.local = call.tracee.read<sockaddr_in>(call.argument(1));
-        if (socket.local.sin_port == 0)
-            socket.local.sin_port = ephemeral_address(call.program).sin_port;
-        name = own_port_name(call, socket.local);
-    }
-    if (socket.kind == SocketState::Kind::udp)
-        return 0;
-    if (name.empty())
+    if (socket.kind != SocketState::Kind::native)
+        return bind_port(call, socket, call.tracee.read<sockaddr_in>(call.argument(1)));
+    std::string const name = unix_name(call, call.argument(1), call.argument(2));
+    return name.empty() ? Outcome{Continue{}} : bind_name(call, name);
+}
+
+Outcome on_listen(Call& call)
+{
+    constexpr std::uint64_t backlog = 4096;
+    SocketState& socket = socket_state(call, call.integer(0));
+    if (socket.kind != SocketState::Kind::tcp)
         return Continue{};
-    replace_address(call, name);
+    if (!socket.is_bound) {  // Linux chooses a port. The call is then repeated.
+        call.replace_number(SYS_bind);
+        socket.local.sin_port = 0;
+        long const result = bind_port(call, socket, {AF_INET});
+        return result == 0 ? Outcome{Wait{.deadline = call.now()}} : result;
+    }
+    // A TCP client would wait for room and retry. A Unix socket would fail with EAGAIN.
+    call.replace(1, backlog);
     long const result = call.execute();
-    if (result == 0)
-        call.program.bound_names.insert(name);
+    socket.is_listening = result == 0;
     return result;
 }
 
 Outcome on_accept(Call& call)
 {
+    OpenFile const file = call.process.file(call.integer(0));
     SocketState const listener = socket_state(call, call.integer(0));
     if (listener.kind == SocketState::Kind::tcp)
         call.replace(1, 0);
     std::optional<long> const descriptor = call.attempt();
-    if (!descriptor)
-        return Wait{.kind = Wait::Kind::files, .is_restartable = true};
+    if (!descriptor) {
+        Time const limit = socket_timeout(call.program, file, SO_RCVTIMEO);
+        return call.wait({.kind = Wait::Kind::files,
+                          .deadline = call.deadline_after(limit),
+                          .timeout_result = -EAGAIN,
+                          .is_restartable = limit == never});
+    }
     if (*descriptor < 0)
         return *descriptor;
     call.program.notify_all();
+    socket_state(call, static_cast<int>(*descriptor)) = {.is_stream = listener.is_stream};
     if (listener.kind == SocketState::Kind::tcp) {
-        SocketState& socket = socket_state(call, static_cast<int>(*descriptor)) = listener;
-        socket.peer = ephemeral_address(call.program);
-        store_sized(call, 1, bytes_of(socket.peer));
+        auto& backlog = call.program.backlogs[ntohs(listener.local.sin_port)];
+        if (backlog.empty())
+            throw unsupported("accepts a connection from a process outside of the run");
+        auto const [from, to] = backlog.front();
+        backlog.pop_front();
+        socket_state(call, static_cast<int>(*descriptor)) = {
+            .kind = listener.kind, .local = to, .peer = from, .options = listener.options};
+        store_sized(call, 1, bytes_of(from));
     }
     return *descriptor;
 }
@@ -223,32 +288,6 @@ Outcome on_socket_name(Call& call)
         return store_sized(call, 1, bytes_of(socket.local));
     return socket.peer.sin_port != 0 ? store_sized(call, 1, bytes_of(socket.peer)) : -ENOTCONN;
 }
-
-Outcome on_set_option(Call& call)
-{
-    SocketState& socket = socket_state(call, call.integer(0));
-    int const option = call.integer(1) == SOL_SOCKET ? call.integer(2) : -1;
-    if (option == SO_RCVTIMEO || option == SO_SNDTIMEO)
-        (option == SO_RCVTIMEO ? socket.receive_timeout : socket.send_timeout) =
-            to_time(call.tracee.read<timeval>(call.argument(3)));
-    return socket.kind == SocketState::Kind::tcp ? Outcome{0} : Continue{};
-}
-
-Outcome on_get_option(Call& call)
-{
-    SocketState& socket = socket_state(call, call.integer(0));
-    if (socket.kind != SocketState::Kind::tcp)
-        return Continue{};
-    if (call.integer(1) != SOL_SOCKET)
-        return store_sized(call, 3, bytes_of(0));
-    if (call.integer(2) == SO_ERROR)
-        return store_sized(call, 3, bytes_of(std::exchange(socket.connect_error, 0)));
-    if (call.integer(2) == SO_DOMAIN)
-        return store_sized(call, 3, bytes_of(AF_INET));
-    return Continue{};
-}
-
-}  // namespace
 
 void refuse_datagram(Call const& call, ino_t socket)
 {
@@ -272,15 +311,69 @@ void refuse_datagram(Call const& call, ino_t socket)
                       address_text(peer));
 }
 
+SocketState* find_tcp_socket(Program& program, OpenFile const& file)
+{
+    auto const found = program.sockets.find(file.inode);
+    return found != program.sockets.end() && found->second.kind == SocketState::Kind::tcp
+               ? &found->second
+               : nullptr;
+}
+
+}  // namespace
+
+SocketState& socket_state(Call const& call, int descriptor)
+{
+    OpenFile const file = call.process.file(descriptor);
+    return call.program.sockets[file.kind == OpenFile::Kind::socket ? file.inode : 0];
+}
+
+long store_sized(Call const& call, int index, std::string_view value)
+{
+    if (call.argument(index) == 0)
+        return 0;
+    auto const room = call.tracee.read<socklen_t>(call.argument(index + 1));
+    call.tracee.write_bytes(call.argument(index), value.substr(0, room));
+    call.tracee.write(call.argument(index + 1), static_cast<socklen_t>(value.size()));
+    return 0;
+}
+
+// TCP returns no sender's address. The Unix socket would return its peer's name.
+long prepare_receive(Call& call, OpenFile const& file)
+{
+    SocketState* const socket = find_tcp_socket(call.program, file);
+    if (socket == nullptr)
+        return 0;
+    if (socket->is_unconnected_tcp())
+        return socket->connect_error != 0 ? -std::exchange(socket->connect_error, 0) : -ENOTCONN;
+    if (call.number() == SYS_recvfrom && call.argument(4) != 0) {
+        store_sized(call, 4, {});
+        call.replace(4, 0);
+    }
+    return 0;
+}
+
+// TCP ignores a destination. The Unix socket would reject it.
+SocketState* prepare_send(Call& call, OpenFile const& file)
+{
+    if (file.kind != OpenFile::Kind::socket)
+        return nullptr;
+    SocketState* const socket = find_tcp_socket(call.program, file);
+    if (socket == nullptr)
+        refuse_datagram(call, file.inode);
+    else if (call.number() == SYS_sendto && call.argument(4) != 0)
+        call.replace(4, 0);
+    return socket;
+}
+
 void add_socket_calls(CallTable& table)
 {
     table.add("socket", on_socket);
+    table.add_untimed("socketpair", on_socket_pair);
     table.add("connect", on_connect);
     table.add("bind", on_bind);
+    table.add_untimed("listen", on_listen);
     table.add("accept accept4", on_accept);
     table.add("getsockname getpeername", on_socket_name);
-    table.add("setsockopt", on_set_option);
-    table.add("getsockopt", on_get_option);
 }
 
 }  // namespace odradek::supervisor

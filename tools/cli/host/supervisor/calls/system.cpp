@@ -18,6 +18,11 @@ Time virtual_uptime(Call const& call)
     return call.now() + call.machine.clock.origin(CLOCK_MONOTONIC);
 }
 
+Time cpu_time(Call const& call, int clock_id)
+{
+    return call.now() + call.machine.clock.origin(clock_id);
+}
+
 Outcome on_system_info(Call& call)
 {
     struct sysinfo real = {};
@@ -61,12 +66,16 @@ void add_system_calls(CallTable& table)
     table.add("uname", on_system_name);
     table.add("prctl", on_process_control);
     table.add("getrusage", [](Call& call) {
-        call.tracee.write(call.argument(1), rusage{.ru_utime = to_timeval(call.now())});
+        int const clock_id =
+            call.integer(0) == RUSAGE_THREAD ? CLOCK_THREAD_CPUTIME_ID : CLOCK_PROCESS_CPUTIME_ID;
+        Time const used = call.integer(0) == RUSAGE_CHILDREN ? Time{} : cpu_time(call, clock_id);
+        call.tracee.write(call.argument(1), rusage{.ru_utime = to_timeval(used)});
         return 0;
     });
     table.add("times", [](Call& call) {
         constexpr std::chrono::milliseconds unit{10};
-        call.tracee.write_unless_null(call.argument(0), tms{.tms_utime = call.now() / unit});
+        call.tracee.write_unless_null(
+            call.argument(0), tms{.tms_utime = cpu_time(call, CLOCK_PROCESS_CPUTIME_ID) / unit});
         return virtual_uptime(call) / unit;
     });
     table.add("getcpu", [](Call& call) {

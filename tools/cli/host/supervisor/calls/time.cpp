@@ -1,6 +1,4 @@
-// Clocks, sleeps and alarms.
-#include <algorithm>
-
+// Clocks and sleeps.
 #include "tools/cli/host/supervisor/calls/call_table.h"
 
 namespace odradek::supervisor {
@@ -25,32 +23,35 @@ Outcome on_clock_sleep(Call& call)
     return wait_for_time(call, call.deadline_after(time), call.argument(3));
 }
 
-Time alarm_remaining(Call const& call)
+// A negative ID encodes the CPU clock of a process or thread; see clock_getcpuclockid(3).
+std::optional<Time> any_clock_reading(Call const& call, int clock_id)
 {
-    return call.process.alarm == never ? Time{} : std::max(call.process.alarm - call.now(), Time{});
+    constexpr int per_thread = 4;
+    constexpr int unused_id = 10;
+    if (clock_id > CLOCK_TAI || clock_id == unused_id)
+        return std::nullopt;
+    if (clock_id >= 0)
+        return clock_reading(call, clock_id);
+    pid_t const id = ~(clock_id >> 3);
+    Thread const* const owner = id == 0 ? &call.thread : call.program.find_thread(id);
+    if (owner == nullptr)
+        return std::nullopt;
+    if ((clock_id & per_thread) != 0)
+        return owner == &call.thread ? clock_reading(call, CLOCK_THREAD_CPUTIME_ID)
+                                     : owner->cpu_time;
+    return &owner->process == &call.process ? clock_reading(call, CLOCK_PROCESS_CPUTIME_ID)
+                                            : owner->process.cpu_time;
 }
 
-void set_alarm(Call& call, Time delay, Time interval)
+Outcome on_clock_reading(Call& call)
 {
-    call.process.alarm = delay > Time{} ? call.deadline_after(delay) : never;
-    call.process.alarm_interval = interval == never ? Time{} : interval;
-}
-
-Outcome on_interval_timer(Call& call)
-{
-    bool const sets = call.number() == SYS_setitimer;
-    auto const next =
-        sets && call.argument(1) != 0 ? call.tracee.read<itimerval>(call.argument(1)) : itimerval{};
-    if (call.integer(0) != ITIMER_REAL) {
-        if (to_time(next.it_value) > Time{})
-            throw unsupported("sets a profiling timer with the system call setitimer");
-        return Continue{};
-    }
-    call.tracee.write_unless_null(
-        call.argument(sets ? 2 : 1),
-        itimerval{to_timeval(call.process.alarm_interval), to_timeval(alarm_remaining(call))});
-    if (sets)
-        set_alarm(call, to_time(next.it_value), to_time(next.it_interval));
+    std::optional<Time> const reading = any_clock_reading(call, call.integer(0));
+    if (!reading)
+        return -EINVAL;
+    if (call.number() == SYS_clock_getres)
+        call.tracee.write_unless_null(call.argument(1), timespec{0, 1});
+    else
+        call.tracee.write(call.argument(1), to_timespec(*reading));
     return 0;
 }
 
@@ -58,14 +59,7 @@ Outcome on_interval_timer(Call& call)
 
 void add_time_calls(CallTable& table)
 {
-    table.add("clock_gettime", [](Call& call) {
-        call.tracee.write(call.argument(1), to_timespec(clock_reading(call, call.integer(0))));
-        return 0;
-    });
-    table.add("clock_getres", [](Call& call) {
-        call.tracee.write_unless_null(call.argument(1), timespec{0, 1});
-        return 0;
-    });
+    table.add("clock_gettime clock_getres", on_clock_reading);
     table.add("gettimeofday", [](Call& call) {
         call.tracee.write_unless_null(call.argument(0),
                                       to_timeval(clock_reading(call, CLOCK_REALTIME)));
@@ -84,12 +78,6 @@ void add_time_calls(CallTable& table)
     table.add("clock_nanosleep", on_clock_sleep);
     table.add("sched_yield",
               [](Call& call) { return wait_for_time(call, call.deadline_after(Time{}), 0); });
-    table.add("alarm", [](Call& call) {
-        auto const remaining = std::chrono::ceil<std::chrono::seconds>(alarm_remaining(call));
-        set_alarm(call, std::chrono::seconds{static_cast<unsigned>(call.integer(0))}, Time{});
-        return remaining.count();
-    });
-    table.add("getitimer setitimer", on_interval_timer);
 }
 
 }  // namespace odradek::supervisor

@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <climits>
 #include <cstring>
+#include <fstream>
 
 #include <fmt/format.h>
 #include <sys/ptrace.h>
@@ -104,6 +105,17 @@ std::uint64_t Tracee::signal_mask() const
 void Tracee::set_signal_mask(std::uint64_t mask) const
 {
     check_ptrace(::ptrace(PTRACE_SETSIGMASK, id_, sizeof mask, &mask));
+}
+
+bool Tracee::is_pending(int signal) const
+{
+    std::ifstream status(fmt::format("/proc/{}/status", id_));
+    std::uint64_t pending = 0;
+    for (std::string word; status >> word;)
+        if ((word == "SigPnd:" || word == "ShdPnd:") && status >> std::hex >> pending &&
+            (pending >> (signal - 1) & 1) != 0)
+            return true;
+    return false;
 }
 
 void Tracee::read_bytes(Address address, void* buffer, std::size_t size) const
