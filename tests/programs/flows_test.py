@@ -164,6 +164,11 @@ class StorageTest(FlowCase):
         self.assertEqual(list(found), ["output-missing"])
         self.assertRegex(found["output-missing"], "^order 2 .*lost by Kafka")
 
+    def test_kafka_is_not_blamed_for_an_output_that_it_never_acknowledged(self):
+        self.lose_first_writes("invoices")
+        self.run_flow("orders(1, 2); send('invoices', 2); time.sleep(50); invoices(1)")
+        self.assertRegex(self.violations["output-missing"], "^order 2 .*never acknowledged")
+
     def test_a_lost_input_may_have_an_output(self):
         self.lose_first_writes("orders")
         script = "orders(1, 2); time.sleep(50); orders(3); invoices(1, 3)"
@@ -213,6 +218,10 @@ class IdTest(FlowCase):
         self.is_inconclusive(script, "never matched", output=BILLED, delivery="at-most-once")
         wrong = {**ORDERS, "id": "json:/id"}
         self.is_inconclusive("orders(1); invoices(1)", '{"order": 1}', input=wrong)
+
+    def test_an_undecodable_output_is_not_missing(self):
+        self.is_inconclusive("orders(1, 2); invoices(1, b'avro')", "finds no ID .* 1 of 2 records")
+        self.violates("orders(1, 2, 3); invoices(1, b'avro')", "output-missing", "at most 1 of")
 
     def test_weak_evidence_is_inconclusive(self):
         self.is_inconclusive("pass", "has no input")

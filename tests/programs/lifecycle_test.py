@@ -84,7 +84,7 @@ class LifecycleTest(ProgramTest):
         self.run_script(VIOLATED, document, "fail=3@1 wait", "--check", "false")
         self.assertEqual(list(self.violations), ["program-failed"])
         self.assertIn("app[1] exited with status 3", self.violations["program-failed"])
-        self.assertIn(r"no database \x1b[31m\xff", self.violations["program-failed"])
+        self.assertIn(r"no database \x1b\xff", self.violations["program-failed"])
         self.assertLess(self.summary["virtualSeconds"], 15)
         story = self.odradek("replay", self.folder, "--story").stdout
         self.assertRegex(story, r"app\[1\] +stderr\s+-> no database")

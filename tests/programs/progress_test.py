@@ -19,14 +19,24 @@ ORDERS = {"topic": "orders", "id": "value"}
 FLOWS = [{"name": "order", "input": ORDERS, "output": {"line": "billed {id}"}}]
 
 
-def scenario(seconds=15, feed=True, timeline=(), allow=(), **application):
+def scenario(seconds=15, feed=True, timeline=(), allow=(), policy=None, **application):
+    """`policy` adds the topic "state" with this cleanup policy, and a producer."""
+    state = {"partitions": 1, "replicationFactor": 1, "config": {"cleanup.policy": policy}}
+    other = {**SHOP, "topic": "state", "template": {"key": "{id}", "value": "{id}"}}
     return {
         "version": 1,
         "name": "progress",
         "run": {"kafka": "4.4", "duration": f"{seconds}s"},
         "cluster": {"brokers": {"count": 1}, "config": CONFIG},
-        "topics": {"orders": {"partitions": 1, "replicationFactor": 1}},
-        "workloads": {"app": {"type": "program"}, **({"shop": SHOP} if feed else {})},
+        "topics": {
+            "orders": {"partitions": 1, "replicationFactor": 1},
+            **({"state": state} if policy else {}),
+        },
+        "workloads": {
+            "app": {"type": "program"},
+            **({"shop": SHOP} if feed else {}),
+            **({"other": other} if policy else {}),
+        },
         "timeline": list(timeline),
         "expect": {"allow": [{"violation": name, "because": "intended"} for name in allow]},
         "application": {"drain": "120s", "maxRepeatedRequests": 30, **application},
@@ -87,6 +97,11 @@ class SkippedRecordsTest(ProgressCase):
 class StuckGroupTest(ProgressCase):
     def test_a_consumer_that_stops_fetching_is_stuck(self):
         self.assert_violates("hangs", "group-stuck", "no running instance has fetched")
+
+    def test_a_changelog_is_no_backlog(self):
+        self.assert_passes("pauses-own-topic", policy="compact")
+        self.assert_violates("pauses-own-topic", "group-stuck", "in state-0", policy="delete")
+        self.assert_violates("pauses-other-topic", "group-stuck", "in state-0", policy="compact")
 
     def test_a_consumer_that_retries_one_record_is_stuck(self):
         self.assert_violates("poison", "group-stuck", "keeps fetching the same records")

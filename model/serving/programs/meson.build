@@ -1,1 +1,6 @@
-sources += files('program_instance.cpp', 'program_phases.cpp', 'program_text.cpp')
+sources += files(
+  'failure_excerpt.cpp',
+  'program_instance.cpp',
+  'program_phases.cpp',
+  'program_text.cpp',
+)

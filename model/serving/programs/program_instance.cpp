@@ -3,7 +3,6 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "model/cluster/situation.h"
 #include "model/serving/programs/program_text.h"
@@ -13,8 +12,6 @@ namespace odradek::kafka::wire {
 namespace {
 
 constexpr std::int32_t sigterm_number = 15;
-constexpr std::size_t stderr_tail_lines = 5;
-constexpr std::size_t stderr_tail_line_bytes = 300;
 constexpr std::size_t traced_line_bytes = 4096;
 constexpr sim::Duration exit_linger{100'000'000};
 constexpr sim::Duration max_exit_linger{5'000'000'000};  // Below Cluster::plan_programs()'s margin.
@@ -147,7 +144,7 @@ void ProgramInstance::start(ProgramContext const& context)
     paused_ = false;
     started_ = context.now();
     next_start_ = sim::Instant::never();
-    stderr_tail_.clear();
+    excerpt_ = {};
     process(context) = {.waits_for_program = true};
     context.emit(ExternalOutput::Kind::start_program, origin_.client);
     context.observer.on_program_started(context.about(origin_));
@@ -196,14 +193,11 @@ void ProgramInstance::schedule_restart(ProgramContext const& context)
 void ProgramInstance::on_line(ProgramContext const& context, ExternalInput const& input)
 {
     bool const is_stderr = input.kind == ExternalInput::Kind::stderr_line;
-    context.observer.on_program_line(context.about(origin_), input.bytes);
+    std::string const line = without_ansi_sequences(input.bytes);
+    context.observer.on_program_line(context.about(origin_), line);
     report(context, is_stderr ? ProgramEvent::Kind::stderr_line : ProgramEvent::Kind::stdout_line,
-           printable_line(input.bytes, traced_line_bytes));
-    if (!is_stderr || input.bytes.empty())
-        return;
-    stderr_tail_.push_back(printable_line(input.bytes, stderr_tail_line_bytes));
-    if (stderr_tail_.size() > stderr_tail_lines)
-        stderr_tail_.pop_front();
+           printable_line(line, traced_line_bytes));
+    excerpt_.add(line, is_stderr, context.now());
 }
 
 std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& context,
@@ -238,12 +232,9 @@ std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& c
 
 std::string ProgramInstance::failure_text(ProgramContext const& context, std::int32_t status) const
 {
-    std::string text = fmt::format("{} at {}{}", exit_status_text(status),
-                                   check::to_ms(context.now() - sim::Instant{}),
-                                   is_running() ? "" : ", after SIGTERM");
-    if (!stderr_tail_.empty())
-        text += fmt::format("; its stderr ends with: {}", fmt::join(stderr_tail_, " | "));
-    return text;
+    return fmt::format("{} at {}{}{}", exit_status_text(status),
+                       check::to_ms(context.now() - sim::Instant{}),
+                       is_running() ? "" : ", after SIGTERM", excerpt_.text(context.now()));
 }
 
 void ProgramInstance::add_notices(std::vector<Notice>& notices) const

@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <optional>
 #include <string>
 
+#include "model/serving/programs/failure_excerpt.h"
 #include "model/serving/programs/program_context.h"
 
 namespace odradek::kafka::wire {
@@ -71,7 +71,7 @@ private:
     sim::Instant next_start_{sim::Instant::never()};
     sim::Duration backoff_{};
 
-    std::deque<std::string> stderr_tail_;
+    FailureExcerpt excerpt_;
     std::uint64_t tolerated_failures_{0};
     std::string first_failure_;
     std::string last_failure_;

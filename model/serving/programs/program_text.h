@@ -12,5 +12,7 @@ namespace odradek::kafka::wire {
 std::string exit_status_text(std::int32_t status);
 // Escapes control characters and invalid UTF-8 as \xNN, joins lines with " | ", and truncates.
 std::string printable_line(std::string_view bytes, std::size_t max_bytes);
+// Removes ANSI control sequences, such as colours.
+std::string without_ansi_sequences(std::string_view line);
 
 }  // namespace odradek::kafka::wire

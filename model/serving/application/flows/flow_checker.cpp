@@ -36,6 +36,8 @@ std::uint64_t count_identified_items(FlowReview& review, ItemStream const& strea
             review.findings.notice("flow-tombstones", stream.endpoint().topic,
                                    review.place(item) + " is a tombstone, and has no ID to check");
     }
+    if (&stream == &review.output)
+        review.unreadable_outputs = unreadable.size();
     if (!unreadable.empty())
         review.set_inconclusive(fmt::format(
             "finds no ID at `{}` in {} of {} records: {} has {}; set \"id\" to a location that "
@@ -148,7 +150,7 @@ void FlowChecker::on_program_line(Context const& context, std::string_view line)
 {
     for (ItemStream& stream : streams_)
         if (!stream.is_topic())
-            stream.on_line(context, without_ansi_sequences(line));
+            stream.on_line(context, line);
 }
 
 void FlowChecker::on_drain(Context const& context) { programs_.drain_start = context.now; }

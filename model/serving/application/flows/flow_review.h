@@ -21,6 +21,7 @@ struct FlowReview {
     Names const& names;
     Findings& findings;
     FlowTotals totals{};
+    std::uint64_t unreadable_outputs{0};  // Committed, but without an ID.
     std::string inconclusive_reason{};
 
     std::string name(FlowItem const& item) const;    // "order 412"

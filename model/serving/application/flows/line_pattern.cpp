@@ -123,19 +123,4 @@ bool LinePattern::resembles(std::string_view line) const
            line.end();
 }
 
-std::string without_ansi_sequences(std::string_view line)
-{
-    std::string plain;
-    for (std::size_t at = 0; at < line.size(); ++at) {
-        if (!line.substr(at).starts_with("\x1b[")) {
-            plain += line[at];
-            continue;
-        }
-        at += 2;
-        while (at < line.size() && line[at] >= ' ' && line[at] < '@')
-            ++at;
-    }
-    return plain;
-}
-
 }  // namespace odradek::kafka::wire

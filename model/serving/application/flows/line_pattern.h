@@ -37,7 +37,4 @@ private:
     std::string first_word_;
 };
 
-// Removes ANSI control sequences, such as colours.
-std::string without_ansi_sequences(std::string_view line);
-
 }  // namespace odradek::kafka::wire

@@ -84,8 +84,14 @@ check::Proof describe_absent_output(FlowReview const& review, std::string const&
         return {{},
                 fmt::format("no program printed `{}` with this ID",
                             flow_id_text(review.flow.output.line))};
+    ItemStream::Send const* const send = review.output.last_send(id);
     if (auto const written = review.output.with_id(id); !written.empty()) {
         FlowItem const& last = *written.back();
+        if (last.state == State::lost && send != nullptr && send->response != Error::none)
+            return {last.written,
+                    fmt::format("its output, {}, was never acknowledged, and a new leader does not "
+                                "have it; the program did not wait for an acknowledgement",
+                                review.origin(last))};
         char const* const fate =
             last.state == State::aborted          ? "is in an aborted transaction"
             : last.state == State::in_transaction ? "is in a transaction that is still open"
@@ -94,7 +100,6 @@ check::Proof describe_absent_output(FlowReview const& review, std::string const&
         return {last.written, fmt::format("its output, {}, {}", review.origin(last), fate)};
     }
     std::string const& topic = review.flow.output.topic;
-    ItemStream::Send const* const send = review.output.last_send(id);
     if (send == nullptr)
         return {{}, fmt::format("{} has no record with this ID", topic)};
     std::string fate = "was sent without reaching the log";
@@ -160,6 +165,9 @@ void report_missing_outputs(FlowReview& review, FlowReview::Items const& inputs)
                                      is_passed || first.is_line() ? "but" : "and", output.what));
     if (is_passed && output.at.time == sim::Instant{} && review.mismatch_hint().empty())
         violation.what += missing_output_hint(review, inputs);
+    if (review.unreadable_outputs != 0)
+        violation.what += fmt::format("; outputs without an ID can explain at most {} of them",
+                                      review.unreadable_outputs);
     if (!first.is_line())
         violation.missing.push_back(
             {review.name(first), first.offset,
@@ -183,6 +191,9 @@ void check_missing_outputs(FlowReview& review)
         if (InputFate const fate = classifier.fate_of(input); listed.emplace(fate, input.id).second)
             inputs[fate].push_back(&input);
     }
+    // Any of these may be the output of any input. The flow is inconclusive already.
+    if (inputs[InputFate::missing].size() <= review.unreadable_outputs)
+        inputs[InputFate::missing].clear();
     review.totals.missing = inputs[InputFate::missing].size();
     if (review.flow.delivery == Flow::Delivery::at_most_once)
         return review.notice("flow-inputs-dropped",

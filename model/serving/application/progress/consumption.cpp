@@ -10,6 +10,7 @@
 #include "model/base/messages/list_offsets.h"
 #include "model/base/messages/produce.h"
 #include "model/base/messages/share_fetch.h"
+#include "model/base/observations/controller.h"
 #include "model/base/observations/groups.h"
 
 namespace odradek::kafka::wire {
@@ -40,12 +41,34 @@ std::int64_t Consumption::records_moved(std::uint32_t client) const
     return known != moved_.end() ? known->second : 0;
 }
 
+// A retry topic is also written by its reader, but is not compacted. ZooKeeper mode reports no
+// configuration, so the usual name counts too.
+bool Consumption::is_changelog(ConsumingGroup const& group, TopicId topic) const
+{
+    auto const topic_name = topic_names_.find(topic);
+    if (topic_name == topic_names_.end() ||
+        (!compacted_.contains("topic " + topic_name->second) &&
+         topic_name->second.find("changelog") == std::string::npos))
+        return false;
+    auto const is_committed = [&](auto const& entry) {
+        return entry.first.topic == topic && !entry.second.requested.empty();
+    };
+    auto const writes = [&](std::string const& name) { return written_.contains({name, topic}); };
+    return group.commits && std::ranges::none_of(group.partitions, is_committed) &&
+           std::ranges::any_of(group.workloads, writes);
+}
+
 void Consumption::see(Observation const& observation, sim::Instant now)
 {
     records_.see(observation, now);
     partitions_.see(observation);
     if (auto const* const commit = get_if<OffsetCommitted>(&observation)) {
         on_committed(commit->group, commit->partition, commit->offset, now);
+    } else if (auto const* const created = get_if<TopicCreated>(&observation)) {
+        topic_names_[created->topic] = created->name;
+    } else if (auto const* const config = get_if<ConfigChanged>(&observation)) {
+        if (config->key == "cleanup.policy" && config->value.find("compact") != std::string::npos)
+            compacted_.insert(config->resource);
     } else if (auto const* const assigned = get_if<PartitionsAssigned>(&observation)) {
         groups_[assigned->group].has_simulated_members = true;
     } else if (auto const* const changed = get_if<GroupStateChanged>(&observation)) {
@@ -138,6 +161,7 @@ void Consumption::on_response(ObserverContext const& context, Message const& req
             if (part.error == Error::none) {
                 ++moved_[context.origin.client];
                 sender(context).last_write = context.now;
+                written_.emplace(sender(context).workload, part.partition.topic);
             }
     } else if (auto const* const offsets = get_if<kafka::OffsetFetchResponse>(&response)) {
         // A coordinator that loads a commit after a failover need not report it.

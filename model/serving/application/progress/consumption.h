@@ -116,6 +116,8 @@ public:
                                    check::OffsetRanges offsets) const;
     // The records that an instance has fetched for the first time, written or committed.
     std::int64_t records_moved(std::uint32_t client) const;
+    // A member reads its changelog only to restore its state, and never commits it.
+    bool is_changelog(ConsumingGroup const& group, TopicId topic) const;
     sim::Instant last_activity() const { return last_activity_; }  // Of fetches and commits.
 
 private:
@@ -142,6 +144,9 @@ private:
     std::map<std::uint32_t, std::int64_t> moved_;  // By client.
     std::map<std::string, ConsumingGroup> groups_;
     std::map<std::pair<std::string, TopicPartition>, check::OffsetRanges> sent_;  // By workload.
+    std::set<std::pair<std::string, TopicId>> written_;                           // By workload.
+    std::map<TopicId, std::string> topic_names_;
+    std::set<std::string> compacted_;  // Resources, such as "topic orders".
     sim::Instant last_activity_{};
 };
 

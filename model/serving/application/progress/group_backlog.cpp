@@ -121,7 +121,8 @@ StallSymptom symptom_of_stall(GroupBacklog const& backlog, sim::Instant stalled,
     if (std::max(stalled, backlog.unfetched.first_appended) + limit <= until)
         return {backlog.group->is_rebalancing
                     ? "its rebalance does not finish"
-                    : fmt::format("no running instance has fetched offset {}",
+                    : fmt::format("no running instance has fetched offset {}; it may have paused "
+                                  "the partition",
                                   backlog.unfetched.first.value),
                 backlog.last_write + limit / 2 > now};
     if (backlog.commits_have_stopped && stalled + limit <= until)
@@ -162,7 +163,7 @@ std::vector<GroupBacklog> group_backlogs(Consumption const& consumption)
     std::vector<GroupBacklog> backlogs;
     for (auto const& [key, consumers] : all) {
         auto const& [name, group] = *consumption.groups().find(key.first);
-        if (group.has_simulated_members)
+        if (group.has_simulated_members || consumption.is_changelog(group, key.second.topic))
             continue;
         backlogs.push_back({&name, &group, key.second});
         measure_backlog(backlogs.back(), consumers, consumption.records());

@@ -96,8 +96,8 @@ void UsageNotices::finish(ReadableRecords const& records, Names const& names,
         if (transactional_.contains(workload))
             findings.notice("commit-outside-transaction", workload,
                             fmt::format("{} writes in transactions, but commits the offsets of "
-                                        "group {} outside them; use sendOffsetsToTransaction() to "
-                                        "commit both atomically",
+                                        "group {} outside them; if it resumes from these offsets, "
+                                        "commit them with sendOffsetsToTransaction()",
                                         workload, sim::one_line(*groups.begin())));
     for (auto const& [key, offsets] : read_uncommitted_)
         if (std::int64_t const count = records.count_aborted(key.second, offsets); count != 0)

@@ -1,0 +1,64 @@
+#include "model/serving/programs/failure_excerpt.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "model/serving/programs/program_text.h"
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+constexpr std::size_t stderr_tail_lines = 5;
+constexpr std::size_t excerpt_line_bytes = 300;
+// A framework may shut down for this long after its error. An older error was probably handled.
+constexpr sim::Duration max_error_age{60'000'000'000};
+
+// "java.io.IOException: closed", "Error [ERR_X]: no" or "panic: nil map". Frames and nested errors
+// are indented.
+bool is_error_headline(std::string_view line)
+{
+    for (char const* const start : {"panic: ", "fatal error: ", "Exception in thread "})
+        if (line.starts_with(start))
+            return true;
+    if (line.starts_with("thread '") && line.find(" panicked at ") != line.npos)
+        return true;
+    std::string_view const type = line.substr(0, line.find_first_of(": "));
+    std::string_view const rest = line.substr(type.size());
+    return (type.ends_with("Error") || type.ends_with("Exception")) &&
+           (rest.empty() || rest.starts_with(':') || rest.starts_with(" ["));
+}
+
+}  // namespace
+
+void FailureExcerpt::add(std::string_view line, bool is_stderr, sim::Instant now)
+{
+    if (is_error_headline(line)) {
+        error_ = printable_line(line, excerpt_line_bytes);
+        root_cause_.clear();
+        error_time_ = now;
+    } else if (line.starts_with("Caused by: ")) {
+        root_cause_ = printable_line(line, excerpt_line_bytes);
+    }
+    if (!is_stderr || line.empty())
+        return;
+    stderr_tail_.push_back(printable_line(line, excerpt_line_bytes));
+    if (stderr_tail_.size() > stderr_tail_lines)
+        stderr_tail_.pop_front();
+}
+
+std::string FailureExcerpt::text(sim::Instant now) const
+{
+    std::string text;
+    if (!error_.empty() && now <= error_time_ + max_error_age &&
+        std::ranges::count(stderr_tail_, error_) == 0)
+        text = fmt::format("; its last error was `{}`{}", error_,
+                           root_cause_.empty() ? "" : " (`" + root_cause_ + "`)");
+    if (!stderr_tail_.empty())
+        text += fmt::format("; its stderr ends with: {}", fmt::join(stderr_tail_, " | "));
+    return text;
+}
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,26 @@
+// The lines that best explain why a program has failed: the end of its stderr, and the message of
+// its last exception or panic, which a stack trace pushes out of view.
+#pragma once
+
+#include <deque>
+#include <string>
+#include <string_view>
+
+#include "sim/time.h"
+
+namespace odradek::kafka::wire {
+
+class FailureExcerpt {
+public:
+    void add(std::string_view line, bool is_stderr, sim::Instant now);
+    // Clauses that each begin with "; ". Empty if the program printed nothing of the kind.
+    std::string text(sim::Instant now) const;
+
+private:
+    std::deque<std::string> stderr_tail_;
+    std::string error_;
+    std::string root_cause_;  // Java's last "Caused by".
+    sim::Instant error_time_;
+};
+
+}  // namespace odradek::kafka::wire
