@@ -195,9 +195,32 @@ class Results(CommandCase):
     def test_the_determinism_check_runs_the_program_twice(self):
         line = "test scenario.json --check-determinism"
         self.assertIn("1 checked for determinism", self.exits(0, line, *PASSES).stdout)
-        for call, difference in {"print": "different lines", "time.sleep": "the digest"}.items():
+        for call, difference in {
+            "print": "different lines.* printed `False` at .* second printed `True`",
+            "time.sleep": "the digest.* differs: the first run",
+        }.items():
             changes = program(f"mark = Path('{call}'); {call}(mark.exists()); mark.touch()")
-            self.assertIn(difference, self.exits(3, line, *changes).stdout)
+            self.assertRegex(" ".join(self.exits(3, line, *changes).stdout.split()), difference)
+
+    def test_a_port_without_a_listener_refuses_and_is_named(self):
+        connects = program("import socket; assert socket.socket().connect_ex(('localhost', 5432))")
+        self.assertIn("port 5432", self.exits(0, "test scenario.json", *connects).stdout)
+
+    def test_the_log_has_the_last_line_before_an_unsupported_call(self):
+        self.exits(64, "test scenario.json", *program("print('last line'); os.chroot('/absent')"))
+        self.assertIn("last line", (self.directory / FOLDER / "programs/app-0.log").read_text())
+
+    def test_a_failure_quotes_the_error_above_its_stack_trace(self):
+        for headline, stream in {
+            "panic: assignment to entry in nil map": "stderr",
+            "java.lang.IllegalStateException: no bean": "stdout",
+            "Error [ERR_CLOSED]: the producer is closed": "stderr",
+        }.items():
+            trace = f"handled: KeyError\n\x1b[31m{headline}\x1b[0m" + "\n    at frame" * 9
+            fails = program(f"print({trace!r}, file=sys.{stream}); sys.exit(2)")
+            done = self.exits(1, "test scenario.json --format json", *fails)
+            (violation,) = json.loads(done.stdout)["results"][0]["violations"]
+            self.assertIn(f"`{headline}`", violation["message"])
 
     def test_earlier_results_are_not_reused(self):
         for code in (0, 1, 0):

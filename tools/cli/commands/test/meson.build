@@ -1,1 +1,1 @@
-sources += files('cpu_limit.cpp', 'program_executor.cpp', 'test.cpp')
+sources += files('cpu_limit.cpp', 'program_executor.cpp', 'rerun_difference.cpp', 'test.cpp')

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "tools/cli/commands/test/cpu_limit.h"
+#include "tools/cli/commands/test/rerun_difference.h"
 #include "tools/cli/host/path_part.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -54,6 +55,7 @@ TestDetails describe_program_run(ProgramRun const& run, ProgramSettings const& s
     details.logs = program_logs_in(folder);
     details.is_recorded = run.recorded != nullptr;
     details.real_time = settings.real_time;
+    details.unknown_ports = run.unknown_ports;
     details.has_check = settings.check.has_value();
     details.programs_finished = result.end;
     if (result.external) {
@@ -236,7 +238,12 @@ RunRecord ProgramExecutor::rerun(std::size_t run) const
     try {
         fs::path const directory = rerun_directory(folder_of(run));
         fs::create_directories(directory);
-        return run_with_limit(run, directory.string()).record;
+        ProgramRun second = run_with_limit(run, directory.string());
+        if (second.recorded && !choices_[campaign_.part_of(run)].settings.real_time)
+            set_test_details(second.record,
+                             {.first_difference = first_rerun_difference(
+                                  campaign_.scenario_of(run), folder_of(run), directory)});
+        return std::move(second.record);
     } catch (std::exception const& error) {  // It must not hide the result of the first run.
         RunRecord record;
         record.outcome = Outcome::broken;
@@ -261,6 +268,7 @@ void ProgramExecutor::compare(RunRecord& first, RunRecord const& second) const
     TestDetails details = *first.test;
     details.repeat = classify_rerun(first, second);
     fs::path const directory = rerun_directory(details.folder);
+    details.first_difference = test_details(second).first_difference;
     if (details.repeat == TestDetails::Repeat::different) {
         std::string const reason = remark(second);
         details.rerun_outcome = word(second, Paint{}) + (reason.empty() ? "" : ", " + reason);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/counted.h"
@@ -131,6 +132,7 @@ std::string test_evidence_lines(RunRecord const& run, bool verbose)
         text += fmt::format("  cause:   {}\n", sim::one_line(cause));
     if (!details.rerun_outcome.empty())
         text += fmt::format("  rerun:   {}\n", sim::one_line(details.rerun_outcome));
+    text += wrapped_message("  differs: ", details.first_difference);
     if (first.name == "program-failed" && !details.real_time)
         text += "  note:    programs inherit few environment variables; add one with --env NAME\n";
     return text;
@@ -183,6 +185,16 @@ std::string test_notice_lines(std::vector<RunRecord const*> const& runs, std::st
             words += fmt::format(" (seed {}; in {} of {} runs)", kind.seed, kind.runs, runs.size());
         text += wrapped_message("  note:    ", words);
     }
+    std::set<std::uint16_t> ports;
+    for (RunRecord const* run : runs)
+        ports.insert(test_details(*run).unknown_ports.begin(),
+                     test_details(*run).unknown_ports.end());
+    if (!ports.empty())
+        text += wrapped_message(
+            "  note:    ",
+            fmt::format("{}connections to port {} were refused. In virtual time, a program reaches "
+                        "only the brokers and its own listeners; --real-time lifts this limit",
+                        prefix, fmt::join(ports, ", ")));
     return text;
 }
 

@@ -57,11 +57,13 @@ Json test_details_json(TestDetails const& details)
 {
     return {{"repeat", repeat_name(details.repeat)},
             {"rerunOutcome", details.rerun_outcome},
+            {"firstDifference", details.first_difference},
             {"folder", details.folder},
             {"logs", details.logs},
             {"recorded", details.is_recorded},
             {"realTime", details.real_time},
             {"check", details.has_check},
+            {"unknownPorts", details.unknown_ports},
             {"finishedNs", details.programs_finished.ns},
             {"flows", flow_counts_json(details)},
             {"causes", details.causes}};
@@ -74,11 +76,13 @@ TestDetails read_test_details(Json const& json)
         if (json.at("repeat") == repeat_names[i])
             details.repeat = static_cast<TestDetails::Repeat>(i);
     json.at("rerunOutcome").get_to(details.rerun_outcome);
+    details.first_difference = json.value("firstDifference", "");
     json.at("folder").get_to(details.folder);
     json.at("logs").get_to(details.logs);
     json.at("recorded").get_to(details.is_recorded);
     json.at("realTime").get_to(details.real_time);
     json.at("check").get_to(details.has_check);
+    details.unknown_ports = json.value("unknownPorts", details.unknown_ports);
     json.at("finishedNs").get_to(details.programs_finished.ns);
     for (Json const& flow : json.at("flows"))
         details.flows.push_back({flow.at("name"), flow.at("inputs"), flow.at("outputs"),
@@ -107,7 +111,9 @@ Json test_result_json(kafka::Scenario const& scenario, RunRecord const& record)
             {"violations", violations},
             {"inconclusiveBecause", or_null(record.result.inconclusive_because)},
             {"flows", flow_counts_json(details)},
+            {"unknownPorts", details.unknown_ports},
             {"repeat", or_null(repeat_name(details.repeat))},
+            {"firstDifference", or_null(details.first_difference)},
             {"folder", or_null(details.folder)},
             {"storageFailure", or_null(record.storage_failure)},
             {"virtualSeconds", static_cast<double>(details.programs_finished.ns) / 1e9},

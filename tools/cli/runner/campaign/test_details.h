@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,11 +26,13 @@ struct TestDetails {
 
     Repeat repeat{Repeat::not_rerun};
     std::string rerun_outcome;      // In words, if it was different.
+    std::string first_difference;   // From the rerun, in virtual time.
     std::string folder;             // Empty if none was kept.
     std::vector<std::string> logs;  // Relative to the folder.
     bool is_recorded{false};
     bool real_time{false};
     bool has_check{false};
+    std::set<std::uint16_t> unknown_ports;  // As in ProgramRun.
     sim::Instant programs_finished;
     std::vector<FlowCount> flows;
     std::vector<std::string> causes;  // Kafka bugs or design limits that explain a violation.

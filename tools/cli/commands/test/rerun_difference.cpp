@@ -1,0 +1,82 @@
+#include "tools/cli/commands/test/rerun_difference.h"
+
+#include <algorithm>
+#include <optional>
+#include <tuple>
+
+#include <fmt/format.h>
+
+#include "model/serving/programs/program_text.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/serving/recording/recording.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using RecordedInput = std::optional<kafka::ExternalInput>;
+
+bool is_same_input(kafka::ExternalInput const& a, kafka::ExternalInput const& b)
+{
+    // The check command runs in real time, so its output may differ.
+    return std::tie(a.kind, a.time, a.connection, a.client, a.broker, a.status) ==
+               std::tie(b.kind, b.time, b.connection, b.client, b.broker, b.status) &&
+           (a.bytes == b.bytes || a.kind == kafka::ExternalInput::Kind::check_result);
+}
+
+// Quotes the bytes around `position`.
+std::string input_excerpt(std::string_view bytes, std::size_t position)
+{
+    constexpr std::size_t context_bytes = 60;
+    std::size_t const begin = position - std::min(position, context_bytes);
+    return fmt::format("`{}{}`", begin == 0 ? "" : "...",
+                       kafka::wire::printable_line(bytes.substr(begin), 4 * context_bytes));
+}
+
+std::string describe_recorded_input(RecordedInput const& input, std::size_t position)
+{
+    using Kind = kafka::ExternalInput::Kind;
+    if (!input)
+        return "had ended";
+    std::string text = "ended";
+    if (input->kind == Kind::stdout_line || input->kind == Kind::stderr_line)
+        text = "printed " + input_excerpt(input->bytes, position);
+    else if (input->kind == Kind::frame)
+        text = "sent a request with " + input_excerpt(input->bytes, position);
+    else if (input->kind == Kind::open)
+        text = fmt::format("connected to broker {}", input->broker.value);
+    else if (input->kind == Kind::close)
+        text = "closed a connection";
+    else if (input->kind == Kind::program_exit)
+        text = "had a program that " + kafka::wire::exit_status_text(input->status);
+    else if (input->kind == Kind::check_result)
+        text = "had a check command that " + kafka::wire::exit_status_text(input->status);
+    return fmt::format("{} at {}", text, sim::to_string(input->time));
+}
+
+}  // namespace
+
+std::string first_rerun_difference(kafka::Scenario const& scenario, std::string const& first,
+                                   std::string const& second)
+try {
+    auto const recordings = std::pair{with_recording(scenario, first)->external->recording,
+                                      with_recording(scenario, second)->external->recording};
+    for (std::pair<std::uint64_t, std::uint64_t> positions;;) {
+        RecordedInput const a = recordings.first->read(positions.first);
+        RecordedInput const b = recordings.second->read(positions.second);
+        if (!a && !b)
+            return {};
+        if (a && b && is_same_input(*a, *b))
+            continue;
+        std::size_t common = 0;
+        if (a && b && a->bytes != b->bytes)
+            common = static_cast<std::size_t>(std::ranges::mismatch(a->bytes, b->bytes).in1 -
+                                              a->bytes.begin());
+        return fmt::format("the first run {}, but the second {}",
+                           describe_recorded_input(a, common), describe_recorded_input(b, common));
+    }
+} catch (UserError const&) {
+    return {};
+}
+
+}  // namespace odradek::cli

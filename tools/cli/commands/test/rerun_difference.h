@@ -1,0 +1,14 @@
+// Finds the first point at which the programs of two runs with one seed behaved differently.
+#pragma once
+
+#include <string>
+
+#include "model/scenario/scenario.h"
+
+namespace odradek::cli {
+
+// Compares the recordings in the two folders. Empty if they are equal, or one cannot be read.
+std::string first_rerun_difference(kafka::Scenario const& scenario, std::string const& first,
+                                   std::string const& second);
+
+}  // namespace odradek::cli
