@@ -17,14 +17,58 @@ void GroupIncidents::see(check::Fact const& fact)
         on_commit(fact.time, *commit);
     } else if (auto const* error = get_if<ClientError>(&fact.is)) {
         on_error(fact.time, *error);
+    } else if (auto const* reset = get_if<OffsetReset>(&fact.is)) {
+        position_set_[{reset->client, reset->partition}] = fact.time;
+    } else if (auto const* resumed = get_if<PositionFromCommitted>(&fact.is)) {
+        position_set_[{resumed->client, resumed->partition}] = fact.time;
+    } else if (auto const* moved = get_if<PositionMoved>(&fact.is)) {
+        position_set_[{moved->client, moved->partition}] = fact.time;
+    }
+}
+
+// The switch commits-in-order keeps its state in memory, so a rerun cannot confirm this case. If
+// the member's position only advanced, the lower commit must have been sent first.
+void GroupIncidents::find_late_commit(sim::Instant time, OffsetCommitted const& commit,
+                                      std::uint32_t client)
+{
+    auto& [highest, first_applied] = commits_[{client, commit.partition}];
+    if (highest.member != commit.member || highest.generation != commit.generation) {
+        highest = commit;
+        first_applied = time;
+    } else if (commit.offset >= highest.offset) {
+        highest = commit;
+    } else if (commit.record_epoch > highest.record_epoch &&
+               position_set_[{client, commit.partition}] < first_applied) {
+        late_commits_.push_back({highest, evidence_.incidents.size()});
+        evidence_.incidents.push_back(
+            {.cause = Cause{Cause::Kind::known_bug, "commits-in-order",
+                            "An offset commit that the consumer had given up on is applied after "
+                            "a later one."},
+             .evidence = fmt::format("{} only moved forward, but its commit of offset {} reached "
+                                     "a new coordinator at {}, after that of offset {}",
+                                     names_.client(client), commit.offset.value, to_string(time),
+                                     highest.offset.value),
+             .time = time,
+             .invariants = std::string{broken_by_stale_offset},
+             .partition = commit.partition});
     }
 }
 
 void GroupIncidents::on_commit(sim::Instant time, OffsetCommitted const& commit)
 {
+    std::erase_if(late_commits_, [&](LateCommit const& late) {
+        bool const is_repaired = commit.group == late.overwritten.group &&
+                                 commit.partition == late.overwritten.partition &&
+                                 commit.offset >= late.overwritten.offset;
+        if (is_repaired)
+            evidence_.incidents[late.incident].until = time;
+        return is_repaired;
+    });
     auto const client = client_of_member_.find(commit.member);
-    if (commit.generation >= 0 || commit.member.empty() || client == client_of_member_.end())
+    if (commit.member.empty() || client == client_of_member_.end())
         return;
+    if (commit.generation >= 0)
+        return find_late_commit(time, commit, client->second);
     evidence_.incidents.push_back(
         {.cause = Cause{Cause::Kind::known_bug, "former-member-commits",
                         "A KIP-848 consumer that has left its group or was fenced commits without "

@@ -169,6 +169,14 @@ class Sweeps(unittest.TestCase):
         self.assertEqual(merged["text"].stdout.count("cause: acks-1"), 1)
         self.assertRegex(merged["text"].stderr, "::error.*cause: acks-1")
 
+    def test_a_late_commit_at_a_new_coordinator_is_a_known_bug(self):
+        for name, seed in ("compact", 60522), ("txn", 60766):
+            _, result = call_json("run", ROOT / f"tests/verdicts/clusters/{name}.json", "--seed",
+                                  seed, "--set", "/chaos/profile=moderate", code=0)
+            (violation, *_) = result["variants"][0]["runs"][0]["violations"]
+            self.assertEqual(violation["cause"]["name"], "commits-in-order")
+            self.assertIn("new coordinator", violation["cause"]["evidence"])
+
     def test_a_guided_search_continues_after_an_accepted_cause(self):
         guided = ("--strategy", "guided", "--seeds", 1, "--runs", 4)
         code, result = call_json("sweep", allowing(WEAK_ACKS, BUGS), *guided)
