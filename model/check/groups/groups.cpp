@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/base/catalog/law_table.h"
+#include "model/base/observations/controller.h"
 #include "model/base/words/group.h"
 
 namespace odradek::kafka::check {
@@ -58,6 +59,12 @@ void GroupLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
             return;
         Progress& progress = progress_[deleted->group][deleted->partition];
         progress.committed = progress.acknowledged = -1;
+    } else if (auto const* removed = get_if<TopicDeleted>(&fact.is)) {
+        // Its offsets go with it. No OffsetDeleted reports that, because the topic ID is gone.
+        for (auto& [group, partitions] : progress_)
+            for (auto& [partition, progress] : partitions)
+                if (partition.topic == removed->topic)
+                    progress.acknowledged = -1;
     } else if (auto const* expiry = get_if<OffsetExpired>(&fact.is)) {
         if (!external_.contains(expiry->group))
             expired(fact, *expiry, names, verdicts);

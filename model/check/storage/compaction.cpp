@@ -95,7 +95,8 @@ private:
 };
 
 // By place in the log: is that batch of no transaction, or of one that is committed?
-std::vector<bool> decided_to_stay(sim::LongList<Entry> const& log)
+std::vector<bool> decided_to_stay(sim::LongList<Entry> const& log,
+                                  std::map<ProducerId, Offset> const& committed_below)
 {
     std::vector<bool> stays(log.size(), true);
     std::map<ProducerId, bool> committed;  // By the next marker.
@@ -103,20 +104,30 @@ std::vector<bool> decided_to_stay(sim::LongList<Entry> const& log)
         RecordBatch const& batch = *log[i].batch;
         if (EndTransactionMarker const* const marker = end_marker_of(batch))
             committed[batch.producer_id] = marker->committed();
-        else if (batch.transactional && !batch.control)
-            stays[i] = committed[batch.producer_id];
+        if (!batch.transactional || batch.control)
+            continue;
+        auto const marked = committed.find(batch.producer_id);
+        auto const unmarked = committed_below.find(batch.producer_id);
+        stays[i] = marked != committed.end()
+                       ? marked->second
+                       : unmarked != committed_below.end() && log[i].base < unmarked->second;
     }
     return stays;
 }
 
 }  // namespace
 
-void CompactionLaws::track_replica(Fact const& fact)
+void CompactionLaws::track_replica(Fact const& fact, Ledger& ledger)
 {
     if (auto const* truncated = get_if<LogTruncated>(&fact.is)) {
         Replica& replica = replicas_[{truncated->partition, truncated->broker}];
         replica = {std::min(replica.peak, truncated->to), std::min(replica.first, truncated->to),
-                   std::min(replica.start, truncated->to)};
+                   std::min(replica.start, truncated->to), std::move(replica.committed_below)};
+        auto const& log = ledger.of(truncated->partition).mirror(truncated->broker).log;
+        for (std::size_t i = log.size(); i-- > 0 && log[i].base >= truncated->to;)
+            if (EndTransactionMarker const* const marker = end_marker_of(*log[i].batch))
+                replica.committed_below[log[i].batch->producer_id] =
+                    marker->committed() ? truncated->to : Offset{0};
     } else if (auto const* recovered = loaded_log(fact.is)) {
         replicas_[{recovered->partition, recovered->broker}] = {
             Offset{0},
@@ -134,7 +145,7 @@ void CompactionLaws::track_replica(Fact const& fact)
 
 void CompactionLaws::see(Fact const& fact, Ledger& ledger, Names const& names, Verdicts& verdicts)
 {
-    track_replica(fact);
+    track_replica(fact, ledger);
     auto const* compacted = get_if<LogCompacted>(&fact.is);
     if (compacted == nullptr)
         return;
@@ -164,7 +175,7 @@ void CompactionLaws::check_records(Fact const& fact, LogCompacted const& compact
     Replica const& replica = replica_of(compacted);
     Offset const committed_to = std::max(compacted.high_watermark, replica.peak);
     Findings wrong;
-    std::vector<bool> const stays = decided_to_stay(mirror.log);
+    std::vector<bool> const stays = decided_to_stay(mirror.log, replica.committed_below);
     std::map<CompactionKey, std::vector<Gone>> gone;  // By offset.
     Stretch stretch(mirror, compacted);
     std::uint64_t looked = 0;

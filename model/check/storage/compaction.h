@@ -32,8 +32,11 @@ private:
         Offset peak{0};   // The highest high watermark that it has gone back from.
         Offset first{0};  // Earlier segments are deleted, although the ledger still has them.
         Offset start{0};  // Earlier records are invisible, and the cleaner does not map their keys.
+        // A running cleaner may have relied on a commit marker that is now truncated. The
+        // producer's unmarked records below this offset are committed all the same.
+        std::map<ProducerId, Offset> committed_below{};
     };
-    void track_replica(Fact const& fact);
+    void track_replica(Fact const& fact, Ledger& ledger);
     Replica const& replica_of(LogCompacted const& compacted) const
     {
         return replicas_.at({compacted.partition, compacted.broker});
