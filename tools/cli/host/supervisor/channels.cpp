@@ -6,6 +6,8 @@
 #include <utility>
 
 #include <fcntl.h>
+#include <fmt/format.h>
+#include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -29,7 +31,9 @@ Channels::Channels(std::vector<Event>& events)
 
 ConnectionId Channels::add(Channel channel)
 {
-    by_inode_[channel.inode] = ++last_id_;
+    ++last_id_;
+    if (channel.inode != 0)
+        by_inode_[channel.inode] = last_id_;
     channels_.emplace(last_id_, std::move(channel));
     return last_id_;
 }
@@ -62,16 +66,53 @@ sim::Descriptor Channels::take_connection(Process& process)
     }
 }
 
-void Channels::accept(Process& process, ino_t socket, std::uint16_t port)
+void Channels::accept(Process& process, ino_t socket, std::uint16_t port,
+                      std::optional<ProgramId> server)
 {
     ConnectionId const id =
         add({process.program, take_connection(process), socket, Event::Kind::received});
-    events_.push_back({Event::Kind::connected, process.program.id, id, port});
+    events_.push_back({Event::Kind::connected, process.program.id, id, port, 0, {}, server});
 }
 
 void Channels::refuse(Process& process)
 {
     ::shutdown(take_connection(process).number(), SHUT_RDWR);
+}
+
+std::string Channels::port_name(Program const& program, std::uint16_t port) const
+{
+    return fmt::format("{}-{}-{}", listener_name_, program.id, port);
+}
+
+std::optional<ConnectionId> Channels::connect(Program& program, std::uint16_t port)
+{
+    sim::Descriptor end(::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+    if (!end)
+        throw host_error("creating a Unix socket");
+    UnixAddress address(port_name(program, port));
+    if (!program.listeners.contains(port) ||
+        ::connect(end.number(), address.generic(), address.size) != 0)
+        return std::nullopt;
+    ConnectionId const id = add({program, std::move(end), 0, Event::Kind::received});
+    program.backlogs[port].push_back(
+        {program.ephemeral_address(), {AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}}, id});
+    program.notify_all();
+    return id;
+}
+
+void Channels::on_accepted(ConnectionId id, ino_t socket)
+{
+    if (auto const found = channels_.find(id); found != channels_.end())
+        by_inode_[found->second.inode = socket] = id;
+}
+
+void Channels::shut_down(ConnectionId id)
+{
+    if (auto const found = channels_.find(id); found != channels_.end()) {
+        found->second.must_shut_down = true;
+        mark(id);
+        exchange();
+    }
 }
 
 void Channels::send(ConnectionId id, std::string_view bytes)
@@ -157,12 +198,17 @@ bool Channels::drain(ConnectionId id, Channel& channel)
     ssize_t size = 0;
     while ((size = ::read(channel.end.number(), buffer_.data(), buffer_.size())) > 0)
         event.bytes.append(buffer_.data(), static_cast<std::size_t>(size));
-    bool const is_open = (size < 0 && errno == EAGAIN) || channel.stream != Event::Kind::received;
+    bool is_open = (size < 0 && errno == EAGAIN) || channel.stream != Event::Kind::received;
+    pollfd hang_up{channel.end.number(), 0, 0};
+    bool const is_half_closed = !is_open && size == 0 && ::poll(&hang_up, 1, 0) == 0;
+    is_open = is_open || is_half_closed;
     // The buffer may have been full. A slice has too few calls to fill it with less.
     if (event.bytes.size() >= PIPE_BUF)
         channel.program.notify(channel.inode);
     if (!event.bytes.empty() && !channel.is_closing)
         events_.push_back(std::move(event));
+    if (is_half_closed && !channel.is_closing && !std::exchange(channel.has_reported_end, true))
+        events_.push_back({Event::Kind::shut_down, channel.program.id, id});
     if (!is_open && !channel.is_closing)
         events_.push_back({Event::Kind::disconnected, channel.program.id, id});
     return is_open;
@@ -183,6 +229,10 @@ void Channels::exchange()
     for (ConnectionId const id : used_) {
         Channel& channel = channels_.at(id);
         flush(channel);
+        if (channel.unsent.empty() && std::exchange(channel.must_shut_down, false)) {
+            ::shutdown(channel.end.number(), SHUT_WR);
+            channel.program.notify(channel.inode);
+        }
         if (!drain(id, channel) || (channel.is_closing && channel.unsent.empty()))
             erase(id);
     }

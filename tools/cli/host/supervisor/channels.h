@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,10 +20,17 @@ public:
     sim::Descriptor open_output(Program& program, Event::Kind stream);
     std::string const& listener_name() const { return listener_name_; }
     // The process has just connected a socket to the listener.
-    void accept(Process& process, ino_t socket, std::uint16_t port);
+    void accept(Process& process, ino_t socket, std::uint16_t port,
+                std::optional<ProgramId> server);
     void refuse(Process& process);
 
+    // Each program has its own ports, so several instances can listen on the same one.
+    std::string port_name(Program const& program, std::uint16_t port) const;
+    std::optional<ConnectionId> connect(Program& program, std::uint16_t port);
+    void on_accepted(ConnectionId id, ino_t socket);  // The program has taken that connection.
+
     void send(ConnectionId id, std::string_view bytes);
+    void shut_down(ConnectionId id);
     void close(ConnectionId id);
     void set_receiving(ConnectionId id, bool is_receiving);
 
@@ -40,11 +48,13 @@ private:
     struct Channel {
         Program& program;
         sim::Descriptor end;
-        ino_t inode;  // Of the program's end.
+        ino_t inode;  // Of the program's end. 0 until it has accepted the connection.
         Event::Kind stream;
         std::string unsent{};
         bool is_receiving{true};
         bool is_closing{false};
+        bool must_shut_down{false};  // Once everything is sent.
+        bool has_reported_end{false};
     };
 
     ConnectionId add(Channel channel);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <fstream>
 #include <utility>
 
@@ -193,6 +194,28 @@ void Program::notify_peer(OpenFile const& file)
         notify(file.inode);
     else
         notify_all();
+}
+
+// Any descriptor of any process may keep the socket open.
+bool Program::is_listening(std::uint16_t port) const
+{
+    auto const listener = listeners.find(port);
+    if (listener == listeners.end())
+        return false;
+    std::string const name = fmt::format("socket:[{}]", listener->second);
+    std::error_code ignored;
+    for (Process const& process : processes)
+        for (auto const& entry : std::filesystem::directory_iterator(
+                 fmt::format("/proc/{}/fd", process.threads.front().tracee.id()), ignored))
+            if (read_symlink(entry.path(), ignored) == name)
+                return true;
+    return false;
+}
+
+sockaddr_in Program::ephemeral_address()
+{
+    auto const port = static_cast<std::uint16_t>(0x8000 | allocated_ports++);
+    return {AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}};
 }
 
 FileTimer* Program::find_timer(OpenFile const& file)

@@ -59,10 +59,14 @@ struct SocketState {
     std::map<std::pair<int, int>, std::string> options{};  // By level and name.
 };
 
-// A connection to a port of the program itself, until it is accepted.
+// Debian gives its own host name an address in 127.0.0.0/16, so the programs' begin after those.
+inline constexpr std::uint32_t first_program_address = 0x7f01'0001;
+
+// A connection to a port of the program, until it is accepted.
 struct PendingConnection {
     sockaddr_in from;
     sockaddr_in to;
+    ConnectionId channel{0};  // 0 if it comes from the program itself.
 };
 
 struct SharedSegment {
@@ -123,6 +127,8 @@ struct Program {
     void notify(ino_t inode);
     void notify_all();
     void notify_peer(OpenFile const& file);  // The other end of a pipe or socket.
+    bool is_listening(std::uint16_t port) const;
+    sockaddr_in ephemeral_address();
     FileTimer* find_timer(OpenFile const& file);
     void fire_file_timers(Time now);
     void fill_random(Tracee target, Address address, std::size_t size);
@@ -131,11 +137,13 @@ struct Program {
     sim::Words random;
     std::list<Process> processes{};
     bool is_paused{false};
+    bool hides_root{false};
     std::map<pid_t, pid_t> real_ids{};  // By virtual ID. Includes processes that have ended.
     std::set<pid_t> zombies{};
     std::map<ino_t, SocketState> sockets{};
     std::set<std::string> bound_names{};                                // Of its Unix sockets.
     std::map<std::uint16_t, std::deque<PendingConnection>> backlogs{};  // By port.
+    std::map<std::uint16_t, ino_t> listeners{};  // The latest one of each port, even if closed.
     std::uint16_t allocated_ports{0};
     std::map<ino_t, FileTimer> file_timers{};
     std::map<int, SharedSegment> segments{};  // By virtual ID.

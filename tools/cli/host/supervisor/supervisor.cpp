@@ -3,6 +3,8 @@
 #include <cstring>
 #include <utility>
 
+#include <unistd.h>
+
 #include "sim/ensure.h"
 #include "tools/cli/host/supervisor/calls/call_table.h"
 #include "tools/cli/host/supervisor/host/cpu_claim.h"
@@ -30,6 +32,7 @@ try {
     sim::Words const random(
         sim::Words::at(sim::Words::at(~machine.settings.seed, id), state_->starts[id]++));
     Program& program = machine.programs.emplace(id, Program{id, random}).first->second;
+    program.hides_root = launch.is_unprivileged && ::geteuid() == 0;
     auto const output = machine.channels.open_output(program, Event::Kind::standard_output);
     auto const errors = machine.channels.open_output(program, Event::Kind::standard_error);
     Tracee const tracee =
@@ -67,6 +70,14 @@ void Supervisor::resume(ProgramId id)
     if (Program* const program = state_->machine.find_program(id))
         program->is_paused = false;
 }
+
+std::optional<ConnectionId> Supervisor::connect(ProgramId id, std::uint16_t port)
+{
+    Program* const program = state_->machine.find_program(id);
+    return program != nullptr ? state_->machine.channels.connect(*program, port) : std::nullopt;
+}
+
+void Supervisor::shut_down(ConnectionId id) { state_->machine.channels.shut_down(id); }
 
 void Supervisor::send(ConnectionId id, std::string_view bytes)
 {

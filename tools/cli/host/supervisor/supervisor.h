@@ -5,7 +5,9 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -24,7 +26,14 @@ using ConnectionId = std::uint64_t;
 // Programs see Settings::private_directory at this path, which is the same in every run.
 inline constexpr std::string_view private_mount = "/odradek";
 
-enum class PortState : std::uint8_t { listening, refusing };
+// The user "nobody".
+inline constexpr unsigned unprivileged_user_id = 65534;
+
+enum class PortState : std::uint8_t {
+    listening,
+    refusing,
+    unknown,  // Not the caller's. The first program that listens there gets the connection.
+};
 
 struct Settings {
     std::uint64_t seed{0};
@@ -36,6 +45,8 @@ struct Settings {
     // supervisor.
     std::function<PortState(ProgramId, std::uint16_t port)> port_state;
     std::function<bool()> is_cancelled;  // Optional. Polled while a thread runs for a long time.
+    // Each program has a loopback address of its own, to which these host names resolve.
+    std::multimap<std::string, ProgramId> host_names;
 };
 
 struct Launch {
@@ -43,13 +54,18 @@ struct Launch {
     std::vector<std::string> arguments;    // Including argv[0].
     std::vector<std::string> environment;  // "NAME=value". Nothing else is inherited.
     std::string directory;                 // Empty: the current one.
+    // Under root, it appears to run as unprivileged_user_id, and to own root's files.
+    bool is_unprivileged{false};
 };
 
 struct Event {
     enum class Kind : std::uint8_t {
         connected,
         received,      // Any part of the byte stream.
+        shut_down,     // The program sends no more bytes, but may still read.
         disconnected,  // By the program, or by its exit.
+        listening,
+        refused,  // Nothing listens on a port that is unknown to the caller.
         standard_output,
         standard_error,
         exited,  // The first process has ended, and the others were killed. Not sent by kill().
@@ -58,9 +74,11 @@ struct Event {
     Kind kind{};
     ProgramId program{0};
     ConnectionId connection{0};
-    std::uint16_t port{0};  // connected
+    std::uint16_t port{0};  // connected, listening, refused
     int status{0};          // exited: the exit code, or the negated number of a fatal signal.
     std::string bytes{};
+    // connected: the program that listens there. It gets nothing unless the caller relays.
+    std::optional<ProgramId> server{};
 };
 
 // Afterwards, only take_events() may be called. The message of `unsupported` is a predicate
@@ -100,8 +118,11 @@ public:
     void pause(ProgramId id);
     void resume(ProgramId id);
 
-    // These three ignore a closed connection. Sent bytes are buffered, and precede the close.
+    // Empty unless the program listens on that port.
+    std::optional<ConnectionId> connect(ProgramId id, std::uint16_t port);
+    // These four ignore a closed connection. Sent bytes are buffered, and precede the close.
     void send(ConnectionId id, std::string_view bytes);
+    void shut_down(ConnectionId id);  // Ends only our direction.
     void close(ConnectionId id);
     // While this is false, the program's writes fill the socket buffer and then block.
     void set_receiving(ConnectionId id, bool is_receiving);

@@ -18,7 +18,7 @@ constexpr std::string_view untraced_calls =
     "dup pipe pipe2 eventfd eventfd2 epoll_create epoll_create1 signalfd signalfd4 "
     "inotify_init inotify_init1 inotify_rm_watch "
     "rt_sigprocmask rt_sigreturn rt_sigpending sigaltstack arch_prctl set_robust_list "
-    "getuid geteuid getgid getegid getresuid getresgid getgroups capget "
+    "getgid getegid getresuid getresgid getgroups capget "
     "setgid setregid setresgid setgroups setfsuid setfsgid "
     "exit_group getrlimit setrlimit sched_get_priority_max sched_get_priority_min";
 

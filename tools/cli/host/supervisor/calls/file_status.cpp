@@ -52,6 +52,9 @@ void show_virtual_times(FileTimes const& times, struct statx& status)
     status.stx_mask &= ~STATX_BTIME;
 }
 
+unsigned& file_owner(struct stat& status) { return status.st_uid; }
+unsigned& file_owner(struct statx& status) { return status.stx_uid; }
+
 // `path` is the index of the path, if the call has one.
 template <class Status>
 CallTable::Handler status_handler(std::optional<int> path, int buffer)
@@ -63,6 +66,8 @@ CallTable::Handler status_handler(std::optional<int> path, int buffer)
         if (result == 0) {
             auto status = call.tracee.read<Status>(call.argument(buffer));
             show_virtual_times(call.machine.file_times, status);
+            if (call.program.hides_root && file_owner(status) == 0)
+                file_owner(status) = unprivileged_user_id;
             call.tracee.write(call.argument(buffer), status);
         }
         return result;

@@ -14,6 +14,9 @@ Outcome on_close(Call& call, int descriptor)
     call.process.file_cache.erase(descriptor);
     if (file.can_wait()) {
         call.machine.channels.before_write(file.inode);
+        if (auto const socket = call.program.sockets.find(file.inode);
+            socket != call.program.sockets.end() && socket->second.is_listening)
+            call.machine.channels.check_all(call.program);  // Its backlog is reset.
         call.program.notify_peer(file);
     }
     return Continue{};

@@ -1,5 +1,6 @@
 // Stable contents for the files in /proc and /sys that show the host's load or real process IDs.
 // Runtimes and metrics libraries parse them, so a different number can change a run.
+// /etc/hosts also names the programs.
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -131,6 +132,17 @@ Contents machine_file(Call const& call, std::string const& path)
     return std::nullopt;
 }
 
+std::string hosts_file(Settings const& settings)
+{
+    std::string text;
+    for (auto const& [name, program] : settings.host_names) {
+        std::uint32_t const address = first_program_address + program;
+        text += fmt::format("127.{}.{}.{} {}\n", address >> 16 & 0xff, address >> 8 & 0xff,
+                            address & 0xff, name);
+    }
+    return text + read_host_file("/etc/hosts").value_or("127.0.0.1 localhost\n");
+}
+
 // -- Processes and threads
 
 // The fields are numbered as in proc(5).
@@ -229,6 +241,8 @@ std::optional<std::string> stable_kernel_file(Call const& call, std::string cons
                               name.ends_with(".peak") || name.find("usage") != name.npos;
         return is_usage ? with_zero_counters(read_host_file(path)) : std::nullopt;
     }
+    if (path == "/etc/hosts")
+        return hosts_file(call.machine.settings);
     if (!path.starts_with("/proc/"))
         return std::nullopt;
     Contents const contents = machine_file(call, path);

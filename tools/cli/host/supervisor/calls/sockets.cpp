@@ -1,4 +1,4 @@
-// The network of a program: IPv4 loopback, with the caller's ports and the program's own.
+// The network of a program: IPv4 loopback, with its own ports, the caller's and other programs'.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -27,17 +27,17 @@ bool is_local_address(sockaddr_in const& address)
            ntohl(address.sin_addr.s_addr) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET;
 }
 
-sockaddr_in ephemeral_address(Program& program)
+// Empty for an address that all programs share, such as 127.0.0.1.
+std::optional<ProgramId> address_owner(sockaddr_in const& address)
 {
-    auto const port = static_cast<std::uint16_t>(0x8000 | program.allocated_ports++);
-    return {AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}};
+    std::uint32_t const number = ntohl(address.sin_addr.s_addr);
+    return number >= first_program_address ? std::optional{number - first_program_address}
+                                           : std::nullopt;
 }
 
-// Each program has its own ports, so several instances can listen on the same one.
 std::string own_port_name(Call const& call, sockaddr_in const& address)
 {
-    return fmt::format("{}-{}-{}", call.machine.channels.listener_name(), call.program.id,
-                       ntohs(address.sin_port));
+    return call.machine.channels.port_name(call.program, ntohs(address.sin_port));
 }
 
 void replace_address(Call& call, std::string_view name)
@@ -128,22 +128,43 @@ Outcome connect_native(Call& call)
     throw foreign_unix_socket(name);
 }
 
+struct ConnectionRoute {
+    bool is_open{false};
+    std::optional<ProgramId> server{};
+};
+
+ConnectionRoute find_route(Call& call, sockaddr_in const& address)
+{
+    std::uint16_t const port = ntohs(address.sin_port);
+    std::optional<ProgramId> const owner = address_owner(address);
+    if (PortState const state =
+            owner ? PortState::unknown : call.machine.settings.port_state(call.program.id, port);
+        state != PortState::unknown)
+        return {state == PortState::listening};
+    for (auto const& [id, program] : call.machine.programs)
+        if (owner.value_or(id) == id && program.is_listening(port))
+            return {true, id};
+    call.machine.events.push_back(
+        {.kind = Event::Kind::refused, .program = call.program.id, .port = port});
+    return {};
+}
+
 // A refused connection is accepted and closed, so that polling reports it as it does for TCP.
 Outcome connect_to_caller(Call& call, SocketState& socket, sockaddr_in const& address)
 {
-    std::uint16_t const port = ntohs(address.sin_port);
     if (!is_local_address(address))
         throw unsupported("connects to " + address_text(address));
-    PortState const state = call.machine.settings.port_state(call.program.id, port);
+    ConnectionRoute const route = find_route(call, address);
     OpenFile const file = call.process.file(call.integer(0));
-    if (state != PortState::listening && file.is_blocking)
+    if (!route.is_open && file.is_blocking)
         return -ECONNREFUSED;
     replace_address(call, call.machine.channels.listener_name());
     if (long const result = call.execute(); result < 0)
         return result;
-    if (state == PortState::listening) {
+    if (route.is_open) {
         socket.peer = address;
-        call.machine.channels.accept(call.process, file.inode, port);
+        call.machine.channels.accept(call.process, file.inode, ntohs(address.sin_port),
+                                     route.server);
     } else {
         socket.connect_error = ECONNREFUSED;
         socket.was_refused = socket.rejects_writes = true;
@@ -176,7 +197,7 @@ Outcome on_connect(Call& call)
     if (address.sin_addr.s_addr == INADDR_ANY)
         address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     if (socket.local.sin_port == 0)
-        socket.local = ephemeral_address(call.program);
+        socket.local = call.program.ephemeral_address();
     if (socket.local.sin_addr.s_addr == INADDR_ANY)
         socket.local.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     if (socket.kind == SocketState::Kind::udp) {  // getaddrinfo() does this without sending.
@@ -186,6 +207,7 @@ Outcome on_connect(Call& call)
     if (socket.peer.sin_port != 0)
         return -EISCONN;
     return is_local_address(address) &&
+                   address_owner(address).value_or(call.program.id) == call.program.id &&
                    call.program.bound_names.contains(own_port_name(call, address))
                ? connect_to_own_port(call, socket, address)
                : connect_to_caller(call, socket, address);
@@ -209,7 +231,7 @@ long bind_port(Call& call, SocketState& socket, sockaddr_in address)
     if (socket.local.sin_port != 0)
         return -EINVAL;
     if (address.sin_port == 0)
-        address.sin_port = ephemeral_address(call.program).sin_port;
+        address.sin_port = call.program.ephemeral_address().sin_port;
     if (socket.kind == SocketState::Kind::tcp) {
         if (long const result = bind_name(call, own_port_name(call, address)); result != 0)
             return result;
@@ -244,7 +266,12 @@ Outcome on_listen(Call& call)
     // A TCP client would wait for room and retry. A Unix socket would fail with EAGAIN.
     call.replace(1, backlog);
     long const result = call.execute();
-    socket.is_listening = result == 0;
+    if (result == 0 && !std::exchange(socket.is_listening, true)) {
+        std::uint16_t const port = ntohs(socket.local.sin_port);
+        call.program.listeners[port] = call.process.file(call.integer(0)).inode;
+        call.machine.events.push_back(
+            {.kind = Event::Kind::listening, .program = call.program.id, .port = port});
+    }
     return result;
 }
 
@@ -270,8 +297,10 @@ Outcome on_accept(Call& call)
         auto& backlog = call.program.backlogs[ntohs(listener.local.sin_port)];
         if (backlog.empty())
             throw unsupported("accepts a connection from a process outside of the run");
-        auto const [from, to] = backlog.front();
+        auto const [from, to, channel] = backlog.front();
         backlog.pop_front();
+        call.machine.channels.on_accepted(channel,
+                                          call.process.file(static_cast<int>(*descriptor)).inode);
         socket_state(call, static_cast<int>(*descriptor)) = {
             .kind = listener.kind, .local = to, .peer = from, .options = listener.options};
         store_sized(call, 1, bytes_of(from));
