@@ -165,7 +165,8 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
         zookeeper.see(fact, names, verdicts);
         migration.see(fact, names, verdicts);
     } else {
-        return holds_alternative<ExternalRequest>(fact.is);
+        return holds_alternative<ExternalRequest>(fact.is) ||
+               holds_alternative<ServiceRequest>(fact.is);
     }
     return true;
 }

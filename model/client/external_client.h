@@ -11,6 +11,7 @@ struct ExternalClient {
     // Set for a program instance, whose connections stay open until the real process has exited.
     bool waits_for_program{false};
     bool stop_requested{false};
+    RequestId last_request{};  // From another program. It identifies their connection.
 
     void on_start(Env const&, Out&) {}
     void on_timer(Env const&, Timer, Out&) {}
@@ -19,6 +20,12 @@ struct ExternalClient {
         stop_requested = true;
         if (!waits_for_program)
             out.exit();
+    }
+    void on_request(Env const&, RequestId request, Message const& message, Out& out)
+    {
+        last_request = request;
+        out.finish(request);
+        out.observe(WireEvent{WireEvent::Kind::received, 0, get<WireFrame>(message).payload});
     }
     void on_channel(Env const&, ChannelEvent const& event, Out& out)
     {

@@ -118,6 +118,7 @@ public:
 
     // -- Looking
     Scenario const& scenario() const { return *scenario_; }
+    std::uint64_t seed() const { return seed_; }
     Names const& names() const { return names_; }
     // What the judges say so far; ask again after a step.
     std::vector<check::Violation> const& violations() const { return judges().violations(); }

@@ -88,8 +88,7 @@ void Process::on_response(Env const& env, Peer peer, std::int32_t correlation,
 // Every request to any process passes here: the place for what one costs.
 void Process::on_request(Env const& env, RequestId request, Message const& message, Out& out)
 {
-    if (auto const* const frame = get_if<WireFrame>(&message)) {
-        ENSURE(listener_, "only a served broker receives wire frames");
+    if (auto const* const frame = listener_ ? get_if<WireFrame>(&message) : nullptr) {
         listener_->on_request(*this, env, request, *frame, out);
     } else {
         dispatch(env, request, message, out);

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -235,11 +236,20 @@ struct FlowTotals {
     std::uint64_t duplicated{0};
 };
 
+// The names and ports that the programs used, for a starter scenario.
+struct ProgramUsage {
+    std::set<std::string> named_topics;  // In Metadata requests.
+    std::set<std::string> written_topics;
+    std::set<std::string> groups;
+    std::set<std::uint16_t> ports;  // On which they listened.
+};
+
 struct ExternalResult {
     sim::Duration duration;  // Before the settle phase.
     std::vector<CoverageLimit> limits;
     std::optional<sim::Instant> programs_finished{};
     std::vector<FlowTotals> flows{};
+    ProgramUsage usage{};
 };
 
 struct RunResult {

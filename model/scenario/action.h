@@ -297,13 +297,15 @@ struct MigrateDetails {
 };
 // Selects requests of external clients.
 struct DropDetails {
-    std::string api;        // "EndTxn"
+    std::string api;        // "EndTxn". Empty: the fault applies to connections between programs.
     std::string client_id;  // Empty: any.
     std::string topic;      // Produce only; empty: any.
     std::int64_t skip{0};
     std::int64_t count{1};
     bool disconnect{true};
+    std::string contains{};  // Without `api`: a part of the request.
 
+    std::string request_name() const { return api.empty() ? "service" : api; }
     bool operator==(DropDetails const&) const = default;
 };
 enum class RemoteOperation : std::uint8_t { copy, fetch, fetch_index, remove };

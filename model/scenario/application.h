@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -9,12 +11,30 @@
 
 namespace odradek::kafka {
 
-// The records of a topic, or the lines that a program prints.
+// The items at one end of a flow. The field that is set determines their kind.
 struct FlowEndpoint {
-    std::string topic;
-    std::string id{"key"};  // With `topic`: "key", "value", "header:NAME" or "json:/POINTER".
-    std::string line;       // "billed {id}"
+    enum class Kind : std::uint8_t { record, line, call, row };
+    using Filter = std::map<std::string, std::vector<std::string>>;  // Values by location.
 
+    std::string topic;
+    // For records and calls: "key", "value", "header:NAME" or "json:/POINTER". A call's key is its
+    // {id}, and its ID can also be at "response:/POINTER".
+    std::string id{"key"};
+    std::string line;  // "billed {id}"
+    std::string http;  // The name of a workload.
+    // Rows are the lines that a query of `service` or a shell command prints at the end of the run.
+    std::string query;
+    std::string service;
+    std::string command;
+    Filter filter;
+
+    Kind kind() const
+    {
+        return !query.empty() || !command.empty() ? Kind::row
+               : !http.empty()                    ? Kind::call
+               : !line.empty()                    ? Kind::line
+                                                  : Kind::record;
+    }
     bool operator==(FlowEndpoint const&) const = default;
 };
 
@@ -25,6 +45,7 @@ struct Flow {
     std::string name;  // The noun for one item in messages: "order".
     FlowEndpoint input;
     FlowEndpoint output;
+    std::optional<FlowEndpoint> dead_letter;  // An item here needs no output.
     Delivery delivery{Delivery::at_least_once};
     bool in_key_order{false};
     Source source;
@@ -39,6 +60,8 @@ struct Application {
     sim::Duration drain{360'000'000'000};
     std::int64_t max_repeated_requests{200};  // Per second, instance and API, without progress.
 
+    // The distinct endpoints with rows. A recording refers to them by their index.
+    std::vector<FlowEndpoint> queries() const;
     bool operator==(Application const&) const = default;
 };
 

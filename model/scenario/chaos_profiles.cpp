@@ -259,6 +259,10 @@ std::vector<ChaosProfile> const& chaos_profiles()
          "For `odradek test`: faults on one broker at a time, lost requests and responses, and "
          "programs that are isolated, paused, stopped or killed.",
          application_profile},
+        {"services",
+         "The profile \"application\", and services that crash, pause, become unreachable or lose "
+         "a response.",
+         application_profile},
     };
     return profiles;
 }

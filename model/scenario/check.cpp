@@ -266,6 +266,21 @@ void Decoder::check_selector(SelectorTerm const& term, Node const& at)
                                 : listed(racks.size() == 1 ? "the only rack" : "racks", racks));
         break;
     }
+    case SelectorKind::service:
+    case SelectorKind::services: {
+        std::vector<std::string_view> names;
+        for (Workload const& workload : scenario_.workloads)
+            if (workload.service() != nullptr)
+                names.push_back(workload.name);
+        Member const* const all = root_.member("services");
+        if (term.name.empty() ? !term.negated && (all == nullptr || all->value.members.empty())
+                              : !is_declared("services", term.name))
+            error(at, fmt::format("{} matches no service", text),
+                  names.empty() ? R"(declare one in "services")"
+                  : names.size() == 1 ? listed("the only service", names)
+                                      : listed("services", names));
+        break;
+    }
     case SelectorKind::client: {
         if (term.name.empty())
             break;

@@ -150,6 +150,7 @@ private:
     void check_intent();
     void check_transactions();
     void check_programs();  // fields_program.cpp
+    void check_services();  // fields_services.cpp
     void check_sizes();  // check_sizes.cpp
     // check_extensions.cpp
     void add_internal_topics();

@@ -40,6 +40,18 @@ bool declares_separate_disks(Node const& scenario)
            });
 }
 
+bool declares_http_calls(Node const& scenario)
+{
+    return has_nested_member(value_at(scenario, "/workloads"), "type",
+                             [](Node const& value) { return value.text == "http"; });
+}
+
+bool declares_services(Node const& scenario)
+{
+    Node const* const services = value_at(scenario, "/services");
+    return services != nullptr && !services->members.empty();
+}
+
 struct FeatureFault {
     bool (*applies)(Node const& scenario);
     std::string_view profiles;
@@ -47,7 +59,7 @@ struct FeatureFault {
 };
 
 constexpr FeatureFault optional_faults[] = {
-    {declares_tiering, "light moderate heavy application", R"json(
+    {declares_tiering, "light moderate heavy application services", R"json(
   { "every": { "dist": "exponential", "mean": "30s" }, "do": "remote-store",
     "with": { "latency": "300ms", "errors": 0.1 }, "for": "5s" })json"},
     {declares_tiering, "moderate heavy triggers", R"json(
@@ -62,13 +74,41 @@ constexpr FeatureFault optional_faults[] = {
   { "every": { "dist": "exponential", "mean": "40s" }, "do": "pause", "target": "clients(1)",
     "for": { "dist": "uniform", "min": "1s", "max": "40s" },
     "_why": "some pauses outlast a record lock" })json"},
-    {declares_separate_disks, "light moderate heavy triggers application", R"json(
+    {declares_separate_disks, "light moderate heavy triggers application services", R"json(
   { "every": { "dist": "exponential", "mean": "15s" }, "do": "move-replica" })json"},
     {declares_separate_disks, "triggers", R"json(
   { "every": { "dist": "exponential", "mean": "8s" },
     "when": { "event": "ReplicaMoveChanged", "where": { "state": "Queued" } },
     "do": "crash", "target": "there",
     "for": { "dist": "lognormal", "median": "3s", "p99": "20s" } })json"},
+    {declares_http_calls, "application services", R"json(
+  { "every": { "dist": "exponential", "mean": "90s" },
+    "when": { "event": "ServiceResponseSent", "where": { "contains": "HTTP/1.1" } },
+    "do": "crash", "target": ["there", "!services"], "for": "2s" })json"},
+    // An idle connection continues with the first request of a transaction. Skipping reaches the
+    // later ones, whatever the protocol.
+    {declares_services, "services", R"json(
+  { "every": { "dist": "exponential", "mean": "60s" }, "do": "crash", "target": "services(1)",
+    "for": { "dist": "uniform", "min": "1s", "max": "8s" } },
+  { "every": { "dist": "exponential", "mean": "120s" }, "do": "pause", "target": "services(1)",
+    "for": { "dist": "uniform", "min": "1s", "max": "15s" } },
+  { "every": { "dist": "exponential", "mean": "120s" }, "do": "isolate", "target": "services(1)",
+    "for": { "dist": "uniform", "min": "2s", "max": "20s" } },
+  { "every": { "dist": "exponential", "mean": "90s" }, "do": "drop-response",
+    "target": "services(1)", "with": { "skip": 0 }, "for": "10s" },
+  { "every": { "dist": "exponential", "mean": "90s" }, "do": "drop-response",
+    "target": "services(1)", "with": { "skip": 1 }, "for": "10s" },
+  { "every": { "dist": "exponential", "mean": "90s" }, "do": "drop-response",
+    "target": "services(1)", "with": { "skip": 2 }, "for": "10s" },
+  { "every": { "dist": "exponential", "mean": "90s" }, "do": "drop-response",
+    "target": "services(1)", "with": { "skip": 3 }, "for": "10s" },
+  { "every": { "dist": "exponential", "mean": "60s" }, "do": "drop-response",
+    "target": "services(1)", "with": { "contains": "COMMIT" }, "for": "10s" },
+  { "every": { "dist": "exponential", "mean": "90s" }, "when": { "event": "ServiceResponseSent" },
+    "do": "kill-client", "target": ["requester", "!services"], "for": "2s" },
+  { "every": { "dist": "exponential", "mean": "90s" },
+    "when": { "event": "ServiceResponseSent", "where": { "contains": "COMMIT" } },
+    "do": "kill-client", "target": ["requester", "!services"], "for": "2s" })json"},
 };
 
 }  // namespace

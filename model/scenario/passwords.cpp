@@ -54,7 +54,7 @@ bool is_program_input(std::string_view pointer)
 {
     std::vector<std::string> const steps =
         pointer_steps(pointer).value_or(std::vector<std::string>{});
-    return steps.size() > 2 && steps[0] == "workloads" &&
+    return steps.size() > 2 && (steps[0] == "workloads" || steps[0] == "services") &&
            (steps[2] == "env" || steps[2] == "command");
 }
 

@@ -30,6 +30,38 @@ bool Workload::is_program() const
     return external != nullptr && external->is_program;
 }
 
+ServiceSpec const* Workload::service() const
+{
+    auto const* const external = std::get_if<ExternalWorkload>(&is);
+    return external != nullptr && external->service ? &*external->service : nullptr;
+}
+
+HttpSpec const* Workload::http() const
+{
+    auto const* const external = std::get_if<ExternalWorkload>(&is);
+    return external != nullptr && external->http ? &*external->http : nullptr;
+}
+
+bool Scenario::has_services() const
+{
+    return std::any_of(workloads.begin(), workloads.end(),
+                       [](Workload const& workload) { return workload.service() != nullptr; });
+}
+
+TemplateBinding Scenario::template_ids(Workload const& workload, std::int32_t index) const
+{
+    TemplateBinding ids;
+    for (Workload const& other : workloads) {
+        auto const* const sender = std::get_if<ProducerWorkload>(&other.is);
+        if ((sender == nullptr || !sender->record_template) && other.http() == nullptr)
+            continue;
+        if (&other == &workload)
+            ids.first_id = 1 + ids.id_step + static_cast<std::uint32_t>(index);
+        ids.id_step += static_cast<std::uint32_t>(other.count + other.later);
+    }
+    return ids;
+}
+
 bool Scenario::has_program_workload() const
 {
     return std::any_of(workloads.begin(), workloads.end(),

@@ -19,6 +19,7 @@
 #include "model/scenario/action.h"
 #include "model/scenario/application.h"
 #include "model/scenario/machine.h"
+#include "model/scenario/services.h"
 #include "model/scenario/share_spec.h"
 #include "model/scenario/terms.h"
 #include "sim/random/ratio.h"
@@ -253,8 +254,7 @@ struct ValueSpec {
     SizeSpec size{.value = 100};
     TextTemplate text{};
     Probability tombstones;  // Of a value: null.
-    // Of every record, in the order of the file; no value: null.
-    std::vector<std::pair<std::string, std::optional<TextTemplate>>> headers;
+    HeaderTemplates headers;  // Of every record.
 
     bool operator==(ValueSpec const&) const = default;
 };
@@ -263,7 +263,7 @@ struct ValueSpec {
 struct RecordTemplate {
     std::optional<TextTemplate> key;
     std::optional<TextTemplate> value;
-    decltype(ValueSpec::headers) headers;
+    HeaderTemplates headers;
 
     bool operator==(RecordTemplate const&) const = default;
 };
@@ -368,12 +368,16 @@ struct TransformWorkload {
 };
 
 // Real clients: they connect to `odradek serve`, or `odradek test` starts them ("type": "program").
+// Services and HTTP callers are external workloads too.
 struct ExternalWorkload {
-    bool is_program{false};
+    bool is_program{false};            // Includes services.
     std::vector<std::string> command;  // Empty: the command line names it.
     std::map<std::string, std::string> environment;
     sim::Duration stop_timeout{30'000'000'000};  // From SIGTERM to SIGKILL.
     bool restarts_on_failure{false};             // Otherwise a failure fails the run.
+    std::optional<std::int32_t> port;            // Of instance 0. Instance n has port + n.
+    std::optional<ServiceSpec> service;
+    std::optional<HttpSpec> http;
 
     bool operator==(ExternalWorkload const&) const = default;
 };
@@ -409,7 +413,9 @@ struct Workload {
     // The client.id of what it produces with, and of all else; its name, where the file says none.
     std::string producer_id() const;
     std::string consumer_id() const;
-    bool is_program() const;
+    bool is_program() const;             // Includes services.
+    ServiceSpec const* service() const;  // These two are null for other workloads.
+    HttpSpec const* http() const;
 };
 
 struct Fault {
@@ -548,7 +554,7 @@ struct Scenario {
     std::vector<Topic> topics;                // Sorted by name.
     std::map<std::string, ConfigMap> groups;  // Dynamic configurations of single groups.
     std::vector<QuotaSpec> quotas;            // In the file's order.
-    std::vector<Workload> workloads;          // Sorted by name.
+    std::vector<Workload> workloads;          // Sorted by name. Includes the services.
     std::vector<Step> timeline;               // In the file's order.
     std::optional<Chaos> chaos;
     Application application;
@@ -572,6 +578,10 @@ struct Scenario {
     sim::Instant start_date() const;  // The wall-clock time at time 0, since 1970.
     bool has_external_workload() const;  // Includes programs.
     bool has_program_workload() const;
+    bool has_services() const;
+    // The {id} sequence of a client. All clients with a template take turns in one sequence, so
+    // their IDs stay small and never collide.
+    TemplateBinding template_ids(Workload const& workload, std::int32_t index) const;
 };
 
 }  // namespace odradek::kafka

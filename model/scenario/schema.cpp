@@ -59,7 +59,7 @@ constexpr std::string_view value_definitions = R"json({
   "selector": {"oneOf": [ {"$ref": "#/definitions/selector1"},
     {"type": "array", "minItems": 1, "items": {"$ref": "#/definitions/selector1"}} ]},
   "selector1": {"type": "string", "pattern":
-    "^!?(all|majority|minority|minority-third|primaries|brokers|controllers|zookeepers|clients|there|programs|requester|(broker|controller|zk|client|rack|leader|follower|isr|preferred|coordinator|txn-coordinator|share-coordinator|remote-metadata|directory):[A-Za-z0-9._*/\\[\\]-]+)(\\([1-9][0-9]*\\))?$"}
+    "^!?(all|majority|minority|minority-third|primaries|brokers|controllers|zookeepers|clients|there|programs|services|requester|(service|broker|controller|zk|client|rack|leader|follower|isr|preferred|coordinator|txn-coordinator|share-coordinator|remote-metadata|directory):[A-Za-z0-9._*/\\[\\]-]+)(\\([1-9][0-9]*\\))?$"}
 })json";
 
 Node reference(std::string_view name)
@@ -330,6 +330,7 @@ std::string scenario_schema()
     member_named(definitions, "durDist") =
         object_node({{"oneOf", array_node({reference("duration"), schema_of(spec_shape)})}});
     member_named(definitions, "workload") = schema_of_workload();
+    member_named(definitions, "service") = schema_of_service();
     member_named(definitions, "action") = schema_of_actions();
     add_names(definitions);
     Node schema = object_node({{"$schema", text_node("http://json-schema.org/draft-07/schema#")},

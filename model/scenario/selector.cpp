@@ -23,7 +23,7 @@ struct KindRow {
     std::string_view example;
 };
 
-constexpr std::array<KindRow, 26> kinds{{
+constexpr std::array<KindRow, 28> kinds{{
     {SelectorKind::all, "all", SelectorForm::word, "all"},
     {SelectorKind::brokers, "brokers", SelectorForm::word, "brokers"},
     {SelectorKind::controllers, "controllers", SelectorForm::word, "controllers"},
@@ -53,6 +53,8 @@ constexpr std::array<KindRow, 26> kinds{{
      "share-coordinator:workers/jobs-0"},
     {SelectorKind::remote_metadata, "remote-metadata", SelectorForm::partition,
      "remote-metadata:orders-0"},
+    {SelectorKind::service, "service", SelectorForm::name, "service:db"},
+    {SelectorKind::services, "services", SelectorForm::word, "services"},
 }};
 
 KindRow const& row_of(SelectorKind kind)

@@ -32,6 +32,7 @@ extern Shape const share_group_shape;
 extern Shape const transform_shape;
 extern Shape const external_shape;
 extern Shape const program_shape;
+extern Shape const http_shape;
 extern Shape const application_shape;
 extern Shape const record_template_shape;
 extern Shape const key_shape;
@@ -51,6 +52,12 @@ extern FieldType const topics;    // Of the whole file.
 extern FieldType const directory_disks;
 extern FieldType const groups;
 extern FieldType const workloads;
+extern FieldType const services;  // They are added to the workloads.
+extern FieldType const program_argument;
+extern FieldType const program_variables;
+extern FieldType const template_text;   // TextTemplate
+extern FieldType const template_value;  // The same, from a string or any other JSON.
+extern FieldType const header_templates;
 extern FieldType const exhibits;
 extern FieldType const partitioner;
 extern FieldType const topics_of_group;  // std::vector<PartitionsOfTopic>

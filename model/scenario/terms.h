@@ -98,7 +98,7 @@ enum class SelectorKind : std::uint8_t {
     brokers,
     controllers,
     zookeepers,
-    clients,  // Every one of them.
+    clients,  // Every one of them, except for the services.
     majority,
     minority,
     minority_third,
@@ -120,6 +120,8 @@ enum class SelectorKind : std::uint8_t {
     requester,          // The client that sent the request in the step's `when`.
     share_coordinator,  // share-coordinator:workers/orders-0
     remote_metadata,    // The leader of the __remote_log_metadata partition for a partition.
+    service,            // service:db
+    services,
 };
 
 struct SelectorTerm {

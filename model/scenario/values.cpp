@@ -215,6 +215,8 @@ Labels Decoder::labels(Node const& node, std::vector<Word> const& known, std::st
                                          : scalar_text(member.value);
         if (text && member.name == "topic")
             used_topics_.emplace_back(*text, &member.value);
+        if (text && member.name == "service" && !is_declared("services", *text))
+            used_workloads_.emplace_back(*text, &member.value);
         if (text)
             result[member.name] = std::move(*text);
     }

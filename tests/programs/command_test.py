@@ -60,7 +60,7 @@ class CommandLine(CommandCase):
         self.assertEqual(self.read("words"), repr(words))
         self.assertIn("declare application.flows", done.stdout)
         self.assertIn(json.loads(self.read(f"{FOLDER}/run.json"))["digest"], done.stdout)
-        self.assertEqual(self.exits(64, "test", *words, "--format", "json").stdout, "")
+        self.assertEqual(self.exits(74, "test", *words, "--format", "json").stdout, "")
 
     def test_mistakes_are_named(self):
         for options, message in {

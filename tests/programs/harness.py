@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from launcher import PROGRAM, odradek  # noqa: F401
+from launcher import PROGRAM, main, odradek  # noqa: F401
 
 HERE = Path(__file__).resolve().parent
 TIMEOUT_SECONDS = 300

@@ -42,7 +42,7 @@ struct Home {
     std::string_view right;
 };
 
-constexpr std::string_view web_server_lives = "use Beast only in tools/cli/host/http/";
+constexpr std::string_view web_server_lives = "use Beast only for HTTP, as in tools/cli/host/http/";
 constexpr std::string_view codecs_live =
     "the codecs of record batches live in model/base/record_bytes/codec_*.cpp";
 
@@ -76,7 +76,10 @@ std::vector<Home> const& homes()
           "tools/cli/serving/transport/"},
          true,
          "Asio is slow to compile: use it only inside the servers, the relays and LineReader"},
-        {"boost/beast/", {"tools/cli/host/http/"}, false, web_server_lives},
+        {"boost/beast/",
+         {"tools/cli/host/http/", "model/serving/streams/http_response.cpp"},
+         false,
+         web_server_lives},
         {"boost/", {}, false, "of Boost we use the graph library, Asio and the web server only"},
         {"seccomp.h", {"tools/cli/host/supervisor/host/call_filter"}, false, "use call_filter.h"},
         {"yaml-cpp/",
@@ -111,9 +114,9 @@ std::vector<Home> const& homes()
         {"poll.h", {"tools/", "tests/", "sim/storage/posix"}, false, "the system is for tools"},
         {"arpa/", {"tools/cli/real/"}, false, "sockets are for a real cluster, in tools/cli/real"},
         {"netinet/",
-         {"tools/cli/real/", "tests/real/loopback"},
+         {"tools/cli/real/", "tools/cli/programs/run/loopback", "tests/real/loopback"},
          false,
-         "sockets are for a real cluster, in tools/cli/real"},
+         "sockets are for real clusters and programs"},
         {"spawn.h",
          {"tools/cli/commands/course/browser"},
          false,
@@ -269,7 +272,7 @@ void check_package_homes(Source const& source, Findings& findings)
         if (starts_with_any(source.path,
                             {"tools/cli/host/supervisor/", "tools/cli/programs/run/guard"}) &&
             starts_with_any(include.path, {"sys/", "linux/", "arpa/", "netinet/", "dirent.h",
-                                           "elf.h", "sched.h"}))
+                                           "elf.h", "grp.h", "sched.h"}))
             continue;
         auto const home = std::find_if(homes().begin(), homes().end(), [&](Home const& each) {
             return include.path.starts_with(each.include);

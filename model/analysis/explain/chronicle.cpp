@@ -23,7 +23,8 @@ constexpr sim::Duration late{200'000'000};
 
 bool is_program_event(sim::StoryEvent const& event)
 {
-    return event.what == "program" || event.what == "stdout" || event.what == "stderr";
+    return event.what == "program" || event.what == "stdout" || event.what == "stderr" ||
+           event.what == "http";
 }
 
 Chronicle::Chronicle(Cluster& cluster, Question question, Beside beside)

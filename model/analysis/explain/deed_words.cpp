@@ -48,6 +48,7 @@ std::vector<std::string> names_of(Selector const& selector, Cluster const& clust
                 append_names({cluster.controllers()[index]}, cluster, names);
             break;
         }
+        case SelectorKind::service:
         case SelectorKind::client:
             names.push_back(fmt::format("{}[{}]", term.name, term.first.value_or(0)));
             break;
@@ -294,9 +295,12 @@ std::string with_version(Action const& action)
 std::string drop_sentence(Action const& action, std::string const& targets)
 {
     auto const& drop = std::get<DropDetails>(action.with);
-    std::string text = fmt::format("a fault is set to drop {} {} {}{}", drop.count, drop.api,
+    std::string text = fmt::format("a fault is set to drop {} {}{}{}", drop.count,
+                                   drop.api.empty() ? "" : drop.api + " ",
                                    action.verb == Verb::drop_request ? "request" : "response",
                                    drop.count == 1 ? "" : "s");
+    if (!drop.contains.empty())
+        text += " for `" + drop.contains + "`";
     if (!drop.topic.empty())
         text += " for topic " + drop.topic;
     if (!drop.client_id.empty())

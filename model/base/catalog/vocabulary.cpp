@@ -113,6 +113,8 @@ std::vector<Word> const& known_events()
         {"OffsetsInTransaction", "a producer has added consumer offsets to a transaction"},
         {"RequestReceived", "a broker has started to process a request of an external client"},
         {"ResponseSent", "a broker has responded to an external client"},
+        {"ServiceRequestReceived", "a service or program has received bytes from a client"},
+        {"ServiceResponseSent", "a service or program has begun to respond to a client"},
         {"StaleControllerEpoch", "a stale controller has been fenced", false},
     };
     return words;
@@ -140,8 +142,16 @@ std::vector<Word> const& known_event_fields()
         {"offsets", "the offsets of a share consumer's records, such as 7 or \"5-9\""},
         {"deliveryCount", "the delivery count of a share consumer's records"},
         {"clientId", "the client.id of an external request"},
+        {"service", "the name of the service or program that received a request"},
+        {"contains", "text in the request to a service or program, in any case"},
     };
     return words;
+}
+
+bool is_request_event(std::string_view event)
+{
+    return event == "RequestReceived" || event == "ResponseSent" ||
+           event == "ServiceRequestReceived" || event == "ServiceResponseSent";
 }
 
 std::vector<Word> const& known_apis()

@@ -41,7 +41,7 @@ using AllObservations = sim::Kinds<
     EnsembleLeaderLost, ZnodesCommitted, ZnodesRead, ZooKeeperSessionBegan, ZooKeeperSessionExpired,
     ClientQuotaUsed, ClientThrottled, ClientError, WireEvent, ExternalRequest, ExternalGroupUse,
     RemoteSegmentChanged, TieredLogChanged, RemoteRead, ShareStateStored, ShareGroupEvent,
-    ShareConsumerEvent, SharePartitionChanged, ReplicaMoveChanged>;
+    ShareConsumerEvent, SharePartitionChanged, ReplicaMoveChanged, ServiceRequest>;
 
 // Calls `f` with the fact as what it is.
 template <class F>

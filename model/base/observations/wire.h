@@ -17,7 +17,7 @@ struct WireEvent {
         connected,
         disconnected,
         delivered,
-        // At the broker
+        // At the broker. A service or program reports only `received`.
         received,
         dispatched,  // To a role, or to the controller.
         responded,
@@ -40,5 +40,14 @@ struct ExternalRequest {
     bool responded{false};
 };
 DESCRIBE(ExternalRequest, broker, client, api, client_id, responded)
+
+// A service or program has received bytes from a client, or has begun to respond to them.
+struct ServiceRequest {
+    std::uint32_t client{0};
+    std::string service;  // The name of its workload.
+    std::string text;     // The printable parts of the start of the request.
+    bool responded{false};
+};
+DESCRIBE(ServiceRequest, client, service, text, responded)
 
 }  // namespace odradek::kafka

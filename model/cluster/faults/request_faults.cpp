@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/scenario/services.h"
+
 namespace odradek::kafka {
 
 DisarmRequestFault RequestFaults::arm(std::uint32_t step, Action const& action,
@@ -25,10 +27,10 @@ bool RequestFaults::Armed::matches(Request const& request) const
     auto const contains = [](auto const& list, auto const& value) {
         return std::find(list.begin(), list.end(), value) != list.end();
     };
-    return rule.api == request.api &&
+    return rule.api == request.api && request_contains(request.text, rule.contains) &&
            (rule.client_id.empty() || rule.client_id == request.client_id) &&
            (rule.topic.empty() || contains(request.topics, rule.topic)) &&
-           (!has_target || contains(targets, request.broker) || contains(targets, request.client));
+           (!has_target || contains(targets, request.server) || contains(targets, request.client));
 }
 
 RequestFaults::Effect RequestFaults::fire(Verb verb, Request const& request)

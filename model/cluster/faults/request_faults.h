@@ -21,10 +21,11 @@ class RequestFaults {
 public:
     struct Request {
         sim::NodeId client;
-        sim::NodeId broker;
-        std::string_view api;
-        std::string_view client_id;
-        std::vector<std::string> topics;
+        sim::NodeId server;
+        std::string_view api{};  // Empty for a request to a service or program, which has `text`.
+        std::string_view client_id{};
+        std::vector<std::string> topics{};
+        std::string_view text{};
     };
     enum class Effect : std::uint8_t { none, disconnect, silence };
 

@@ -97,23 +97,15 @@ TopicsByAsking created_by_asking(Scenario const& scenario, std::vector<std::stri
     return creates;
 }
 
-// Returns `producer` as the client `index` of `workload` uses it. The clients with a template take
-// turns in one sequence of IDs, so their IDs stay small and never collide.
+// Returns `producer` as the client `index` of `workload` uses it.
 ProducerWorkload bind_template(ProducerWorkload producer, Scenario const& scenario,
                                Workload const& workload, std::int32_t index)
 {
-    std::uint32_t clients = 0;
-    for (Workload const& other : scenario.workloads) {
-        auto const* const sender = std::get_if<ProducerWorkload>(&other.is);
-        if (sender == nullptr || !sender->record_template)
-            continue;
-        if (&other == &workload)
-            producer.binding.first_id = 1 + clients + static_cast<std::uint32_t>(index);
-        clients += static_cast<std::uint32_t>(other.count + other.later);
-    }
-    producer.binding.compacts_by_bytes = clients != 0 || scenario.has_program_workload();
+    TemplateBinding const ids = scenario.template_ids(workload, index);
+    producer.binding.compacts_by_bytes = ids.has_template() || scenario.has_program_workload();
     if (auto const& record = producer.record_template) {
-        producer.binding.id_step = clients;
+        producer.binding.first_id = ids.first_id;
+        producer.binding.id_step = ids.id_step;
         producer.binding.key = record->key;
         producer.value.headers = record->headers;
         if (record->value) {

@@ -181,7 +181,7 @@ void Notices::notice_unfired_faults()
             notice("step-met-nobody", step.id,
                    fmt::format("the {} step never fired, because no {} request matched it",
                                to_string(step.action.verb),
-                               std::get<DropDetails>(step.action.with).api),
+                               std::get<DropDetails>(step.action.with).request_name()),
                    true);
     });
 }

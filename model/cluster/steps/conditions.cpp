@@ -86,6 +86,8 @@ void ConditionState::see(Observation const& fact, Names const& names)
             count(event);
             if (auto const* const request = get_if<ExternalRequest>(&fact))
                 requester_ = request->client;
+            else if (auto const* const call = get_if<ServiceRequest>(&fact))
+                requester_ = call->client;
         }
 }
 

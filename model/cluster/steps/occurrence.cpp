@@ -6,17 +6,18 @@
 #include <string_view>
 
 #include "model/base/observations/any.h"
+#include "model/scenario/services.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
 
 namespace {
 
-constexpr std::array<std::string_view, 19> field_names{
+constexpr std::array<std::string_view, 21> field_names{
     "topic",        "partition", "broker",          "leader", "epoch",    "error",
     "client",       "reason",    "transactionalId", "result", "group",    "generation",
     "state",        "key",       "value",           "api",    "clientId", "offsets",
-    "deliveryCount"};
+    "deliveryCount", "service",  "contains"};
 
 constexpr std::array<std::string_view, 3> world_event_names{"ProcessCrashed", "ProcessStarted",
                                                             "PowerLost"};
@@ -59,7 +60,7 @@ bool is_share_event(Observation const& fact)
     return get<ShareConsumerEvent>(fact).kind == kind;
 }
 
-constexpr std::array<EventName, 32> event_names{{
+constexpr std::array<EventName, 34> event_names{{
     {"ShareRecordsDelivered", sim::kind_id<ShareConsumerEvent>,
      is_share_event<ShareConsumerEvent::Kind::delivered>},
     {"ShareAcknowledgementCompleted", sim::kind_id<ShareConsumerEvent>,
@@ -134,6 +135,10 @@ constexpr std::array<EventName, 32> event_names{{
      [](Observation const& fact) { return !get<ExternalRequest>(fact).responded; }},
     {"ResponseSent", sim::kind_id<ExternalRequest>,
      [](Observation const& fact) { return get<ExternalRequest>(fact).responded; }},
+    {"ServiceRequestReceived", sim::kind_id<ServiceRequest>,
+     [](Observation const& fact) { return !get<ServiceRequest>(fact).responded; }},
+    {"ServiceResponseSent", sim::kind_id<ServiceRequest>,
+     [](Observation const& fact) { return get<ServiceRequest>(fact).responded; }},
 }};
 
 // By the number of its kind.
@@ -295,6 +300,12 @@ bool Occurrence::agrees(Fact const& fact, Wanted const& wanted, Names const& nam
     case Field::delivery_count:
         if constexpr (std::is_same_v<Fact, ShareConsumerEvent>)
             return is_number(fact.delivery_count);
+        break;
+    case Field::service:
+    case Field::contains:
+        if constexpr (std::is_same_v<Fact, ServiceRequest>)
+            return wanted.field == Field::service ? fact.service == wanted.text
+                                                  : request_contains(fact.text, wanted.text);
         break;
     case Field::api:
     case Field::client_id:

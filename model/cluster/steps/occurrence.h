@@ -64,6 +64,8 @@ private:
         client_id,
         offsets,
         delivery_count,
+        service,
+        contains,
     };
     struct Wanted {
         Field field{};

@@ -139,7 +139,11 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
         add_all(roster.zookeepers());
         break;
     case SelectorKind::clients:
-        add_all(roster.clients());
+    case SelectorKind::services:
+        for (Roster::Client const& client : roster.plans())
+            if ((cluster.workload(client).service() != nullptr) ==
+                (term.kind == SelectorKind::services))
+                nodes.push_back(client.node);
         break;
     case SelectorKind::majority:
     case SelectorKind::minority:
@@ -179,6 +183,7 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
                 nodes.push_back(node);
         }
         break;
+    case SelectorKind::service:
     case SelectorKind::client:
         for (std::uint32_t i = 0; i < cluster.scenario.workloads.size(); ++i)
             if (term.name.empty() || term.name == "*" ||
@@ -218,7 +223,7 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
     }
     case SelectorKind::programs:
         for (Roster::Client const& client : roster.plans())
-            if (cluster.program(client) != nullptr)
+            if (cluster.program(client) != nullptr && !cluster.program(client)->service)
                 nodes.push_back(client.node);
         break;
     case SelectorKind::requester:
@@ -292,8 +297,10 @@ Selector selector_of(std::vector<NodeId> const& nodes, Situation const& cluster)
         else if (auto const client = roster.client_number(nodes[i])) {
             std::uint32_t const workload = roster.plans()[*client].workload;
             roster.for_each_of(workload, [&](Roster::Client const& one, std::int32_t number) {
+                Workload const& of = cluster.scenario.workloads[workload];
                 if (one.node == nodes[i])
-                    name(SelectorKind::client, number, cluster.scenario.workloads[workload].name);
+                    name(of.service() != nullptr ? SelectorKind::service : SelectorKind::client,
+                         number, of.name);
             });
         }  // The cluster's own admin has no name.
     }

@@ -122,24 +122,41 @@ void check_target(Decoder& decoder, Fields& fields, VerbRow const& row, std::str
                       "between two sides");
 }
 
+// At a service, these two need no "with".
+bool is_drop(Verb verb) { return verb == Verb::drop_request || verb == Verb::drop_response; }
+
+bool selects_services(SelectorTerm const& term)
+{
+    return term.kind == SelectorKind::service || term.kind == SelectorKind::services;
+}
+
+bool selects_brokers(SelectorTerm const& term)
+{
+    using enum SelectorKind;
+    return term.kind == broker || term.kind == brokers || term.kind == leader ||
+           term.kind == follower || term.kind == coordinator || term.kind == txn_coordinator;
+}
+
 bool selects_only_programs(Decoder& decoder, SelectorTerm const& term)
 {
     if (term.kind == SelectorKind::client) {
         Workload const* const workload = decoder.workload_named(term.name);
         return workload != nullptr && workload->is_program();
     }
-    return term.kind == SelectorKind::programs ||
+    return term.kind == SelectorKind::programs || selects_services(term) ||
            (term.kind == SelectorKind::requester && decoder.scenario().has_program_workload());
 }
 
 bool can_select_workload(Selector const& selector, Workload const& workload)
 {
+    bool const is_service = workload.service() != nullptr;
     bool selected = false;
     for (SelectorTerm const& term : selector.terms) {
         using enum SelectorKind;
         bool const matches =
-            term.kind == all || term.kind == clients ||
-            (term.kind == programs && workload.is_program()) ||
+            term.kind == all || term.kind == (is_service ? services : clients) ||
+            (term.kind == programs && workload.is_program() && !is_service) ||
+            (term.kind == service && term.name == workload.name) ||
             (term.kind == requester && !term.negated) ||
             (term.kind == rack && term.name == workload.rack) ||
             (term.kind == client && (term.name.empty() || term.name == workload.name));
@@ -155,7 +172,8 @@ void refuse_program_targets(Decoder& decoder, Node const& target, Action const& 
     for (Workload const& workload : decoder.scenario().workloads)
         if (workload.is_program() && can_select_workload(action.target, workload))
             decoder.error(target,
-                          fmt::format("\"{}\" cannot target the program {}", to_string(action.verb),
+                          fmt::format("\"{}\" cannot target the {} {}", to_string(action.verb),
+                                      workload.service() != nullptr ? "service" : "program",
                                       workload.name),
                           R"(select other processes, as in ["clients", "!programs"])");
 }
@@ -236,9 +254,8 @@ void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom
 bool awaits_external_request(Node const& condition)
 {
     for (Member const& member : condition.members)
-        if (member.name == "event"
-                ? member.value.text == "RequestReceived" || member.value.text == "ResponseSent"
-                : member.name != "not" && awaits_external_request(member.value))
+        if (member.name == "event" ? is_request_event(member.value.text)
+                                   : member.name != "not" && awaits_external_request(member.value))
             return true;
     return std::any_of(condition.items.begin(), condition.items.end(), awaits_external_request);
 }
@@ -267,13 +284,19 @@ void read_details(Decoder& decoder, Fields& fields, Action& action, std::string 
     DetailsRow const* const row = details_of(action.verb);
     if (with != nullptr && row == nullptr)
         decoder.error(*with, fmt::format("\"{}\" does not take \"with\"", verb));
-    else if (with == nullptr && row != nullptr && row->hint != nullptr)
+    else if (with == nullptr && row != nullptr && row->hint != nullptr &&
+             !(is_drop(action.verb) && std::any_of(action.target.terms.begin(),
+                                                   action.target.terms.end(), selects_services)))
         decoder.error(fields.node(), fmt::format("\"{}\" needs \"with\"", verb), row->hint);
     if (row == nullptr)
         return;
     void* const details = row->is.make(&action.with);
     if (with != nullptr) {
         decoder.read(*with, *row->is.shape, details);
+        if (std::holds_alternative<DropDetails>(action.with) && with->member("api") == nullptr &&
+            decoder.scenario().has_services() && !action.target.empty() &&
+            std::all_of(action.target.terms.begin(), action.target.terms.end(), selects_brokers))
+            decoder.error(*with, "a fault at a broker needs \"api\"", "for example, \"EndTxn\"");
     } else if (action.verb == Verb::move_replica) {  // Even its defaults need several directories.
         Node defaults = fields.node();
         defaults.members.clear();
@@ -367,7 +390,7 @@ Node schema_of_actions()
          R"({"not": {"required": ["for"]}})");
     rule(verbs_that([](VerbRow const& row) {
              DetailsRow const* const details = details_of(row.verb);
-             return details != nullptr && details->hint != nullptr;
+             return details != nullptr && details->hint != nullptr && !is_drop(row.verb);
          }),
          R"({"required": ["with"]})");
     for (VerbRow const& row : verb_rows())

@@ -1,30 +1,89 @@
 // The `application` section of a scenario file.
+#include <algorithm>
 #include <array>
 
 #include <fmt/format.h>
 
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
+#include "model/scenario/write.h"
 
 namespace odradek::kafka {
 
 namespace {
 
-constexpr std::array flow_endpoint_fields{
-    field<&FlowEndpoint::topic>("topic", "Topic whose records are the items.")
-        .as(types::used_topic),
-    field<&FlowEndpoint::id>("id", "Location of the ID in a record of `topic`: \"key\", \"value\", "
-                                   "\"header:NAME\", or \"json:/POINTER\" for a JSON value.")
-        .quiet(),
-    field<&FlowEndpoint::line>("line", "Pattern of the line that a program prints for each item, "
-                                       "such as \"billed {id}\". It can also contain {key}."),
-};
+bool is_pointer_location(std::string_view location, std::string_view prefix)
+{
+    return location.starts_with(prefix) && pointer_steps(location.substr(prefix.size() - 1));
+}
 
 bool is_id_location(std::string_view id)
 {
     return id == "key" || id == "value" || (id.starts_with("header:") && id != "header:") ||
-           (id.starts_with("json:/") && pointer_steps(id.substr(id.find('/'))));
+           is_pointer_location(id, "json:/");
 }
+
+constexpr char const* id_locations = R"(use "key", "value", "header:NAME" or "json:/POINTER")";
+
+bool read_flow_filter(Decoder& decoder, Node const& node, FieldRow const&, void* into)
+{
+    if (!decoder.is_object(node, "filter"))
+        return false;
+    for (Member const& member : node.members) {
+        auto& values = (*static_cast<FlowEndpoint::Filter*>(into))[member.name];
+        bool const is_list = member.value.kind == Node::Kind::array;
+        if (!is_id_location(member.name))
+            decoder.key_error(member, fmt::format("invalid location \"{}\"", member.name),
+                              id_locations);
+        else if (is_list && member.value.items.empty())
+            decoder.error(member.value, "no item can match an empty list", "add a value");
+        for (Node const& value :
+             is_list ? std::span{member.value.items} : std::span{&member.value, 1})
+            values.push_back(decoder.scalar_text(value).value_or(""));
+    }
+    return true;
+}
+
+Node write_flow_filter(FieldRow const&, void const* from)
+{
+    Node json;
+    for (auto const& [location, values] : *static_cast<FlowEndpoint::Filter const*>(from)) {
+        Node& list = member_named(json, location) = array_node();
+        for (std::string const& value : values)
+            list.items.push_back(text_node(value));
+    }
+    return json;
+}
+
+constexpr FieldType flow_filter_type{read_flow_filter, write_flow_filter,
+                                     R"({"type": "object", "additionalProperties": {"oneOf": [
+    {"$ref": "#/definitions/scalar"},
+    {"type": "array", "minItems": 1, "items": {"$ref": "#/definitions/scalar"}}]}})"};
+
+constexpr std::array flow_endpoint_fields{
+    field<&FlowEndpoint::topic>("topic", "Topic whose records are the items.")
+        .as(types::used_topic),
+    field<&FlowEndpoint::id>(
+        "id", "Location of the ID in a record or call: \"key\", \"value\", \"header:NAME\", or "
+              "\"json:/POINTER\" for a JSON value. A call's key is its {id}, and "
+              "\"response:/POINTER\" reads its response.")
+        .quiet(),
+    field<&FlowEndpoint::line>("line", "Pattern of the line that a program prints for each item, "
+                                       "such as \"billed {id}\". It can also contain {key}."),
+    field<&FlowEndpoint::http>("http", "HTTP workload whose calls are the inputs. A 2xx response "
+                                       "requires an output, and any other outcome permits one."),
+    field<&FlowEndpoint::query>("query",
+                                "SQL query or Redis command that lists the IDs. It runs several "
+                                "times after `run.duration`. Needs --allow-programs."),
+    field<&FlowEndpoint::service>("service", "Database for `query`. Default: the only one."),
+    field<&FlowEndpoint::command>(
+        "command",
+        "Shell command that prints one ID per line, instead of `query`. Needs --allow-programs."),
+    field<&FlowEndpoint::filter>(
+        "filter", "Required value, or list of values, by location, such as { \"json:/state\": "
+                  "\"paid\" }. Other records and calls are not items.")
+        .as(flow_filter_type),
+};
 
 // Empty if the pattern is valid.
 std::string_view line_pattern_problem(std::string_view line)
@@ -39,44 +98,85 @@ std::string_view line_pattern_problem(std::string_view line)
     return contains("\n") || contains("\r") ? "the pattern contains a line break" : "";
 }
 
+void check_query_service(Decoder& decoder, Fields& fields, FlowEndpoint& endpoint)
+{
+    std::vector<std::string_view> databases;
+    for (Workload const& workload : decoder.scenario().workloads)
+        if (workload.service() != nullptr && workload.service()->is_database())
+            databases.push_back(workload.name);
+    if (endpoint.service.empty() && databases.size() == 1)
+        endpoint.service = databases.front();
+    if (std::ranges::count(databases, endpoint.service) == 0)
+        decoder.error(
+            fields.node(), R"(a query needs a "service" that has a "type")",
+            databases.empty()
+                ? R"(declare one in "services", or use "command")"
+                : listed(databases.size() == 1 ? "the only database" : "databases", databases));
+}
+
 bool check_flow_endpoint(Decoder& decoder, Fields& fields, FlowEndpoint& endpoint)
 {
     if (!fields.is_sound())
         return false;
-    Node const* const topic = fields.get("topic");
-    Node const* const line = fields.get("line");
-    if ((topic == nullptr) == (line == nullptr)) {
-        decoder.error(fields.node(), R"(specify either "topic" or "line")",
+    constexpr std::array sources{"topic", "line", "http", "query", "command"};
+    auto const is_given = [&](char const* name) { return fields.get(name) != nullptr; };
+    if (std::ranges::count_if(sources, is_given) != 1) {
+        decoder.error(fields.node(),
+                      R"(specify one of "topic", "line", "http", "query" and "command")",
                       R"(for example, { "topic": "orders" } or { "line": "billed {id}" })");
         return false;
     }
-    if (line != nullptr) {
-        fields.refuse("id", "\"id\" applies only to a topic", "mark the ID in the line with {id}");
-        if (auto const problem = line_pattern_problem(endpoint.line); !problem.empty())
-            decoder.error(*line, std::string{problem}, "for example, \"billed {id} for {key}\"");
-        return true;
-    }
-    if (std::string problem = wrong_topic_name(endpoint.topic); !problem.empty())
-        decoder.error(*topic, std::move(problem));
-    if (!is_id_location(endpoint.id))
+    std::string_view const source = *std::ranges::find_if(sources, is_given);
+    Node const& given = *fields.get(source);
+    if (source != "query")
+        fields.refuse("service", R"("service" applies only to a query)", "remove it");
+    if (source != "topic" && source != "http") {
+        fields.refuse("id", "\"id\" applies only to a topic or to HTTP calls",
+                      source == "line" ? "mark the ID in the line with {id}"
+                                       : "the ID is the first column");
+        fields.refuse("filter", "\"filter\" applies only to a topic or to HTTP calls",
+                      "select the items in the pattern or the query");
+    } else if (!is_id_location(endpoint.id) &&
+               (source == "topic" || !is_pointer_location(endpoint.id, "response:/"))) {
         decoder.error(*fields.get("id"), fmt::format("invalid ID location \"{}\"", endpoint.id),
-                      R"(use "key", "value", "header:NAME" or "json:/POINTER")");
+                      id_locations);
+    }
+    if (source == "line") {
+        if (auto const problem = line_pattern_problem(endpoint.line); !problem.empty())
+            decoder.error(given, std::string{problem}, "for example, \"billed {id} for {key}\"");
+    } else if (source == "topic") {
+        if (std::string problem = wrong_topic_name(endpoint.topic); !problem.empty())
+            decoder.error(given, std::move(problem));
+    } else if (source == "http") {
+        if (Workload const* const caller = decoder.workload_named(endpoint.http);
+            caller == nullptr || caller->http() == nullptr)
+            decoder.error(given, fmt::format("unknown HTTP workload \"{}\"", endpoint.http),
+                          R"(name a workload of type "http")");
+    } else if (given.text.empty() || given.text.find('\0') != std::string::npos) {
+        decoder.error(given, fmt::format("the {} is empty or has a NUL character", source));
+    } else if (source == "query") {
+        check_query_service(decoder, fields, endpoint);
+    }
     return true;
 }
 
 constexpr Shape flow_endpoint_shape =
     shape<FlowEndpoint, check_flow_endpoint>("an end of a flow", flow_endpoint_fields)
-        .schema(R"({"oneOf": [ {"required": ["topic"]}, {"required": ["line"]} ]})");
+        .schema(R"({"oneOf": [ {"required": ["topic"]}, {"required": ["line"]},
+            {"required": ["http"]}, {"required": ["query"]}, {"required": ["command"]} ]})");
 
 constexpr std::array flow_fields{
     field<&Flow::name>("name",
                        "Noun for one item in messages, such as \"order\". Default: \"record\"."),
-    field<&Flow::input>("input", "Topic or printed line from which the items come.")
+    field<&Flow::input>("input", "Records, lines, calls or rows that are the items.")
         .as(flow_endpoint_shape)
         .needed(R"(for example, { "topic": "orders", "id": "json:/order" })"),
-    field<&Flow::output>("output", "Topic or printed line that shows a processed item.")
+    field<&Flow::output>("output", "Records, lines or rows that show processed items.")
         .as(flow_endpoint_shape)
         .needed(R"(for example, { "line": "billed {id}" })"),
+    field<&Flow::dead_letter>("deadLetter", "Place of the items that the program gives up on. They "
+                                            "need no output. `id` defaults to that of the input.")
+        .as(flow_endpoint_shape),
     field<&Flow::delivery>("delivery", "Number of outputs that each input must yield.")
         .words("at-least-once at-most-once exactly-once"),
     field<&Flow::in_key_order>(
@@ -92,10 +192,37 @@ bool check_flow(Decoder& decoder, Fields& fields, Flow& flow)
         decoder.error(*fields.get("output"),
                       "the output is the same as the input, so this flow checks nothing",
                       "name the topic or line that the program writes");
+    if (!fields.is_sound())
+        return true;
+    for (char const* const name : {"output", "deadLetter"})
+        if (Node const* const end = fields.get(name); end != nullptr && end->member("http"))
+            decoder.error(*end, "HTTP calls can only be the input of a flow");
+    if (flow.in_key_order &&
+        (!flow.input.http.empty() || flow.input.kind() == FlowEndpoint::Kind::row ||
+         flow.output.kind() == FlowEndpoint::Kind::row))
+        decoder.error(*fields.get("keyOrder"), "HTTP calls and rows have no order",
+                      "remove \"keyOrder\"");
+    if (!flow.dead_letter)
+        return true;
+    if (!flow.dead_letter->topic.empty() && is_id_location(flow.input.id) &&
+        fields.get("deadLetter")->member("id") == nullptr)
+        flow.dead_letter->id = flow.input.id;
+    if (flow.dead_letter == flow.input || flow.dead_letter == flow.output ||
+        (!flow.input.topic.empty() && flow.dead_letter->topic == flow.input.topic))
+        decoder.error(*fields.get("deadLetter"), "the dead letters are the flow's input or output",
+                      "name the topic to which the program moves failed items");
     return true;
 }
 
-constexpr Shape flow_shape = shape<Flow, check_flow>("a flow", flow_fields).notes();
+// The dead letters' default location is that of the input, not "key".
+void keep_dead_letter_id(Flow const& flow, Node& json)
+{
+    if (flow.dead_letter && !flow.dead_letter->topic.empty())
+        member_named(member_named(json, "deadLetter"), "id") = text_node(flow.dead_letter->id);
+}
+
+constexpr Shape flow_shape =
+    shape<Flow, check_flow>("a flow", flow_fields).notes().tidied<Flow, keep_dead_letter_id>();
 
 constexpr std::array application_fields{
     field<&Application::drain>("drain", "Maximum time that the programs get to catch up after "
@@ -116,6 +243,17 @@ bool check_application(Decoder& decoder, Fields& fields, Application& applicatio
 }
 
 }  // namespace
+
+std::vector<FlowEndpoint> Application::queries() const
+{
+    std::vector<FlowEndpoint> found;
+    for (Flow const& flow : flows)
+        for (FlowEndpoint const& end :
+             {flow.input, flow.output, flow.dead_letter.value_or(flow.input)})
+            if (end.kind() == FlowEndpoint::Kind::row && std::ranges::count(found, end) == 0)
+                found.push_back(end);
+    return found;
+}
 
 Shape const application_shape =
     shape<Application, check_application>("application", application_fields);

@@ -30,9 +30,14 @@ constexpr FieldType served_api_type{
     name_node, "#api"};
 
 constexpr std::array drop_fields{
-    field<&DropDetails::api>("api", "Name of the Kafka API, such as \"Produce\" or \"EndTxn\".")
+    field<&DropDetails::api>("api", "Name of the Kafka API, such as \"Produce\" or \"EndTxn\". "
+                                    "Omit it for requests to a service or program.")
         .as(served_api_type)
-        .needed("for example, \"EndTxn\""),
+        .quiet(),
+    field<&DropDetails::contains>(
+        "contains", "Match only requests to a service or program that contain this text, in any "
+                    "case, such as \"COMMIT\".")
+        .quiet(),
     field<&DropDetails::client_id>("clientId", "Match only requests with this client.id.").quiet(),
     field<&DropDetails::topic>("topic", "Match only Produce requests that contain this topic.")
         .quiet(),
@@ -49,6 +54,19 @@ bool check_drop(Decoder& decoder, Fields& fields, DropDetails& details)
         decoder.error(fields.node(), "only the requests of external clients can be dropped",
                       "add a workload of type \"external\" for `odradek serve`, or \"program\" for "
                       "`odradek test`");
+    if (fields.get("api") != nullptr) {
+        fields.refuse("contains", R"("contains" cannot be combined with "api")",
+                      "it selects requests to a service, not to a broker");
+    } else if (!decoder.scenario().has_services() &&
+               (details.contains.empty() || !decoder.scenario().has_program_workload())) {
+        fields.need("api", "for example, \"EndTxn\"");
+        return true;
+    } else {
+        for (char const* const name : {"clientId", "topic"})
+            fields.refuse(name, fmt::format("\"{}\" needs \"api\"", name),
+                          R"(for a service, use "contains")");
+        return true;
+    }
     if (Node const* const topic = fields.get("topic");
         topic != nullptr && fields.is_sound("api") && details.api != "Produce")
         decoder.error(*topic, fmt::format("\"topic\" cannot select {} requests", details.api),

@@ -47,21 +47,19 @@ Node write_program_variables(FieldRow const&, void const* from)
     return json;
 }
 
-constexpr FieldType program_argument_type{read_program_argument, name_node, "#scalar"};
-constexpr FieldType program_variables_type{
-    read_program_variables, write_program_variables,
-    R"({"type": "object", "propertyNames": {"pattern": "^[^=]+$"},
-    "additionalProperties": {"$ref": "#/definitions/scalar"}})"};
-
 constexpr std::array program_fields{
     field<&ExternalWorkload::command>("command",
                                       "Program and its arguments, used only with --allow-programs. "
-                                      "{bootstrap}, {instance} and {data} are replaced.")
-        .as(program_argument_type)
+                                      "{bootstrap}, {instance}, {port} and {data} are "
+                                      "replaced.")
+        .as(types::program_argument)
         .quiet(),
     field<&ExternalWorkload::environment>(
         "env", "Environment variables of the program, used only with --allow-programs.")
-        .as(program_variables_type),
+        .as(types::program_variables),
+    field<&ExternalWorkload::port>(
+        "port", "Port for HTTP workloads. Instance n gets port + n in PORT and {port}.")
+        .within(1, UINT16_MAX),
     field<&ExternalWorkload::stop_timeout>(
         "stopTimeout", "Time from SIGTERM to SIGKILL when an instance is stopped."),
     field<&ExternalWorkload::restarts_on_failure>(
@@ -120,6 +118,13 @@ std::vector<Node*> workload_type_nodes(Node& root, std::string_view type)
 
 }  // namespace
 
+namespace types {
+FieldType const program_argument{read_program_argument, name_node, "#scalar"};
+FieldType const program_variables{read_program_variables, write_program_variables,
+                                  R"({"type": "object", "propertyNames": {"pattern": "^[^=]+$"},
+    "additionalProperties": {"$ref": "#/definitions/scalar"}})"};
+}  // namespace types
+
 Shape const program_shape =
     shape<ExternalWorkload, check_program_workload>("a program", program_fields);
 
@@ -136,6 +141,8 @@ void check_program_timeout(Decoder& decoder, Fields& fields, std::string_view na
 void add_program_defaults(Node& root, bool with_programs)
 {
     Node const* reason = with_programs ? &root : value_at(root, "/application");
+    if (reason == nullptr)
+        reason = value_at(root, "/services");
     if (reason == nullptr)
         reason = find_program_selector(root, value_at(root, "/workloads/app/type") == nullptr);
     bool const is_declared = !workload_type_nodes(root, "program").empty();
@@ -157,17 +164,20 @@ void add_program_defaults(Node& root, bool with_programs)
         return;
     }
     std::string pointer = "/workloads/app";
-    while (value_at(root, pointer + "/type") != nullptr)
+    while (value_at(root, pointer + "/type") != nullptr ||
+           value_at(root, "/services" + pointer.substr(pointer.rfind('/'))) != nullptr)
         pointer += "-program";
     put_text(pointer + "/type", "program");
 }
 
 void Decoder::check_programs()
 {
+    check_services();
     if (!scenario_.has_program_workload())
         return;
     for (Workload const& workload : scenario_.workloads) {
-        if (!std::holds_alternative<ExternalWorkload>(workload.is))
+        if (!std::holds_alternative<ExternalWorkload>(workload.is) || workload.http() != nullptr ||
+            workload.service() != nullptr)
             continue;
         auto const at = [&](char const* field) -> Node const& {
             Node const* const node = value_at(root_, workload.source.pointer + field);

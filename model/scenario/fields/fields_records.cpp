@@ -169,11 +169,9 @@ constexpr FieldType json_template{
     },
     tell_later, "true"};
 
-using Headers = std::vector<std::pair<std::string, std::optional<TextTemplate>>>;
-
 bool read_headers(Decoder& decoder, Node const& node, FieldRow const&, void* into)
 {
-    auto& headers = *static_cast<Headers*>(into);
+    auto& headers = *static_cast<HeaderTemplates*>(into);
     if (!decoder.is_object(node, "headers"))
         return false;
     for (Member const& member : node.members) {
@@ -188,13 +186,10 @@ bool read_headers(Decoder& decoder, Node const& node, FieldRow const&, void* int
 Node write_headers(FieldRow const&, void const* from)
 {
     Node json;
-    for (auto const& [name, text] : *static_cast<Headers const*>(from))
+    for (auto const& [name, text] : *static_cast<HeaderTemplates const*>(from))
         member_named(json, name) = text ? text_node(text->text()) : Node{};
     return json;
 }
-
-constexpr FieldType headers_type{read_headers, write_headers, R"({"type": "object",
-    "additionalProperties": {"type": ["string", "null"]}})"};
 
 // -- Values
 
@@ -222,7 +217,7 @@ constexpr std::array value_fields{
         .as(json_template),
     field<&ValueSpec::headers>(
         "headers", "Headers added to every record, by name. Each value is a text template or null.")
-        .whole(headers_type),
+        .whole(types::header_templates),
 };
 
 bool check_value(Decoder& decoder, Fields& fields, ValueSpec& value)
@@ -268,20 +263,15 @@ Node write_template_text(FieldRow const&, void const* from)
     return text_node(static_cast<TextTemplate const*>(from)->text());
 }
 
-constexpr FieldType template_key_type{read_text, write_template_text, R"({"type": "string"})"};
-constexpr FieldType template_value_type{
-    read_template_value, write_template_text,
-    R"({"type": ["string", "object", "array", "number", "boolean"]})"};
-
 constexpr std::array record_template_fields{
     field<&RecordTemplate::key>("key", "Text of the key, with either {key} or {id}.")
-        .as(template_key_type),
+        .as(types::template_text),
     field<&RecordTemplate::value>("value", "Text of the value, or any JSON. Inside JSON, a string "
                                            "that is exactly \"{id}\" becomes a number.")
-        .as(template_value_type),
+        .as(types::template_value),
     field<&RecordTemplate::headers>(
         "headers", "Headers added to every record, by name. Each value is a text template or null.")
-        .whole(headers_type),
+        .whole(types::header_templates),
 };
 
 // The model identifies a key by one number, so the key's text can depend on nothing else.
@@ -419,6 +409,11 @@ Shape const value_shape =
     shape<ValueSpec, check_value>("a value", value_fields).tidied<ValueSpec, tell_text>();
 
 namespace types {
+FieldType const header_templates{read_headers, write_headers, R"({"type": "object",
+    "additionalProperties": {"type": ["string", "null"]}})"};
+FieldType const template_text{read_text, write_template_text, R"({"type": "string"})"};
+FieldType const template_value{read_template_value, write_template_text,
+                               R"({"type": ["string", "object", "array", "number", "boolean"]})"};
 FieldType const partitioner{read_partitioner, write_partitioner, R"({"enum": ["default", "random",
     "consistent", "consistent_random", "murmur2", "murmur2_random", "fnv1a", "fnv1a_random"]})",
                             &partitioner_shape};

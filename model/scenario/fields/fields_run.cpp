@@ -104,6 +104,10 @@ constexpr std::array scenario_fields{
     field<&Scenario::workloads>("workloads",
                                 "Producer and consumer applications, keyed by workload name.")
         .whole(types::workloads),
+    field<&Scenario::workloads>("services",
+                                "Databases and other servers that `odradek test` starts "
+                                "before the programs, keyed by host name.")
+        .whole(types::services),
     field<&Scenario::timeline>(
         "timeline", "Steps that inject faults or perform administrative operations. Each step has "
                     "one trigger (`at`, `every`, `when` or `after`) and an action (`do`).")

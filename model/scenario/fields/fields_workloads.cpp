@@ -16,11 +16,12 @@ namespace {
 
 // -- The types
 
-constexpr std::array<std::string_view, 7> workload_types{
-    "producer", "reader", "consumer-group", "transform", "external", "program", "share-group"};
-constexpr std::array<Shape const*, 7> workload_shapes{
-    &producer_shape, &reader_shape,  &group_shape,      &transform_shape,
-    &external_shape, &program_shape, &share_group_shape};
+constexpr std::array<std::string_view, 8> workload_types{
+    "producer", "reader",  "consumer-group", "transform",
+    "external", "program", "share-group",    "http"};
+constexpr std::array<Shape const*, 8> workload_shapes{
+    &producer_shape, &reader_shape,  &group_shape,       &transform_shape,
+    &external_shape, &program_shape, &share_group_shape, &http_shape};
 
 bool has_members(std::size_t type) { return type == 2 || type == 3 || type == 6; }
 
@@ -29,7 +30,7 @@ std::size_t type_index(Workload const& workload)
     if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is))
         return reader->share ? 6 : reader->group ? 2 : 1;
     if (std::holds_alternative<ExternalWorkload>(workload.is))
-        return workload.is_program() ? 5 : 4;
+        return workload.http() != nullptr ? 7 : workload.is_program() ? 5 : 4;
     return std::holds_alternative<ProducerWorkload>(workload.is) ? 0 : 3;
 }
 
@@ -41,6 +42,8 @@ void* make_workload(Workload& workload, std::size_t type)
         return &workload.is.emplace<TransformWorkload>();
     if (type == 4 || type == 5)
         return &workload.is.emplace<ExternalWorkload>();
+    if (type == 7)
+        return &workload.is.emplace<ExternalWorkload>().http.emplace();
     auto& reader = workload.is.emplace<ReaderWorkload>();
     if (type == 2)
         reader.group.emplace();
@@ -66,7 +69,7 @@ constexpr std::array workload_fields{
             "offsets; \"share-group\" consumes as a share group and acknowledges each record; "
             "\"transform\" runs a consume-transform-produce loop; \"external\" stands for "
             "real clients that connect to `odradek serve`; \"program\" is a real program that "
-            "`odradek test` starts.",
+            "`odradek test` starts; \"http\" calls a program.",
             type_name)
         .varies(),
     field<&Workload::count>("count", "Number of clients in the workload.").within(1, 100'000),
@@ -116,7 +119,7 @@ std::optional<std::size_t> read_type(Decoder& decoder, Node const& node)
     if (given == nullptr) {
         decoder.error(node, "a workload needs \"type\"",
                       "use \"producer\", \"reader\", \"consumer-group\", \"share-group\", "
-                      "\"transform\", \"external\" or \"program\"");
+                      "\"transform\", \"external\", \"program\" or \"http\"");
         return std::nullopt;
     }
     std::string const& text = given->value.text;
@@ -187,10 +190,14 @@ Node write_workloads(FieldRow const&, void const* from)
 {
     Node json = object_node();
     for (Workload const& workload : *static_cast<std::vector<Workload> const*>(from)) {
+        if (workload.service() != nullptr)
+            continue;
         Node& one = member_named(json, workload.name) = write(workload_shape, &workload);
-        Node own = std::visit(
-            [&](auto const& is) { return write(*workload_shapes[type_index(workload)], &is); },
-            workload.is);
+        void const* const details =
+            workload.http() != nullptr
+                ? workload.http()
+                : std::visit([](auto const& is) -> void const* { return &is; }, workload.is);
+        Node own = write(*workload_shapes[type_index(workload)], details);
         std::move(own.members.begin(), own.members.end(), std::back_inserter(one.members));
     }
     return json;

@@ -51,6 +51,8 @@ bool is_fixed(SelectorTerm const& term)
     case SelectorKind::controllers:
     case SelectorKind::clients:
     case SelectorKind::programs:
+    case SelectorKind::service:
+    case SelectorKind::services:
     case SelectorKind::zookeeper:
     case SelectorKind::zookeepers:
         return !term.count && !term.active;

@@ -17,14 +17,36 @@ namespace odradek::kafka::wire {
 ClientObserver::ClientObserver(Scenario const& scenario)
 {
     if (scenario.has_program_workload())
-        programs_.emplace(ProgramCheckers{ProgressChecker(scenario.application),
-                                          FlowChecker(scenario.application)});
+        programs_.emplace(
+            ProgramCheckers{ProgressChecker(scenario.application),
+                            FlowChecker(scenario.application, scenario.has_services())});
+}
+
+static void note_usage(ProgramUsage& usage, std::any const& body)
+{
+    constexpr std::size_t max_names = 1000;
+    auto const add = [](std::set<std::string>& names, std::string const& name) {
+        if (!name.empty() && names.size() < max_names)
+            names.insert(name);
+    };
+    if (auto const* const metadata = std::any_cast<MetadataRequest>(&body)) {
+        if (metadata->topics)
+            for (auto const& topic : *metadata->topics)
+                add(usage.named_topics, topic.name.value_or(""));
+    } else if (auto const* const lookup = std::any_cast<FindCoordinatorRequest>(&body);
+               lookup != nullptr && lookup->key_type == 0) {
+        add(usage.groups, lookup->key);
+        for (std::string const& group : lookup->coordinator_keys)
+            add(usage.groups, group);
+    }
 }
 
 void ClientObserver::on_received(Context const& context, std::any const& body)
 {
-    if (programs_)
+    if (programs_) {
         programs_->progress.on_received(context, body);
+        note_usage(programs_->usage, body);
+    }
     auto const continues = [&](std::int64_t producer, std::int16_t epoch) {
         transactions_.on_activity(context, clients_.sender(context), {ProducerId{producer}, epoch});
     };
@@ -52,6 +74,8 @@ void ClientObserver::identify(Context const& context, std::string const& topic,
     if (programs_) {
         programs_->progress.on_batch(context, topic, parsed);
         programs_->flows.on_batch(context, topic, parsed);
+        if (!topic.empty())
+            programs_->usage.written_topics.insert(topic);
     }
 }
 
@@ -263,6 +287,7 @@ void ClientObserver::describe(ExternalResult& external, std::vector<Notice>& not
 {
     findings_.add_to(notices);
     if (programs_) {
+        external.usage = programs_->usage;
         programs_->flows.describe(external);
         programs_->progress.add_notices(notices);
     }
@@ -296,6 +321,13 @@ void ClientObserver::on_program_ended(Context const& context)
 {
     programs_->progress.on_program_ended(context);
     programs_->flows.on_program_ended(context);
+}
+
+void ClientObserver::on_http_call(HttpCall const& call) { programs_->flows.on_http_call(call); }
+
+void ClientObserver::on_query_result(Context const& context, ExternalInput const& input)
+{
+    programs_->flows.on_query_result(context, input.client, input.status, input.bytes);
 }
 
 void ClientObserver::on_drain(Context const& context)

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/base/external/input.h"
 #include "model/base/process/message.h"
 #include "model/scenario/scenario.h"
 #include "model/serving/application/flows/flow_checker.h"
@@ -50,6 +51,8 @@ public:
     void on_program_started(Context const& context);
     void on_program_line(Context const& context, std::string_view line);
     void on_program_ended(Context const& context);
+    void on_http_call(HttpCall const& call);
+    void on_query_result(Context const& context, ExternalInput const& input);
     void on_drain(Context const& context);
     bool has_caught_up(check::ClusterEnd const& cluster, Names const& names,
                        sim::Instant now) const;
@@ -72,6 +75,7 @@ private:
     struct ProgramCheckers {
         ProgressChecker progress;
         FlowChecker flows;
+        ProgramUsage usage{};
     };
 
     ProduceObserver::Context produce_context(Context const& context)

@@ -41,12 +41,14 @@ ProgramContext Gateway::program_context(World const& world)
             outputs_.push_back({kind, 0, {}, client});
     };
     auto const has_unsent = [this](std::uint32_t client) {
-        auto const& channels = endpoints_.at(client).channels;
-        return std::any_of(channels.begin(), channels.end(), [this](auto const& channel) {
-            return !connections_.at(channel.second).unsent.empty();
-        });
+        Endpoint const& endpoint = endpoints_.at(client);
+        return streams_.has_unsent_data(endpoint.node) ||
+               std::ranges::any_of(endpoint.channels, [this](auto const& channel) {
+                   return !connections_.at(channel.second).unsent.empty();
+               });
     };
-    return {world.cluster, world.names, observer_, observations_, emit_order, has_unsent};
+    return {world,    world.cluster, world.names, observer_,
+            streams_, observations_, emit_order,  has_unsent};
 }
 
 void Gateway::check_end(check::ClusterEnd const& end, Names const& names,
@@ -99,6 +101,8 @@ void Gateway::apply(World const& world, ExternalInput const& input)
     if (input.is_from_program()) {
         if (programs_)
             programs_->apply(program_context(world), input);
+    } else if (input.is_of_stream()) {
+        streams_.apply(world, input);
     } else if (input.kind == ExternalInput::Kind::settle) {
         if (programs_)
             programs_->interrupt(program_context(world), input.bytes);
@@ -120,10 +124,14 @@ void Gateway::open(World const& world, ExternalInput const& input)
     auto const found = endpoints_.find(input.client);
     auto const broker = world.roster.broker_node(input.broker);
     if (found == endpoints_.end() || !broker || !world.engine.running(found->second.node) ||
-        found->second.channels.size() > UINT16_MAX || connections_.contains(input.connection))
+        found->second.channels.size() >= StreamNetwork::first_channel ||
+        connections_.contains(input.connection))
         return emit(ExternalOutput::Kind::closed, input.connection);
     Endpoint& endpoint = found->second;
-    while (!endpoint.channels.try_emplace(endpoint.next_channel, input.connection).second)
+    while (
+        !endpoint.channels
+             .try_emplace(endpoint.next_channel %= StreamNetwork::first_channel, input.connection)
+             .second)
         ++endpoint.next_channel;
     schedule(connections_[input.connection] = {{input.connection, input.client, input.broker},
                                                {*broker, endpoint.next_channel++}});
@@ -234,7 +242,19 @@ bool Gateway::poll(World const& world)
             erase(connection);
         }
     }
+    if (programs_)
+        pass_on_stream_outputs(world);
     return next_to_flush(world).has_value();
+}
+
+void Gateway::pass_on_stream_outputs(World const& world)
+{
+    streams_.poll(world);
+    for (ExternalOutput& output : streams_.take_outputs())
+        if (output.connection >= first_simulated_stream && !is_server_end(output.connection))
+            programs_->on_stream_output(program_context(world), output);
+        else if (!setup_->recording)
+            outputs_.push_back(std::move(output));
 }
 
 std::optional<NodeId> Gateway::next_to_flush(World const& world) const
@@ -243,7 +263,7 @@ std::optional<NodeId> Gateway::next_to_flush(World const& world) const
         if (!endpoint.pending.empty() &&
             world.engine.state(endpoint.node) == sim::ProcessState::running)
             return endpoint.node;
-    return std::nullopt;
+    return streams_.next_to_flush(world.engine);
 }
 
 bool Gateway::flush(World const& world)
@@ -254,6 +274,7 @@ bool Gateway::flush(World const& world)
         for (ConnectionId const id : std::exchange(endpoint.pending, {}))
             if (Connection* const connection = find(id))
                 transmit(*connection, out);
+        streams_.flush(*node, out);
     });
 }
 
@@ -266,6 +287,8 @@ void Gateway::translate_observations(World const& world)
         auto const* const event = get_if<WireEvent>(&observation);
         if (event == nullptr)
             observer_.forward(context(world, {}), std::move(observation));
+        else if (programs_ && streams_.on_event(world, *event, observations_))
+            continue;
         else if (event->kind <= WireEvent::Kind::delivered)
             on_client_event(world, *event);
         else

@@ -86,6 +86,7 @@ private:
     void on_broker_event(World const& world, WireEvent const& event);
     void deliver(World const& world, Connection& connection, ResponsePayload const& response);
     void finish(RequestPayload const& request);
+    void pass_on_stream_outputs(World const& world);
     std::optional<NodeId> next_to_flush(World const& world) const;
 
     std::shared_ptr<ExternalSetup const> setup_;
@@ -94,6 +95,7 @@ private:
     std::map<ConnectionId, Connection> connections_;
     ClientObserver observer_;
     std::optional<ProgramPhases> programs_;
+    StreamNetwork streams_;
     std::vector<Observation> observations_;  // For the next handler call.
     std::vector<sim::Note> notes_;           // The same.
     std::vector<ExternalOutput> outputs_;

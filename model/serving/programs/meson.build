@@ -1,4 +1,5 @@
 sources += files(
+  'committed_records.cpp',
   'failure_excerpt.cpp',
   'program_instance.cpp',
   'program_phases.cpp',

@@ -9,13 +9,16 @@
 #include "model/cluster/process.h"
 #include "model/cluster/ticks.h"
 #include "model/serving/gateway/client_observer.h"
+#include "model/serving/streams/stream_network.h"
 
 namespace odradek::kafka::wire {
 
 struct ProgramContext {
+    ExternalGateway::World const& world;
     Cluster& cluster;
     Names& names;
     ClientObserver& observer;
+    StreamNetwork& streams;
     std::vector<Observation>& observations;
     std::function<void(ExternalOutput::Kind, std::uint32_t client)> emit;
     std::function<bool(std::uint32_t client)> has_unsent_requests;

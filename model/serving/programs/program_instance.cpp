@@ -31,10 +31,13 @@ std::string occurrence_count_text(std::uint64_t count)
 
 }  // namespace
 
-ProgramInstance::ProgramInstance(Situation const& cluster, std::uint32_t client)
+ProgramInstance::ProgramInstance(Situation const& cluster, std::uint32_t client,
+                                 std::int32_t index_in_workload)
     : origin_{0, client},
       plan_(cluster.roster.plans()[client]),
       name_(cluster.name(plan_.node)),
+      index_(index_in_workload),
+      workload_name_(&cluster.workload(plan_).name),
       workload_(cluster.program(plan_))
 {
 }
@@ -49,6 +52,37 @@ void ProgramInstance::report(ProgramContext const& context, ProgramEvent::Kind k
 {
     context.cluster.report({kind, context.now(), context.cluster.engine().last().event.seq,
                             origin_.client, std::move(text)});
+}
+
+// -- Readiness
+
+std::optional<std::uint16_t> ProgramInstance::open_port() const
+{
+    if (is_running() && workload_->port)
+        for (std::int32_t const port : {*workload_->port + index_, *workload_->port})
+            if (ports_.contains(static_cast<std::uint16_t>(port)))
+                return static_cast<std::uint16_t>(port);
+    return std::nullopt;
+}
+
+bool ProgramInstance::is_ready() const
+{
+    return open_port() && (workload_->service->ready.empty() || has_printed_ready_);
+}
+
+std::string ProgramInstance::readiness_problem() const
+{
+    return fmt::format("the service {} never {} after its {} start", workload_name(),
+                       ports_.contains(static_cast<std::uint16_t>(*workload_->port))
+                           ? "printed `" + printable_line(workload_->service->ready, SIZE_MAX) + "`"
+                           : fmt::format("listened on port {}", *workload_->port),
+                       incarnation_ == 1 ? "first" : "last");
+}
+
+void ProgramInstance::on_listening(ProgramContext const& context, std::uint16_t port)
+{
+    if (ports_.insert(port).second && workload_->port)
+        context.wake_after({});  // Programs, HTTP callers or the end of the run may be waiting.
 }
 
 // -- From the cluster
@@ -131,7 +165,8 @@ void ProgramInstance::kill_permanently(ProgramContext const& context)
     retire(context);
     if (!is_alive())
         return;
-    kill(context, "is killed because the run ends early");
+    if (!is_service())
+        kill(context, "is killed because the run ends early");
     close_process(context);
 }
 
@@ -145,9 +180,12 @@ void ProgramInstance::start(ProgramContext const& context)
     started_ = context.now();
     next_start_ = sim::Instant::never();
     excerpt_ = {};
+    ports_.clear();
+    has_printed_ready_ = false;
     process(context) = {.waits_for_program = true};
     context.emit(ExternalOutput::Kind::start_program, origin_.client);
-    context.observer.on_program_started(context.about(origin_));
+    if (!is_service())
+        context.observer.on_program_started(context.about(origin_));
     report(context, ProgramEvent::Kind::started, incarnation_ == 1 ? "starts" : "restarts");
 }
 
@@ -162,7 +200,8 @@ void ProgramInstance::stop(ProgramContext const& context)
 void ProgramInstance::kill(ProgramContext const& context, std::string text)
 {
     context.emit(ExternalOutput::Kind::kill_program, origin_.client);
-    context.observer.on_program_ended(context.about(origin_));
+    if (!is_service())
+        context.observer.on_program_ended(context.about(origin_));
     report(context, ProgramEvent::Kind::killed, std::move(text));
 }
 
@@ -194,7 +233,13 @@ void ProgramInstance::on_line(ProgramContext const& context, ExternalInput const
 {
     bool const is_stderr = input.kind == ExternalInput::Kind::stderr_line;
     std::string const line = without_ansi_sequences(input.bytes);
-    context.observer.on_program_line(context.about(origin_), line);
+    // A database's log quotes statements, which must not count as outputs.
+    if (!is_service() || !workload_->service->is_database())
+        context.observer.on_program_line(context.about(origin_), line);
+    if (is_service() && !has_printed_ready_ && line.find(workload_->service->ready) != line.npos) {
+        has_printed_ready_ = true;
+        context.wake_after({});
+    }
     report(context, is_stderr ? ProgramEvent::Kind::stderr_line : ProgramEvent::Kind::stdout_line,
            printable_line(line, traced_line_bytes));
     excerpt_.add(line, is_stderr, context.now());
@@ -206,12 +251,14 @@ std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& c
     if (!is_alive())
         return std::nullopt;  // The exit raced with a kill.
     bool const by_itself = is_running();
-    bool const failed = status != 0 && (by_itself || !is_sigterm_status(status));
+    bool const failed =
+        is_service() ? by_itself : status != 0 && (by_itself || !is_sigterm_status(status));
     std::string const failure = failed ? failure_text(context, status) : "";
     state_ = State::lingering;
     exited_ = context.now();
     deadline_ = context.wake_after(exit_linger);
-    context.observer.on_program_ended(context.about(origin_));
+    if (!is_service())
+        context.observer.on_program_ended(context.about(origin_));
     report(context, ProgramEvent::Kind::exited, exit_status_text(status));
     if (failed && !workload_->restarts_on_failure) {
         retire(context);

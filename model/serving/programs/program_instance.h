@@ -1,9 +1,10 @@
-// Keeps one instance of a program in step with its simulated client process. Actions affect that
-// process like any other; this class turns the changes into orders for the runner.
+// Keeps one instance of a program or service in step with its simulated client process. Actions
+// affect that process like any other; this class turns the changes into orders for the runner.
 #pragma once
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "model/serving/programs/failure_excerpt.h"
@@ -13,22 +14,30 @@ namespace odradek::kafka::wire {
 
 class ProgramInstance {
 public:
-    ProgramInstance(Situation const& cluster, std::uint32_t client);
+    ProgramInstance(Situation const& cluster, std::uint32_t client, std::int32_t index_in_workload);
 
     // Call after every event: applies the starts, kills, pauses and shutdowns of the process.
     void follow_process(ProgramContext const& context);
     // Acts on the deadlines that have passed.
     void advance(ProgramContext const& context);
     void on_line(ProgramContext const& context, ExternalInput const& input);
-    // Returns a violation if the program failed and its workload does not restart it.
+    void on_listening(ProgramContext const& context, std::uint16_t port);
+    // Returns a violation if the program failed and its workload does not restart it. A service
+    // fails with any status.
     std::optional<check::Violation> on_exit(ProgramContext const& context, std::int32_t status);
 
     void schedule_first_start(ProgramContext const& context);
     void restart_if_down(ProgramContext const& context);  // Respects the back-off.
     void stop_permanently(ProgramContext const& context);
-    void kill_permanently(ProgramContext const& context);
+    void kill_permanently(ProgramContext const& context);  // A service is left to the runner.
 
     std::string const& name() const { return name_; }
+    std::string const& workload_name() const { return *workload_name_; }
+    bool is_service() const { return workload_->service.has_value(); }
+    // Empty unless it runs and listens on its port, or on that of instance 0.
+    std::optional<std::uint16_t> open_port() const;
+    bool is_ready() const;  // Of a service.
+    std::string readiness_problem() const;
     bool was_started() const { return incarnation_ != 0; }
     bool is_running() const { return state_ == State::running; }
     bool is_alive() const { return is_running() || state_ == State::stopping; }
@@ -59,11 +68,15 @@ private:
     Origin origin_;
     Roster::Client plan_;
     std::string name_;
-    ExternalWorkload const* workload_;  // In the scenario, which copies of the cluster share.
+    std::int32_t index_;
+    std::string const* workload_name_;  // These two are in the scenario, which clusters share.
+    ExternalWorkload const* workload_;
 
     State state_{State::down};
     std::uint32_t incarnation_{0};
     bool paused_{false};
+    std::set<std::uint16_t> ports_;  // On which this incarnation has listened.
+    bool has_printed_ready_{false};
     bool retired_{false};  // It never starts again.
     sim::Instant started_;
     sim::Instant exited_;

@@ -55,9 +55,15 @@ ProgramPhases::ProgramPhases(Situation const& cluster)
     : expect_(&cluster.scenario.expect),
       failure_ends_run_(program_failure_decides(cluster.scenario.expect))
 {
-    for (std::uint32_t i = 0; i < cluster.roster.plans().size(); ++i)
-        if (cluster.program(cluster.roster.plans()[i]) != nullptr)
-            instances_.try_emplace(i, cluster, i);
+    std::map<std::uint32_t, std::int32_t> counts;  // By workload.
+    for (std::uint32_t i = 0; i < cluster.roster.plans().size(); ++i) {
+        Roster::Client const& client = cluster.roster.plans()[i];
+        std::int32_t const index = counts[client.workload]++;
+        if (cluster.program(client) != nullptr)
+            instances_.try_emplace(i, cluster, i, index);
+        else if (cluster.workload(client).http() != nullptr)
+            callers_.emplace_back(cluster, i, index);
+    }
 }
 
 bool ProgramPhases::has_exited(std::uint32_t client) const
@@ -68,8 +74,16 @@ bool ProgramPhases::has_exited(std::uint32_t client) const
 
 bool ProgramPhases::all_finished() const
 {
-    return std::all_of(instances_.begin(), instances_.end(),
-                       [](auto const& entry) { return entry.second.has_finished(); });
+    return std::ranges::all_of(instances_, [](auto const& entry) {
+        return entry.second.is_service() || entry.second.has_finished();
+    });
+}
+
+bool ProgramPhases::are_services_ready() const
+{
+    return std::ranges::all_of(instances_, [](auto const& entry) {
+        return !entry.second.is_service() || entry.second.is_ready();
+    });
 }
 
 // -- Phases
@@ -89,9 +103,18 @@ void ProgramPhases::advance(ProgramContext const& context)
         return;
     if (context.now() >= next_readiness_check_)
         start_when_ready(context);
+    if (services_were_started_ && !programs_were_started_ && are_services_ready()) {
+        programs_were_started_ = true;
+        for (auto& [client, instance] : instances_)
+            if (!instance.is_service())
+                instance.schedule_first_start(context);
+    }
+    advance_callers(context);
     if (phase_ == Phase::faults && (context.now() >= cluster.heal_time() || all_finished())) {
         phase_ = Phase::drain;
         cluster.begin_drain();
+        for (HttpCaller& caller : callers_)
+            caller.stop();
         context.observer.on_drain(context.about({}));
         follow_processes(context);
         drain_end_ = context.wake_after(cluster.scenario().application.drain);
@@ -99,10 +122,37 @@ void ProgramPhases::advance(ProgramContext const& context)
     }
     if (phase_ == Phase::drain)
         drain(context);
-    if (phase_ == Phase::stop && all_finished()) {
+    if (phase_ != Phase::stop)
+        return;
+    for (auto& [client, instance] : instances_)
+        if (instance.is_service())
+            instance.restart_if_down(context);
+    // The queries and the check need the services.
+    if (all_finished() && (are_services_ready() || context.now() >= drain_end_)) {
+        for (auto const& [client, instance] : instances_)
+            if (instance.is_service() && instance.was_started() && !instance.is_ready())
+                interruption_ = instance.readiness_problem();
         finish(context);
         cluster.settle_early();
     }
+}
+
+void ProgramPhases::advance_callers(ProgramContext const& context)
+{
+    for (HttpCaller& caller : callers_) {
+        std::vector<HttpCaller::Server> servers;
+        for (auto const& [client, instance] : instances_)
+            if (auto const port = instance.open_port();
+                port && instance.workload_name() == caller.target())
+                servers.push_back({client, *port});
+        caller.advance(context, servers);
+    }
+}
+
+void ProgramPhases::on_stream_output(ProgramContext const& context, ExternalOutput const& output)
+{
+    for (HttpCaller& caller : callers_)
+        caller.on_stream_output(context, output);
 }
 
 // A program that started earlier would create the topics itself, with the default settings.
@@ -117,8 +167,9 @@ void ProgramPhases::start_when_ready(ProgramContext const& context)
                             (cluster.admin().done() && all_brokers_serve_topics(cluster)));
     next_readiness_check_ =
         is_ready ? sim::Instant::never() : context.wake_after(readiness_interval);
-    if (is_ready)
-        for (auto& [client, instance] : instances_)
+    services_were_started_ = is_ready;
+    for (auto& [client, instance] : instances_)
+        if (is_ready && instance.is_service())
             instance.schedule_first_start(context);
 }
 
@@ -137,7 +188,8 @@ void ProgramPhases::drain(ProgramContext const& context)
     phase_ = Phase::stop;
     context.observer.on_drain_end(context.about({}));
     for (auto& [client, instance] : instances_)
-        instance.stop_permanently(context);
+        if (!instance.is_service())
+            instance.stop_permanently(context);
 }
 
 // A simulated producer that is still retrying would add inputs after the programs have stopped.
@@ -146,7 +198,8 @@ bool ProgramPhases::has_caught_up(ProgramContext const& context) const
     for (auto const& [client, instance] : instances_)
         if (!instance.is_running() && !instance.has_finished())
             return false;
-    return !any_simulated_producer_runs(context.cluster.situation()) &&
+    return are_services_ready() && std::ranges::none_of(callers_, &HttpCaller::has_open_calls) &&
+           !any_simulated_producer_runs(context.cluster.situation()) &&
            context.observer.has_caught_up(context.cluster.state(), context.names, context.now());
 }
 
@@ -154,6 +207,8 @@ void ProgramPhases::finish(ProgramContext const& context)
 {
     phase_ = Phase::finished;
     finished_ = context.now();
+    for (HttpCaller& caller : callers_)
+        caller.abandon_calls(context);
     for (auto& [client, instance] : instances_)
         instance.kill_permanently(context);
     context.emit(ExternalOutput::Kind::programs_finished, 0);
@@ -174,15 +229,33 @@ void ProgramPhases::apply(ProgramContext const& context, ExternalInput const& in
 {
     if (input.kind == ExternalInput::Kind::check_result)
         return on_check_result(context, input);
+    if (input.kind == ExternalInput::Kind::query_result)
+        return context.observer.on_query_result(context.about({}), input);
     auto const found = instances_.find(input.client);
     if (found == instances_.end() || !found->second.was_started())
         return;
-    if (input.kind != ExternalInput::Kind::program_exit)
-        return found->second.on_line(context, input);
-    findings_.verdicts.exercised(law("program-failed"));
-    std::optional<check::Violation> failure = found->second.on_exit(context, input.status);
+    ProgramInstance& instance = found->second;
+    if (input.kind == ExternalInput::Kind::program_exit)
+        return on_exit(context, instance, input.status);
+    if (input.kind != ExternalInput::Kind::listening)
+        return instance.on_line(context, input);
+    if (!instance.is_service())
+        ports_.insert(input.port);
+    instance.on_listening(context, input.port);
+}
+
+void ProgramPhases::on_exit(ProgramContext const& context, ProgramInstance& instance,
+                            std::int32_t status)
+{
+    if (!instance.is_service())
+        findings_.verdicts.exercised(law("program-failed"));
+    std::optional<check::Violation> failure = instance.on_exit(context, status);
     if (!failure)
         return;
+    if (instance.is_service()) {  // That says nothing about the programs.
+        interrupt(context, "the service " + failure->what);
+        return context.cluster.settle_early();
+    }
     findings_.verdicts.violated(law("program-failed"), *std::move(failure));
     if (failure_ends_run_) {
         failed_ = true;
@@ -237,6 +310,7 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
                              std::vector<Notice>& notices) const
 {
     external.programs_finished = finished_;
+    external.usage.ports = ports_;
     for (auto const& [client, instance] : instances_)
         instance.add_notices(notices);
     weigh(notices, *expect_);
@@ -255,6 +329,9 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
     for (auto const& [client, instance] : instances_)
         if (reason.empty())
             reason = instance.crash_loop();
+    if (reason.empty() && !callers_.empty() &&
+        std::ranges::none_of(callers_, &HttpCaller::has_succeeded))
+        reason = callers_.front().failure_text();
     if (reason.empty())
         reason = observer.inconclusive_reason();
     if (!reason.empty())

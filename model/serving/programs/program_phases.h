@@ -1,17 +1,20 @@
 // The phases of a run with programs, and the invariants program-failed and check-failed.
 //
-// The instances start once the topics exist. After run.duration all faults heal and the programs
-// get time to catch up (drain). They are then stopped, and the cluster's settle phase begins. Every
-// decision depends only on the simulation and on recorded inputs, so a replay needs no programs.
+// The services start once the topics exist, and the programs once the services are ready. After
+// run.duration all faults heal and the programs get time to catch up (drain). They are then
+// stopped, and the cluster's settle phase begins. Every decision depends only on the simulation and
+// on recorded inputs, so a replay needs no programs.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "model/serving/programs/program_instance.h"
+#include "model/serving/streams/http_caller.h"
 
 namespace odradek::kafka::wire {
 
@@ -22,6 +25,7 @@ public:
     void follow_processes(ProgramContext const& context);  // After every event.
     void advance(ProgramContext const& context);           // At a TickKind::programs event.
     void apply(ProgramContext const& context, ExternalInput const& input);
+    void on_stream_output(ProgramContext const& context, ExternalOutput const& output);
     // Kills the programs and makes the run inconclusive, unless they have finished.
     void interrupt(ProgramContext const& context, std::string const& reason);
     bool has_exited(std::uint32_t client) const;
@@ -38,13 +42,20 @@ private:
     void start_when_ready(ProgramContext const& context);
     void drain(ProgramContext const& context);
     bool has_caught_up(ProgramContext const& context) const;
-    bool all_finished() const;
+    void advance_callers(ProgramContext const& context);
+    bool all_finished() const;  // Except for the services.
+    bool are_services_ready() const;
+    void on_exit(ProgramContext const& context, ProgramInstance& instance, std::int32_t status);
     void finish(ProgramContext const& context);
     void on_check_result(ProgramContext const& context, ExternalInput const& input);
     std::string incomplete_reason() const;
 
     std::map<std::uint32_t, ProgramInstance> instances_;  // By client.
+    std::vector<HttpCaller> callers_;
+    std::set<std::uint16_t> ports_;  // Of the programs.
     Phase phase_{Phase::faults};
+    bool services_were_started_{false};
+    bool programs_were_started_{false};
     std::optional<sim::Instant> topics_created_;
     sim::Instant next_readiness_check_;
     sim::Instant next_drain_check_;

@@ -43,8 +43,8 @@ TEST_CASE("a fault can strike between an append and its high watermark, where it
 TEST_CASE("within every chaos profile a cluster keeps its promises, and is put to the test")
 {
     for (ChaosProfile const& profile : chaos_profiles()) {
-        if (profile.name == "application")
-            continue;  // It needs programs: see tests/programs/chaos_profile_test.py.
+        if (profile.name == "application" || profile.name == "services")
+            continue;  // They need programs: see tests/programs/chaos_profile_test.py.
         CAPTURE(profile.name);
         std::uint64_t faults = 0;
         for (std::uint64_t const seed : {1, 2, 3}) {

@@ -12,6 +12,7 @@
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/programs/services/service_setup.h"
 #include "tools/cli/runner/folders/folder.h"
 
 namespace odradek::cli {
@@ -39,6 +40,8 @@ bool add_saved_programs(ProgramChoice& choice, std::string const& folder)
         }
         if (arguments.check.empty())
             json.at("check").get_to(arguments.check);
+        if (arguments.setup.empty())
+            arguments.setup = json.value("setup", "");
         auto saved = json.at("env").get<std::vector<std::string>>();
         for (std::string const& given : trusted.environment)
             std::erase_if(saved, [&](std::string const& variable) {
@@ -58,7 +61,8 @@ bool add_workload_commands(ProgramChoice& choice, kafka::Scenario const& scenari
 {
     auto& commands = choice.settings.commands;
     for (kafka::Workload const& workload : scenario.workloads)
-        if (auto const* const program = std::get_if<kafka::ExternalWorkload>(&workload.is))
+        if (auto const* const program = std::get_if<kafka::ExternalWorkload>(&workload.is);
+            workload.is_program() && workload.service() == nullptr)
             commands[workload.name] = {program->command, program->environment};
     std::vector<std::string> const& given = choice.arguments.command;
     bool uses_given = false;
@@ -80,8 +84,25 @@ bool add_workload_commands(ProgramChoice& choice, kafka::Scenario const& scenari
     return uses_scenario;
 }
 
+// Returns true if a service or query can run code from the scenario.
+bool add_service_commands(ProgramChoice& choice, kafka::Scenario const& scenario)
+{
+    bool has_code = !service_code(scenario).empty();
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (auto const* const service = std::get_if<kafka::ExternalWorkload>(&workload.is);
+            workload.service() != nullptr &&
+            (!service->command.empty() || !service->environment.empty())) {
+            choice.settings.commands[workload.name] = {
+                service->command.empty() ? std::vector{workload.name} : service->command,
+                service->environment};
+            has_code = true;
+        }
+    return has_code;
+}
+
 // Called before --env is resolved, so that no value from our environment is printed.
-[[noreturn]] void refuse_programs_of_file(ProgramChoice const& choice)
+[[noreturn]] void refuse_programs_of_file(ProgramChoice const& choice,
+                                          kafka::Scenario const& scenario)
 {
     std::string text;
     for (auto const& [workload, command] : choice.settings.commands) {
@@ -91,8 +112,11 @@ bool add_workload_commands(ProgramChoice& choice, kafka::Scenario const& scenari
         line += shell_arguments(command.arguments);
         text += fmt::format("{}`{}`", text.empty() ? "" : " and ", line.substr(1));
     }
-    if (!choice.arguments.check.empty())
-        text += fmt::format(" and `sh -c {}`", shell_word(choice.arguments.check));
+    for (std::string const& code : service_code(scenario))
+        text += " and " + code;
+    for (std::string const& script : {choice.arguments.setup, choice.arguments.check})
+        if (!script.empty())
+            text += fmt::format(" and `sh -c {}`", shell_word(script));
     if (!choice.arguments.environment.empty())
         text += " with the variables" + shell_arguments(choice.arguments.environment);
     throw usage_error(fmt::format("commands and environment variables from a file need your "
@@ -138,16 +162,22 @@ ProgramChoice choose_programs(ProgramArguments const& given, kafka::Scenario con
     auto& [arguments, settings] = choice;
     settings.directory = std::filesystem::current_path().string();
     bool const uses_folder = !folder.empty() && add_saved_programs(choice, folder);
-    bool const uses_scenario = add_workload_commands(choice, scenario);
+    bool uses_scenario = add_workload_commands(choice, scenario);
+    uses_scenario = add_service_commands(choice, scenario) || uses_scenario;
     if ((uses_folder || uses_scenario) && !given.allow_programs)
-        refuse_programs_of_file(choice);
+        refuse_programs_of_file(choice, scenario);
+    if (arguments.real_time && !given.real_time && !given.allow_programs && scenario.has_services())
+        throw usage_error("this run was in real time, where its services listen on real ports",
+                          "add --real-time to permit that");
     arguments.allow_programs = uses_scenario;
-    auto const environment = read_env_options(arguments.environment);
+    auto const& environment = settings.variables = read_env_options(arguments.environment);
     for (auto& [workload, command] : settings.commands)
         for (auto const& [name, value] : environment)
             command.environment[name] = value;
     if (!arguments.check.empty())
         settings.check = ProgramSettings::Command{{"/bin/sh", "-c", arguments.check}, environment};
+    if (!arguments.setup.empty())
+        settings.setup = ProgramSettings::Command{{"/bin/sh", "-c", arguments.setup}, environment};
     settings.real_time = arguments.real_time = arguments.real_time || !has_virtual_time();
     if (!arguments.spin_limit.empty())
         settings.spin_limit = read_time("--spin-limit", arguments.spin_limit) - sim::Instant{};
@@ -163,6 +193,7 @@ void save_programs(ProgramChoice const& choice, std::string const& folder)
                      {"command", choice.arguments.command},
                      {"env", choice.arguments.environment},
                      {"check", choice.arguments.check},
+                     {"setup", choice.arguments.setup},
                      {"directory", choice.settings.directory},
                      {"realTime", choice.arguments.real_time},
                      {"spinLimit", choice.arguments.spin_limit}}));

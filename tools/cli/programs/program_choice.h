@@ -18,7 +18,8 @@ struct ProgramChoice {
 bool has_virtual_time();  // In this build.
 
 // `folder` is a run folder of `odradek test`, or empty; options override its programs.json. Throws
-// a UserError that shows the commands if they need --allow-programs.
+// a UserError that shows the commands if they need --allow-programs. Runs nothing: call
+// prepare_services() before the first run.
 ProgramChoice choose_programs(ProgramArguments const& given, kafka::Scenario const& scenario,
                               std::string const& folder);
 

@@ -7,10 +7,13 @@
 
 #include "model/base/text/datetime.h"
 #include "model/serving/gateway/gateway.h"
+#include "model/serving/programs/program_text.h"
 #include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/programs/run/check_command.h"
+#include "tools/cli/host/whole_file.h"
 #include "tools/cli/programs/run/program_driver.h"
+#include "tools/cli/programs/run/query_schedule.h"
+#include "tools/cli/programs/run/topic_files.h"
 
 namespace odradek::cli {
 
@@ -48,11 +51,11 @@ public:
           watch_(watch),
           folder_(folder.empty() ? scratch_.path() : folder),
           log_directory_(create_empty_directory(folder_ + "/programs")),
-          launches_(settings, request.seed, scratch_.path() + "/private"),
+          launches_(settings, request.seed, scratch_.path(), log_directory_),
           driver_(settings.real_time
                       ? make_real_time_driver(watch)
                       : make_virtual_time_driver(request.seed, settings.spin_limit, watch)),
-          request_(with_driver_setup(request, *driver_)),
+          request_(prepare(request)),
           // InputBudget limits its size, and run() reports a write error.
           recorder_(folder_, request_.scenario, UINT64_MAX, [](std::string const&) {}),
           cluster_(request_, recorder_, log_directory_, watch)
@@ -83,13 +86,48 @@ public:
 private:
     void run_to_verdict(RunRecord& record)
     {
-        driver_->run(cluster_, launches_);
+        driver_->run(cluster_, launches_, [this](CommandRunner const& run) {
+            cluster_.flush_files();
+            for (std::uint32_t i = 0; i < launches_.query_count(); ++i)
+                results_.push_back(query_result(i, run(launches_.query(i), !settings_.real_time)));
+            run_check(run);
+        });
         cluster_.close_logs();
-        std::optional<kafka::ExternalInput> check_result;
-        if (settings_.check && cluster_.have_programs_finished())
-            check_result = run_check_command(launches_.check(*settings_.check, log_directory_),
-                                             log_directory_ + "/check.log", watch_.interrupted);
-        cluster_.finish(std::move(check_result), record);
+        cluster_.finish(std::move(results_), record);
+    }
+
+    // In real time, the driver starts the cluster's clock, so the setup command comes first.
+    RunRequest prepare(RunRequest const& request)
+    {
+        run_setup_command();
+        return with_driver_setup(request, *driver_);
+    }
+
+    void run_setup_command()
+    {
+        if (!settings_.setup)
+            return;
+        CommandOutput const output = run_in_real_time(launches_.setup(), watch_.interrupted);
+        if (output.status != 0 && !watch_.interrupted)
+            throw UserError{ExitCode::io, "--setup",
+                            "the command failed: " +
+                                kafka::wire::printable_line(output.tail(), SIZE_MAX),
+                            "it must exit with 0 before every run"};
+    }
+
+    // The log is written afterwards, so that a check that searches the logs does not find its own.
+    void run_check(CommandRunner const& run)
+    {
+        if (!settings_.check)
+            return;
+        write_topic_files(cluster_.cluster(), launches_.topic_directory());
+        bool const is_supervised = !settings_.real_time && request_.scenario->has_services();
+        CommandOutput const output = run(launches_.check(is_supervised), is_supervised);
+        write_file(log_directory_ + "/check.log",
+                   watch_.interrupted ? output.merged : output.log());
+        results_.push_back({.kind = kafka::ExternalInput::Kind::check_result,
+                            .bytes = output.tail(),
+                            .status = output.status.value_or(-SIGKILL)});
     }
 
     std::string save_data() const
@@ -109,6 +147,7 @@ private:
     RunRequest request_;
     InputRecorder recorder_;
     ProgramCluster cluster_;
+    std::vector<kafka::ExternalInput> results_;  // Of the queries and the check.
 };
 
 }  // namespace

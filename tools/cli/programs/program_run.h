@@ -1,6 +1,7 @@
 // One seed of a scenario with the user's programs. This is the only way in which they are started.
 #pragma once
 
+#include <csignal>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -18,11 +19,18 @@ struct ProgramSettings {
     struct Command {
         std::vector<std::string> arguments;  // Placeholders are not substituted yet.
         std::map<std::string, std::string> environment;
+        std::string files{};  // Of a service: the directory that each run copies, if any.
+        int stop_signal{SIGTERM};
+        bool has_placeholders{true};
     };
 
-    std::map<std::string, Command> commands;  // By workload; every program workload has one.
+    std::map<std::string, Command> commands;  // Of each program and service, by its name.
+    std::vector<Command> queries;             // As in Application::queries().
+    std::optional<Command> setup;
     std::optional<Command> check;
-    std::string directory;  // The working directory, absolute.
+    std::map<std::string, std::string> variables;           // From --env.
+    std::map<std::string, std::string> database_variables;  // Such as DATABASE_URL.
+    std::string directory;                                  // The working directory, absolute.
     bool real_time{false};
     sim::Duration spin_limit{10'000'000'000};
 };
@@ -32,7 +40,7 @@ struct ProgramRun {
     // Replays the run without the programs, in any Cluster. It outlives the folder. Null if the run
     // was interrupted, or the recording is incomplete.
     std::shared_ptr<kafka::Scenario const> recorded;
-    // In virtual time, these refused a connection because the run had no listener there.
+    // In virtual time, these refused a connection and no program or service ever listened there.
     std::set<std::uint16_t> unknown_ports;
 };
 

@@ -22,7 +22,10 @@ NodeId node_at(Place place) { return NodeId{static_cast<std::uint16_t>(place)}; 
 std::string kind_of_client(kafka::Workload const& workload)
 {
     if (auto const* const external = std::get_if<kafka::ExternalWorkload>(&workload.is))
-        return external->is_program ? "program" : "external";
+        return external->service      ? "service"
+               : external->http       ? "http"
+               : external->is_program ? "program"
+                                      : "external";
     return std::holds_alternative<kafka::ProducerWorkload>(workload.is) ? "producer"
            : std::holds_alternative<kafka::ReaderWorkload>(workload.is) ? "consumer"
                                                                         : "transformer";

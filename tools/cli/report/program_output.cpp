@@ -54,7 +54,8 @@ RecordedOutput record_program_output(RunToRecord const& run, RecordedRun const& 
     kafka::Cluster cluster(run.scenario, run.seed);
     cluster.listen_to_programs([&](kafka::ProgramEvent const& event) {
         bool const is_stderr = event.kind == kafka::ProgramEvent::Kind::stderr_line;
-        if (is_stderr || event.kind == kafka::ProgramEvent::Kind::stdout_line)
+        if (is_stderr || event.kind == kafka::ProgramEvent::Kind::stdout_line ||
+            event.kind == kafka::ProgramEvent::Kind::http_call)
             nearest.offer(cli::weighted_distance(times, event.time, event.time), printed++,
                           {event.time, cluster.clients()[event.client].value, is_stderr,
                            cli::abbreviated_line(event.text)});

@@ -36,8 +36,8 @@ std::uint64_t count_identified_items(FlowReview& review, ItemStream const& strea
             review.findings.notice("flow-tombstones", stream.endpoint().topic,
                                    review.place(item) + " is a tombstone, and has no ID to check");
     }
-    if (&stream == &review.output)
-        review.unreadable_outputs = unreadable.size();
+    if (&stream != &review.input)
+        review.unreadable_outputs += unreadable.size();
     if (!unreadable.empty())
         review.set_inconclusive(fmt::format(
             "finds no ID at `{}` in {} of {} records: {} has {}; set \"id\" to a location that "
@@ -60,7 +60,7 @@ void check_flow_inputs(FlowReview& review)
         FlowItem const* const first = input.first_committed(item.id);
         if (first != nullptr && first != &item && item.is_committed())
             repeated.push_back(&item);
-        else if (first == nullptr && !item.id.empty() && item.permits_output())
+        else if (first == nullptr && !item.id.empty() && item.is_record() && item.permits_output())
             lost.push_back(&item);
     }
     review.notice("flow-inputs-repeated",
@@ -82,6 +82,13 @@ void review_flow(FlowReview& review)
         return review.set_inconclusive(
             fmt::format("has reached the limit of {} items; shorten the run or lower the rate",
                         ItemStream::max_items));
+    std::vector<ItemStream const*> streams = review.sources;
+    streams.insert(streams.end(), {&review.output, review.dead_letters});
+    for (ItemStream const* const stream : streams)
+        if (stream != nullptr && !stream->query_problem().empty())
+            return review.set_inconclusive(stream->query_problem());
+    if (review.dead_letters != nullptr)
+        count_identified_items(review, *review.dead_letters);
     review.totals.inputs = count_identified_items(review, review.input);
     review.totals.outputs = count_identified_items(review, review.output);
     check_flow_inputs(review);
@@ -98,8 +105,10 @@ void review_flow(FlowReview& review)
 
 }  // namespace
 
-FlowChecker::FlowChecker(Application const& application) : drain_(application.drain)
+FlowChecker::FlowChecker(Application const& application, bool has_services)
+    : drain_(application.drain)
 {
+    programs_.has_services = has_services;
     auto const stream_of = [&](FlowEndpoint const& endpoint) {
         for (std::size_t i = 0; i < streams_.size(); ++i)
             if (streams_[i].endpoint() == endpoint)
@@ -107,8 +116,13 @@ FlowChecker::FlowChecker(Application const& application) : drain_(application.dr
         streams_.emplace_back(endpoint);
         return streams_.size() - 1;
     };
-    for (Flow const& flow : application.flows)
+    for (Flow const& flow : application.flows) {
         flows_.push_back({flow, stream_of(flow.input), stream_of(flow.output)});
+        if (flow.dead_letter)
+            flows_.back().dead_letters = stream_of(*flow.dead_letter);
+    }
+    for (FlowEndpoint const& query : application.queries())
+        query_streams_.push_back(stream_of(query));
 }
 
 void FlowChecker::see(Context const& context, Observation const& observation)
@@ -149,8 +163,21 @@ void FlowChecker::on_response(Context const& context, Message const& request,
 void FlowChecker::on_program_line(Context const& context, std::string_view line)
 {
     for (ItemStream& stream : streams_)
-        if (!stream.is_topic())
+        if (stream.is(FlowEndpoint::Kind::line))
             stream.on_line(context, line);
+}
+
+void FlowChecker::on_http_call(HttpCall const& call)
+{
+    for (ItemStream& stream : streams_)
+        stream.on_call(call);
+}
+
+void FlowChecker::on_query_result(Context const& context, std::uint32_t query, std::int32_t status,
+                                  std::string_view output)
+{
+    streams_[query_streams_.at(query)].on_query_result(context, programs_.drain_start, status,
+                                                       output);
 }
 
 void FlowChecker::on_drain(Context const& context) { programs_.drain_start = context.now; }
@@ -172,14 +199,17 @@ FlowItem const* FlowChecker::oldest_waiting_input(TrackedFlow const& tracked) co
 {
     ItemStream const& input = streams_[tracked.input];
     ItemStream const& output = streams_[tracked.output];
-    std::uint64_t const elections = input.elections() + output.elections();
+    ItemStream const& dead_letters = streams_[tracked.dead_letters.value_or(tracked.output)];
+    std::uint64_t const elections =
+        input.elections() + output.elections() + dead_letters.elections();
     if (std::exchange(tracked.elections, elections) != elections)
         tracked.settled_inputs = 0;
     for (; tracked.settled_inputs < input.items().size(); ++tracked.settled_inputs) {
         FlowItem const& item = input.items()[tracked.settled_inputs];
         if (!item.id.empty() && item.state != FlowItem::State::aborted &&
             item.state != FlowItem::State::lost && !item.was_compacted &&
-            output.first_committed(item.id) == nullptr)
+            output.first_committed(item.id) == nullptr &&
+            dead_letters.first_committed(item.id) == nullptr)
             return &item;
     }
     return nullptr;
@@ -188,16 +218,21 @@ FlowItem const* FlowChecker::oldest_waiting_input(TrackedFlow const& tracked) co
 bool FlowChecker::has_caught_up(TrackedFlow const& tracked, sim::Instant now) const
 {
     ItemStream const& input = streams_[tracked.input];
-    if (tracked.flow.delivery == Flow::Delivery::at_most_once || input.items().empty())
+    if (tracked.flow.delivery == Flow::Delivery::at_most_once)
+        return true;
+    if (input.is_query() && input.last_query() + flow_source_pause <= now)
+        return false;  // There may be newer rows.
+    if (input.items().empty())
         return true;
     FlowItem const* const waiting = oldest_waiting_input(tracked);
     FlowItem const& newest = input.items().back();
-    if (newest.written.time + flow_source_pause <= now)
+    if (newest.is_call() || newest.written.time + flow_source_pause <= now)
         return waiting == nullptr;
     // Stopping a producer only when its buffer is empty would hide a missing flush.
     if (waiting == nullptr)
         return tracked.buffer_expected_until <= now;
-    if (waiting->is_line() && !programs_.consumers.contains(waiting->client) &&
+    if (waiting->is_line() && !programs_.has_services &&
+        !programs_.consumers.contains(waiting->client) &&
         waiting->written.time + flow_source_pause > now) {
         tracked.buffer_expected_until = now + flow_buffer_wait;
         return true;
@@ -215,17 +250,22 @@ bool FlowChecker::has_caught_up(sim::Instant now) const
 bool FlowChecker::has_stages() const
 {
     return std::any_of(flows_.begin(), flows_.end(), [&](TrackedFlow const& tracked) {
-        return !programs_.third_topic(tracked.flow).empty();
+        using enum FlowEndpoint::Kind;
+        return (tracked.flow.input.kind() == record || tracked.flow.input.kind() == line) &&
+               !programs_.third_topic(tracked.flow).empty();
     });
 }
 
 sim::Instant FlowChecker::last_output_line() const
 {
     sim::Instant last{};
-    for (TrackedFlow const& tracked : flows_)
-        if (ItemStream const& output = streams_[tracked.output];
-            streams_[tracked.input].is_topic() && !output.is_topic() && !output.items().empty())
+    for (TrackedFlow const& tracked : flows_) {
+        ItemStream const& input = streams_[tracked.input];
+        ItemStream const& output = streams_[tracked.output];
+        if (!input.is(FlowEndpoint::Kind::line) && !(input.is_topic() && output.is_topic()) &&
+            !output.items().empty())
             last = std::max(last, output.items().back().written.time);
+    }
     return last;
 }
 
@@ -236,6 +276,22 @@ std::set<std::string> FlowChecker::input_topics() const
         if (streams_[tracked.input].is_topic())
             topics.insert(tracked.flow.input.topic);
     return topics;
+}
+
+std::vector<ItemStream const*> FlowChecker::related_streams(TrackedFlow const& tracked) const
+{
+    auto const is_own = [&](std::size_t end) {
+        return end == tracked.input || end == tracked.output;
+    };
+    std::set<std::size_t> ends;
+    for (TrackedFlow const& other : flows_)
+        if (is_own(other.input) != is_own(other.output))
+            ends.insert(is_own(other.input) ? other.output : other.input);
+    std::vector<ItemStream const*> related;
+    related.reserve(ends.size());
+    for (std::size_t const end : ends)
+        related.push_back(&streams_[end]);
+    return related;
 }
 
 void FlowChecker::finish(Names const& names, Findings& findings) const
@@ -252,6 +308,8 @@ void FlowChecker::finish(Names const& names, Findings& findings) const
                           streams_[tracked.input],
                           streams_[tracked.output],
                           std::move(sources),
+                          tracked.dead_letters ? &streams_[*tracked.dead_letters] : nullptr,
+                          related_streams(tracked),
                           programs_,
                           names,
                           findings};

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -22,7 +23,7 @@ class FlowChecker {
 public:
     using Context = ObserverContext;
 
-    explicit FlowChecker(Application const& application);
+    FlowChecker(Application const& application, bool has_services);
 
     void see(Context const& context, Observation const& observation);
     // After the batch has been identified.
@@ -32,6 +33,9 @@ public:
     void on_program_started(Context const& context) { running_.insert(context.origin.client); }
     void on_program_ended(Context const& context) { running_.erase(context.origin.client); }
     void on_program_line(Context const& context, std::string_view line);
+    void on_http_call(HttpCall const& call);
+    void on_query_result(Context const& context, std::uint32_t query, std::int32_t status,
+                         std::string_view output);
     void on_drain(Context const& context);
     void on_drain_end(Context const& context);
 
@@ -40,7 +44,8 @@ public:
     // Every required output exists, except for the latest inputs of a source that keeps running.
     bool has_caught_up(sim::Instant now) const;
     bool has_stages() const;  // A flow has a ProgramActivity::third_topic().
-    // Of the flows whose input is a topic.
+    // The latest line or row for a record, or any output for a call or row. A consumer's requests
+    // do not show this progress.
     sim::Instant last_output_line() const;
     std::set<std::string> input_topics() const;
 
@@ -52,8 +57,9 @@ public:
 private:
     struct TrackedFlow {
         Flow flow;
-        std::size_t input{0};  // These two are indexes into streams_.
+        std::size_t input{0};  // These three are indexes into streams_.
         std::size_t output{0};
+        std::optional<std::size_t> dead_letters{};
         // The number of leading inputs that wait for nothing, valid until the next election.
         mutable std::size_t settled_inputs{0};
         mutable std::uint64_t elections{0};
@@ -61,10 +67,12 @@ private:
     };
 
     FlowItem const* oldest_waiting_input(TrackedFlow const& tracked) const;
+    std::vector<ItemStream const*> related_streams(TrackedFlow const& tracked) const;
     bool has_caught_up(TrackedFlow const& tracked, sim::Instant now) const;
 
     sim::Duration drain_;
     std::vector<ItemStream> streams_;
+    std::vector<std::size_t> query_streams_;  // As in Application::queries().
     std::vector<TrackedFlow> flows_;
     ProgramActivity programs_;
     std::set<std::uint32_t> running_;

@@ -1,4 +1,4 @@
-// One record or printed line at an end of a flow.
+// One record, printed line, HTTP call or row at an end of a flow.
 #pragma once
 
 #include <cstdint>
@@ -6,6 +6,7 @@
 #include <string>
 
 #include "model/check/history.h"
+#include "model/scenario/application.h"
 
 namespace odradek::kafka::wire {
 
@@ -13,16 +14,17 @@ struct FlowItem {
     enum class State : std::uint8_t {
         unreplicated,
         in_transaction,
-        committed,  // Retention and compaction do not change this. Every line is committed.
+        committed,  // Also every line, row and successful call. Retention does not change it.
         aborted,
-        lost,  // The current leader does not have it.
+        lost,  // The current leader does not have it, or the call has failed.
     };
 
+    FlowEndpoint::Kind kind{};
     std::string id;  // Empty if it could not be read.
     std::optional<std::string> key;
     check::Moment written;
     std::uint32_t client{0};  // The index of its process.
-    std::string sample{};     // Printable: a line, or a record without an ID.
+    std::string sample{};     // Printable: a line, a call's outcome, or a record without an ID.
     TopicPartition partition{metadata_topic};
     Offset offset{no_offset};
     State state{State::lost};
@@ -32,7 +34,10 @@ struct FlowItem {
     sim::Instant readable{sim::Instant::never()};  // When the last stable offset first passed it.
     sim::Instant removed{sim::Instant::never()};   // From any replica, by deletion or compaction.
 
-    bool is_line() const { return offset == no_offset; }
+    bool is_record() const { return kind == FlowEndpoint::Kind::record; }
+    bool is_line() const { return kind == FlowEndpoint::Kind::line; }
+    bool is_call() const { return kind == FlowEndpoint::Kind::call; }
+    bool is_row() const { return kind == FlowEndpoint::Kind::row; }
     bool is_committed() const { return state == State::committed; }
     // A correct consumer may have processed it, even if Kafka has lost it since.
     bool permits_output() const

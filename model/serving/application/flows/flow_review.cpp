@@ -11,6 +11,16 @@ namespace odradek::kafka::wire {
 std::string flow_time_text(sim::Instant time) { return check::to_ms(time - sim::Instant{}); }
 std::string flow_id_text(std::string const& id) { return printable_line(id, 64); }
 
+check::Moment FlowReview::moment(FlowItem const& item) const
+{
+    std::vector<ItemStream const*> streams{&input, &output};
+    streams.insert(streams.end(), related.begin(), related.end());
+    for (ItemStream const* const stream : streams)
+        if (item.is_row() && !stream->is_query() && stream->by_id().contains(item.id))
+            return stream->with_id(item.id).front()->written;
+    return item.written;
+}
+
 std::string FlowReview::name(FlowItem const& item) const
 {
     return flow_id_text(flow.name) + " " + flow_id_text(item.id);
@@ -18,6 +28,10 @@ std::string FlowReview::name(FlowItem const& item) const
 
 std::string FlowReview::place(FlowItem const& item) const
 {
+    if (item.is_row())
+        return "a row";
+    if (item.is_call())
+        return "an HTTP call";
     return item.is_line()
                ? fmt::format("the line `{}`", item.sample)
                : fmt::format("{} offset {}", names.partition(item.partition), item.offset.value);
@@ -25,6 +39,8 @@ std::string FlowReview::place(FlowItem const& item) const
 
 std::string FlowReview::origin(FlowItem const& item) const
 {
+    if (item.is_row())
+        return place(item);
     return fmt::format("{} at {} ({})", place(item), flow_time_text(item.written.time),
                        names.client(item.client));
 }

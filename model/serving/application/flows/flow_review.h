@@ -17,6 +17,8 @@ struct FlowReview {
     ItemStream const& input;
     ItemStream const& output;
     std::vector<ItemStream const*> sources;  // The distinct inputs of all flows with this output.
+    ItemStream const* dead_letters;          // Or null.
+    std::vector<ItemStream const*> related;  // The other ends of the flows that share one of ours.
     ProgramActivity const& programs;
     Names const& names;
     Findings& findings;
@@ -24,6 +26,8 @@ struct FlowReview {
     std::uint64_t unreadable_outputs{0};  // Committed, but without an ID.
     std::string inconclusive_reason{};
 
+    // A row is seen late, so this prefers that of another item with its ID.
+    check::Moment moment(FlowItem const& item) const;
     std::string name(FlowItem const& item) const;    // "order 412"
     std::string place(FlowItem const& item) const;   // "orders-1 offset 137", "the line `...`"
     std::string origin(FlowItem const& item) const;  // The place, the time and the writer.

@@ -98,6 +98,7 @@ std::vector<RecordInFile> producer_records(RecordBatch const& batch)
     for (std::int32_t place = 0; place < batch.record_count; ++place) {
         RecordInFile& record = records.emplace_back();
         record.offset = batch.offset(place).value;
+        record.timestamp = batch.timestamp_ms(place);
         if (batch.key(place))
             record.key = batch.key_text(place);
         if (!batch.tombstone(place))

@@ -1,5 +1,7 @@
 #include "model/serving/application/flows/item_stream.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "model/base/messages/fetch.h"
@@ -26,12 +28,100 @@ std::string bounded_identifier(std::string const& text)
     return text.substr(0, kept) + digest.text();
 }
 
+constexpr std::string_view response_location = "response:";
+
 }  // namespace
+
+ItemStream::ItemStream(FlowEndpoint const& endpoint)
+    : endpoint_(endpoint),
+      location_(endpoint.id.starts_with(response_location)
+                    ? "json:" + endpoint.id.substr(response_location.size())
+                    : endpoint.id),
+      pattern_(endpoint.line)
+{
+    for (auto const& [location, values] : endpoint.filter)
+        filter_.emplace_back(location, values);
+    if (is_query())
+        query_problem_ = "has no result of its query";
+}
+
+bool ItemStream::passes_filter(RecordInFile const& record)
+{
+    bool const passes = std::ranges::all_of(filter_, [&](auto const& condition) {
+        return std::ranges::count(condition.second, condition.first.read(record)) != 0;
+    });
+    if (!passes && filtered_sample_.empty())
+        filtered_sample_ = record_sample(record);
+    return passes;
+}
+
+void ItemStream::on_call(HttpCall const& call)
+{
+    bool const reads_response = endpoint_.id.starts_with(response_location);
+    if (call.workload != endpoint_.http || !passes_filter(call.request) ||
+        (reads_response && !call.has_succeeded()))
+        return;
+    RecordInFile const source =
+        reads_response ? RecordInFile{.value = call.response} : call.request;
+    std::string const id = location_.read(source);
+    add({.id = id,
+         .written = call.at,
+         .client = *call.server,
+         .sample = id.empty() ? record_sample(source) : call.outcome,
+         .state = call.has_succeeded() ? FlowItem::State::committed : FlowItem::State::lost,
+         .readable = call.at.time});
+}
+
+void ItemStream::on_query_result(ObserverContext const& context, sim::Instant drain_start,
+                                 std::int32_t status, std::string_view output)
+{
+    query_problem_.clear();
+    if (status != 0) {
+        query_problem_ = fmt::format("cannot read its rows: the query {}: {}",
+                                     exit_status_text(status), printable_line(output, 1000));
+        return;
+    }
+    check::Moment const seen{last_query_ ? context.now : std::min(drain_start, context.now),
+                             context.event};
+    last_query_ = context.now;
+    std::vector<FlowItem> rows;
+    while (!output.empty()) {
+        std::string_view row = output.substr(0, output.find('\n'));
+        output.remove_prefix(std::min(row.size() + 1, output.size()));
+        row.remove_prefix(std::min(row.find_first_not_of(' '), row.size()));
+        row = row.substr(0, row.find_last_not_of(" \r") + 1);
+        if (row.empty())
+            continue;
+        std::string const id{row.substr(0, row.find('\t'))};
+        FlowItem const* const earlier = first_committed(bounded_identifier(id));
+        check::Moment const written = earlier != nullptr ? earlier->written : seen;
+        rows.push_back({.id = id,
+                        .written = written,
+                        .sample = id.empty() ? "an empty first column" : "",
+                        .state = FlowItem::State::committed,
+                        .readable = written.time});
+    }
+    std::ranges::stable_sort(rows, {}, [](FlowItem const& row) { return row.written.time; });
+    items_.clear();
+    by_id_.clear();
+    ++elections_;
+    for (FlowItem& row : rows)
+        add(std::move(row));
+}
+
+std::string ItemStream::query_name() const
+{
+    return endpoint_.service.empty()
+               ? fmt::format("the output of `{}`",
+                             printable_line(endpoint_.command, line_sample_bytes))
+               : endpoint_.service;
+}
 
 void ItemStream::add(FlowItem item)
 {
     if (is_full())
         return;
+    item.kind = endpoint_.kind();
     item.id = bounded_identifier(item.id);
     if (item.key)
         item.key = bounded_identifier(*item.key);
@@ -63,6 +153,8 @@ void ItemStream::on_appended(ObserverContext const& context, RecordsAppended con
     std::size_t const first = items_.size();
     if (batch.from_producer() && !batch.control)
         for (RecordInFile const& record : producer_records(batch)) {
+            if (!passes_filter(record))
+                continue;
             std::string const id = location_.read(record);
             add({.id = id,
                  .key = record.key,
@@ -115,7 +207,8 @@ void ItemStream::on_sent(ObserverContext const& context, RecordBatch const& batc
     Send const send{{context.now, context.event}, context.origin.client};
     if (sends_.insert_or_assign(identity, send).second)
         for (RecordInFile const& record : producer_records(*batch.stamped(Offset{0}, Epoch{0})))
-            sent_ids_[bounded_identifier(location_.read(record))] = identity;
+            if (passes_filter(record))
+                sent_ids_[bounded_identifier(location_.read(record))] = identity;
 }
 
 void ItemStream::on_response(ObserverContext const& context, Message const& request,
@@ -169,6 +262,16 @@ ItemStream::Send const* ItemStream::last_send(std::string const& id) const
 
 std::string ItemStream::why_empty() const
 {
+    if (is_query())
+        return "the query returned no rows";
+    if (items_.empty() && !filtered_sample_.empty())
+        return "nothing passed the filter; compare it with the first item, which has " +
+               filtered_sample_;
+    if (is(FlowEndpoint::Kind::call))
+        return items_.empty() ? endpoint_.http + " made no successful call"
+                              : fmt::format("no call has an ID at `{}`; the first one has {}",
+                                            printable_line(endpoint_.id, line_sample_bytes),
+                                            items_.front().sample);
     if (!is_topic() && unmatched_line_.empty())
         return "the programs printed nothing; they must flush their output after each line";
     if (!is_topic())

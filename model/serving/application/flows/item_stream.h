@@ -1,4 +1,4 @@
-// Collects the items at one end of a flow: the records of a topic, or the lines with a pattern.
+// Collects the items at one end of a flow: records, printed lines, HTTP calls or rows.
 #pragma once
 
 #include <map>
@@ -10,6 +10,7 @@
 #include "model/base/process/message.h"
 #include "model/check/replication/ledger.h"
 #include "model/scenario/application.h"
+#include "model/serving/application/flows/http_call.h"
 #include "model/serving/application/flows/id_location.h"
 #include "model/serving/application/flows/line_pattern.h"
 #include "model/serving/application/flows/partition_history.h"
@@ -28,32 +29,41 @@ public:
         std::optional<Error> response{};
     };
 
-    explicit ItemStream(FlowEndpoint const& endpoint)
-        : endpoint_(endpoint), location_(endpoint.id), pattern_(endpoint.line)
-    {
-    }
+    explicit ItemStream(FlowEndpoint const& endpoint);
 
     void see(ObserverContext const& context, Observation const& observation);
     void on_line(ObserverContext const& context, std::string_view line);
+    void on_call(HttpCall const& call);
+    // Replaces the rows. Each counts as written when it was first seen, and those of the first
+    // result at `drain_start`.
+    void on_query_result(ObserverContext const& context, sim::Instant drain_start,
+                         std::int32_t status, std::string_view output);
     void on_sent(ObserverContext const& context, RecordBatch const& batch);
     void on_response(ObserverContext const& context, Message const& request,
                      Message const& response);
 
     FlowEndpoint const& endpoint() const { return endpoint_; }
-    bool is_topic() const { return endpoint_.line.empty(); }
+    bool is(FlowEndpoint::Kind kind) const { return endpoint_.kind() == kind; }
+    bool is_topic() const { return is(FlowEndpoint::Kind::record); }
+    bool is_query() const { return is(FlowEndpoint::Kind::row); }
+    std::string query_name() const;  // "db", or "the output of `COMMAND`"
+    sim::Instant last_query() const { return last_query_.value_or(sim::Instant{}); }
+    // Not empty if the query has not run, or its last run failed.
+    std::string const& query_problem() const { return query_problem_; }
     std::vector<FlowItem> const& items() const { return items_; }  // In the order of writing.
     std::map<std::string, std::vector<std::size_t>> const& by_id() const { return by_id_; }
     std::vector<FlowItem const*> with_id(std::string const& id) const;
     FlowItem const* first_committed(std::string const& id) const;  // Or null.
     Send const* last_send(std::string const& id) const;            // Or null.
     bool is_full() const { return items_.size() >= max_items; }
-    // Only an election can undo a commit, an abort or a loss.
+    // Only an election can undo a commit, an abort or a loss. A query result counts as one.
     std::uint64_t elections() const { return elections_; }
     // The likely reason why no item has an ID.
     std::string why_empty() const;
 
 private:
     void add(FlowItem item);
+    bool passes_filter(RecordInFile const& record);
     void on_appended(ObserverContext const& context, RecordsAppended const& appended);
     // Null unless the observation has this type and concerns this topic.
     template <class Event>
@@ -66,6 +76,7 @@ private:
     FlowEndpoint endpoint_;
     IdLocation location_;
     LinePattern pattern_;
+    std::vector<std::pair<IdLocation, std::vector<std::string>>> filter_;
     std::vector<FlowItem> items_;
     std::map<std::string, std::vector<std::size_t>> by_id_;
     std::set<TopicId> topics_;  // Several, if the topic was created again.
@@ -74,6 +85,9 @@ private:
     std::map<std::string, check::BatchIdentity> sent_ids_;
     std::map<check::BatchIdentity, Send> sends_;
     std::string unmatched_line_;
+    std::string filtered_sample_;
+    std::string query_problem_;
+    std::optional<sim::Instant> last_query_;  // That succeeded.
 };
 
 }  // namespace odradek::kafka::wire

@@ -13,7 +13,15 @@ namespace {
 // Longer than the default session timeout and the rebalance that follows it.
 constexpr sim::Duration flow_stall_time{60'000'000'000};
 
-enum class InputFate : std::uint8_t { missing, compacted, deleted, late, unreadable, behind };
+enum class InputFate : std::uint8_t {
+    missing,
+    compacted,
+    deleted,
+    late,
+    unreadable,
+    behind,
+    dead_letter,
+};
 
 // Decides why an input has no output.
 class InputClassifier {
@@ -55,6 +63,7 @@ public:
             return input.was_compacted ? InputFate::compacted : InputFate::deleted;
         // Nothing would deliver these inputs again, so they are due even during the shutdown.
         bool const is_own_promise = input.is_line() && !crosses_instances_ &&
+                                    !programs.has_services && !review_.output.is_query() &&
                                     !programs.consumers.contains(input.client) &&
                                     programs.third_topic(review_.flow, input.client).empty();
         if (is_own_promise || (is_passed && !may_follow_commit_))
@@ -80,6 +89,8 @@ private:
 check::Proof describe_absent_output(FlowReview const& review, std::string const& id)
 {
     using State = FlowItem::State;
+    if (review.output.is_query())
+        return {{}, fmt::format("{} has no row with this ID", review.output.query_name())};
     if (!review.output.is_topic())
         return {{},
                 fmt::format("no program printed `{}` with this ID",
@@ -112,9 +123,32 @@ check::Proof describe_absent_output(FlowReview const& review, std::string const&
                         flow_time_text(send->at.time), review.names.client(send->client))};
 }
 
+// "got HTTP 201 at 3.200 s (app[0]) and is in db", from the calls and rows with this ID.
+std::string describe_call_and_rows(FlowReview const& review, std::string const& id)
+{
+    std::vector<ItemStream const*> streams = review.related;
+    streams.insert(streams.begin(), &review.input);
+    std::string call;
+    std::string rows;
+    for (ItemStream const* const stream : streams) {
+        if (!stream->by_id().contains(id))
+            continue;
+        FlowItem const* const committed = stream->first_committed(id);
+        FlowItem const& item = committed != nullptr ? *committed : *stream->with_id(id).front();
+        if (item.is_call() && call.empty())
+            call = fmt::format("{} at {} ({})", item.sample, flow_time_text(item.written.time),
+                               review.names.client(item.client));
+        else if (item.is_row() && rows.empty())
+            rows = "is in " + stream->query_name();
+    }
+    return call + (call.empty() || rows.empty() ? "" : " and ") + rows;
+}
+
 // The first clause of the message, and the last thing that happened to the input.
 check::Proof describe_unanswered_input(FlowReview const& review, FlowItem const& input)
 {
+    if (input.is_call() || input.is_row())
+        return {review.moment(input), describe_call_and_rows(review, input.id)};
     std::string const verb = review.output_verb();
     if (auto const* const commit = review.programs.commits.passing(input).commit)
         return {
@@ -143,13 +177,12 @@ std::string missing_output_hint(FlowReview const& review, FlowReview::Items cons
     constexpr std::uint64_t inputs_per_filtered_input = 5;
     if (!inputs.front()->was_fetched)
         return "; hint: no program fetched it, so check auto.offset.reset and any seek";
-    std::string const remedy = "print a line for every handled input, and use it as the output";
     if (std::string const topic = review.programs.third_topic(review.flow); !topic.empty())
         return fmt::format("; hint: if inputs wait in {}, increase application.drain; if it is a "
-                           "dead-letter topic, {}",
-                           flow_id_text(topic), remedy);
+                           "dead-letter topic, declare it as the flow's \"deadLetter\"",
+                           flow_id_text(topic));
     if (inputs.size() * inputs_per_filtered_input >= review.totals.inputs)
-        return "; hint: if the program filters on purpose, " + remedy;
+        return "; hint: if the program filters on purpose, give the flow's input a \"filter\"";
     return {};
 }
 
@@ -162,13 +195,13 @@ void report_missing_outputs(FlowReview& review, FlowReview::Items const& inputs)
     check::Violation violation =
         review.violation(inputs, output.at.time != sim::Instant{} ? output.at : input.at,
                          fmt::format("{} {}, {} {}", review.name(first), input.what,
-                                     is_passed || first.is_line() ? "but" : "and", output.what));
+                                     is_passed || !first.is_record() ? "but" : "and", output.what));
     if (is_passed && output.at.time == sim::Instant{} && review.mismatch_hint().empty())
         violation.what += missing_output_hint(review, inputs);
     if (review.unreadable_outputs != 0)
         violation.what += fmt::format("; outputs without an ID can explain at most {} of them",
                                       review.unreadable_outputs);
-    if (!first.is_line())
+    if (first.is_record())
         violation.missing.push_back(
             {review.name(first), first.offset,
              first.key ? std::optional{flow_id_text(*first.key)} : std::nullopt});
@@ -188,13 +221,18 @@ void check_missing_outputs(FlowReview& review)
         if (!input.is_committed() || input.id.empty() ||
             review.output.first_committed(input.id) != nullptr)
             continue;
-        if (InputFate const fate = classifier.fate_of(input); listed.emplace(fate, input.id).second)
+        bool const is_dead = review.dead_letters != nullptr &&
+                             review.dead_letters->first_committed(input.id) != nullptr;
+        if (InputFate const fate = is_dead ? InputFate::dead_letter : classifier.fate_of(input);
+            listed.emplace(fate, input.id).second)
             inputs[fate].push_back(&input);
     }
     // Any of these may be the output of any input. The flow is inconclusive already.
     if (inputs[InputFate::missing].size() <= review.unreadable_outputs)
         inputs[InputFate::missing].clear();
     review.totals.missing = inputs[InputFate::missing].size();
+    review.notice("flow-dead-letters", "inputs have a dead letter instead of an output",
+                  inputs[InputFate::dead_letter]);
     if (review.flow.delivery == Flow::Delivery::at_most_once)
         return review.notice("flow-inputs-dropped",
                              "inputs have no output, which at-most-once allows",

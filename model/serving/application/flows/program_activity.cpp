@@ -42,7 +42,7 @@ void GroupCommits::see(ObserverContext const& context, Observation const& observ
 GroupCommits::Passing GroupCommits::passing(FlowItem const& record) const
 {
     auto const groups = positions_.find(record.partition.topic);
-    if (record.is_line() || groups == positions_.end())
+    if (!record.is_record() || groups == positions_.end())
         return {};
     Commit const* last = nullptr;
     std::size_t passed = 0;
@@ -65,6 +65,7 @@ std::string ProgramActivity::third_topic(Flow const& flow,
 {
     for (auto const& [topic, instances] : writers)
         if (topic != flow.input.topic && topic != flow.output.topic &&
+            (!flow.dead_letter || topic != flow.dead_letter->topic) &&
             (!writer || instances.contains(*writer)))
             return topic;
     return {};

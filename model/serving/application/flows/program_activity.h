@@ -49,6 +49,7 @@ struct ProgramActivity {
     sim::Instant drain_start{sim::Instant::never()};
     sim::Instant drain_end{sim::Instant::never()};  // Never, if the run was cut short.
     bool were_stopped{false};                       // Otherwise they had all exited by then.
+    bool has_services{false};  // They may keep an input beyond the life of an instance.
 
     // A topic outside the flow that this instance (or any) writes, or an empty string. An item may
     // be waiting there for a later stage, or in a changelog.

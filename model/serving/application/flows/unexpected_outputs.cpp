@@ -72,12 +72,21 @@ void check_duplicated_outputs(FlowReview& review)
     FlowReview::Items const outputs = committed_outputs(review, first.id);
     std::size_t const inputs = permitted_outputs(review, first.id);
     std::string const verb = review.output_verb();
-    std::string const what = fmt::format(
-        "{} was {} {}{}: {}, and again {}{}", review.name(first), verb.empty() ? "output" : verb,
-        outputs.size() == 2 ? "twice" : fmt::format("{} times", outputs.size()),
-        inputs > 1 ? fmt::format(" for {} inputs", inputs) : "", review.origin(*outputs.front()),
-        review.origin(first), dirty_read_clause(review, first.id));
-    review.report(law("output-duplicated"), review.violation(excess, first.written, what));
+    std::string const times =
+        (outputs.size() == 2 ? "twice" : fmt::format("{} times", outputs.size())) +
+        (inputs > 1 ? fmt::format(" for {} inputs", inputs) : "");
+    std::string what =
+        first.is_row()
+            ? fmt::format("{} is in {} {}", review.name(first), review.output.query_name(), times)
+            : fmt::format("{} was {} {}: {}, and again {}", review.name(first),
+                          verb.empty() ? "output" : verb, times, review.origin(*outputs.front()),
+                          review.origin(first));
+    if (FlowItem const* const input = review.input.first_committed(first.id);
+        input != nullptr && first.is_row() && !input->is_row())
+        what += ": its input is " + review.origin(*input);
+    review.report(
+        law("output-duplicated"),
+        review.violation(excess, review.moment(first), what + dirty_read_clause(review, first.id)));
 }
 
 void check_output_order(FlowReview& review)
@@ -136,7 +145,9 @@ void check_outputs_without_input(FlowReview& review)
     sort_as_written(unmatched);
     auto const may_lack_inputs = [](ItemStream const* source) {
         // A correct program can be killed between a write and the line that confirms it.
-        return !source->is_topic() ||
+        // The same holds for an ID in an HTTP response.
+        return source->is(FlowEndpoint::Kind::line) ||
+               source->endpoint().id.starts_with("response:") ||
                std::any_of(source->items().begin(), source->items().end(), [](auto const& item) {
                    return item.id.empty() && item.is_committed() && !item.is_tombstone;
                });
@@ -148,10 +159,16 @@ void check_outputs_without_input(FlowReview& review)
     if (unmatched.empty())
         return;
     FlowItem const& first = *unmatched.front();
+    FlowEndpoint const& input = review.flow.input;
     std::string const what = fmt::format(
-        "{} has an output but no input: {} matches no committed record of {}{}", review.name(first),
-        review.origin(first), review.flow.input.topic, dirty_read_clause(review, first.id));
-    review.report(law("output-without-input"), review.violation(unmatched, first.written, what));
+        "{} has an output but no input: {} matches no {}{}{}", review.name(first),
+        first.is_row() ? "its row in " + review.output.query_name() : review.origin(first),
+        review.input.is_query() ? "row in " + review.input.query_name()
+        : input.http.empty()    ? "committed record of " + input.topic
+                                : "call of " + input.http,
+        input.filter.empty() ? "" : " that passes the filter", dirty_read_clause(review, first.id));
+    review.report(law("output-without-input"),
+                  review.violation(unmatched, review.moment(first), what));
 }
 
 }  // namespace odradek::kafka::wire

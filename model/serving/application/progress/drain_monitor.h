@@ -16,7 +16,7 @@ namespace odradek::kafka::wire {
 // The state of the declared flows.
 struct ExpectedOutputs {
     enum class State : std::uint8_t { undeclared, complete, missing } state{};
-    sim::Instant last_line{};  // That is the output of a flow.
+    sim::Instant last_line{};  // See FlowChecker::last_output_line().
     std::set<std::string> input_topics{};
     bool has_stages{false};  // A committed input may be waiting in another topic.
 };

@@ -1,1 +1,7 @@
-sources += files('cpu_limit.cpp', 'program_executor.cpp', 'rerun_difference.cpp', 'test.cpp')
+sources += files(
+  'cpu_limit.cpp',
+  'program_executor.cpp',
+  'rerun_difference.cpp',
+  'starter_scenario.cpp',
+  'test.cpp',
+)

@@ -19,8 +19,8 @@ using RecordedInput = std::optional<kafka::ExternalInput>;
 bool is_same_input(kafka::ExternalInput const& a, kafka::ExternalInput const& b)
 {
     // The check command runs in real time, so its output may differ.
-    return std::tie(a.kind, a.time, a.connection, a.client, a.broker, a.status) ==
-               std::tie(b.kind, b.time, b.connection, b.client, b.broker, b.status) &&
+    return std::tie(a.kind, a.time, a.connection, a.client, a.broker, a.status, a.port) ==
+               std::tie(b.kind, b.time, b.connection, b.client, b.broker, b.status, b.port) &&
            (a.bytes == b.bytes || a.kind == kafka::ExternalInput::Kind::check_result);
 }
 
@@ -45,7 +45,15 @@ std::string describe_recorded_input(RecordedInput const& input, std::size_t posi
         text = "sent a request with " + input_excerpt(input->bytes, position);
     else if (input->kind == Kind::open)
         text = fmt::format("connected to broker {}", input->broker.value);
-    else if (input->kind == Kind::close)
+    else if (input->kind == Kind::stream_data)
+        text = "sent another program " + input_excerpt(input->bytes, position);
+    else if (input->kind == Kind::stream_open || input->kind == Kind::listening)
+        text = fmt::format("{} port {}",
+                           input->kind == Kind::listening ? "listened on" : "connected to",
+                           input->port);
+    else if (input->kind == Kind::query_result)
+        text = "had a query that returned " + input_excerpt(input->bytes, position);
+    else if (input->kind == Kind::close || input->is_of_stream())
         text = "closed a connection";
     else if (input->kind == Kind::program_exit)
         text = "had a program that " + kafka::wire::exit_status_text(input->status);

@@ -7,9 +7,12 @@
 #include <fmt/format.h>
 
 #include "tools/cli/commands/test/program_executor.h"
+#include "tools/cli/commands/test/starter_scenario.h"
+#include "tools/cli/host/signals.h"
 #include "tools/cli/host/supervisor/supervisor.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/programs/services/service_setup.h"
 #include "tools/cli/report/campaign/command.h"
 #include "tools/cli/report/campaign/output.h"
 #include "tools/cli/runner/campaign/folder.h"
@@ -69,9 +72,29 @@ SweepArguments complete_test_arguments(SweepArguments arguments)
     return arguments;
 }
 
+ProgramChoice prepare_programs(SweepArguments const& arguments, kafka::Scenario const& scenario)
+{
+    ProgramChoice choice = choose_programs(arguments.programs, scenario, {});
+    if (arguments.plan_only)
+        return choice;
+    if (choice.settings.real_time && scenario.has_services()) {
+        if (arguments.jobs != "1")
+            throw usage_error("in real time, the services of parallel runs would share their ports",
+                              "omit --jobs");
+        if (!arguments.quiet)
+            fmt::print(stderr, "odradek: in real time, programs connect to services directly, so "
+                               "network faults do not affect those connections\n");
+    }
+    prepare_services(scenario, choice.settings);
+    return choice;
+}
+
 ExitCode test_programs(SweepArguments const& given)
 {
     read_output_options(given);
+    catch_interrupts();
+    if (given.files.empty() && given.check_determinism.empty() && !given.programs.command.empty())
+        return write_starter_scenario(given);
     SweepArguments const arguments = complete_test_arguments(given);
     SweepOptions const options = read_sweep_options(arguments);
     std::unique_ptr<Campaign> const campaign = read_or_refuse(arguments);
@@ -80,8 +103,7 @@ ExitCode test_programs(SweepArguments const& given)
     std::vector<ProgramChoice> choices;
     try {
         for (Campaign::Part const& part : campaign->parts())
-            choices.push_back(
-                choose_programs(arguments.programs, *campaign->variant_of(part).scenario, {}));
+            choices.push_back(prepare_programs(arguments, *campaign->variant_of(part).scenario));
     } catch (UserError const&) {
         if (!arguments.out.empty())
             note_refusal(arguments.out, campaign->command());
@@ -94,7 +116,8 @@ ExitCode test_programs(SweepArguments const& given)
 void test_options(Options& options, SweepArguments& a)
 {
     options.value("FILE", a.files, "FILE...",
-                  "Scenarios to run: files, folders, or built-in examples by name or folder.");
+                  "Scenarios to run: files, folders, or built-in examples by name or folder. "
+                  "Without one, run the command once and write a starter scenario.");
     add_run_selection(options, a);
     add_program_options(options, a.programs, a);
     options.value(
@@ -117,6 +140,7 @@ Verb test_verb()
 {
     return {test_options, test_programs,
             "Examples:\n"
+            "  odradek test -- python3 billing.py\n"
             "  odradek test chaos.json --seeds 1..50 -- python3 billing.py\n"
             "  odradek test chaos.json --instances 2 -- ./billing --brokers '{bootstrap}'\n"
             "  odradek test chaos.json --real-time --env DB_URL --check ./audit -- ./billing\n"

@@ -2,6 +2,8 @@
 
 #include <cerrno>
 #include <csignal>
+#include <filesystem>
+#include <fstream>
 #include <utility>
 #include <vector>
 
@@ -23,6 +25,24 @@ static std::vector<char*> null_terminated_pointers(std::vector<std::string>& str
     for (std::size_t i = 0; i < strings.size(); ++i)
         pointers[i] = strings[i].data();
     return pointers;
+}
+
+// PostgreSQL's processes leave their process group. Only Linux lists them.
+static void signal_descendants(pid_t parent, int number)
+{
+    std::error_code absent;
+    for (auto const& thread :
+         std::filesystem::directory_iterator("/proc/" + std::to_string(parent) + "/task", absent)) {
+        std::ifstream children(thread.path() / "children");
+        for (pid_t child = 0; children >> child;) {
+            // While a process is stopped, the IDs of its children cannot be reused.
+            if (number == SIGSTOP)
+                ::kill(child, number);
+            signal_descendants(child, number);
+            if (number == SIGCONT)
+                ::kill(child, number);
+        }
+    }
 }
 
 GuardedProcess::GuardedProcess(supervisor::Launch launch)
@@ -47,13 +67,16 @@ GuardedProcess::GuardedProcess(supervisor::Launch launch)
     control_ = keep_ends(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()));
     std::vector<char*> const arguments = null_terminated_pointers(launch.arguments);
     std::vector<char*> const environment = null_terminated_pointers(launch.environment);
+    std::optional<unsigned> user;
+    if (launch.is_unprivileged && ::geteuid() == 0)
+        user = supervisor::unprivileged_user_id;
     guardian_ = ::fork();
     if (guardian_ < 0)
         fail(errno);
     if (guardian_ == 0)
         guardian::run({launch.executable.c_str(), arguments.data(), environment.data(),
                        launch.directory.c_str(), guardian_ends[0].number(),
-                       guardian_ends[1].number(), guardian_ends[2].number()});
+                       guardian_ends[1].number(), guardian_ends[2].number(), user});
     guardian_ends.clear();
     if (int const error = receive_reply(); error > 0) {
         kill();
@@ -76,6 +99,8 @@ void GuardedProcess::signal(int number)
     auto const byte = static_cast<unsigned char>(number);
     if (!status_ && ::send(control_.number(), &byte, 1, MSG_NOSIGNAL) == 1)
         receive_reply();
+    if (!status_ && (number == SIGSTOP || number == SIGCONT))
+        signal_descendants(guardian_, number);
 }
 
 void GuardedProcess::kill()

@@ -21,7 +21,7 @@ public:
     GuardedProcess(GuardedProcess const&) = delete;
     GuardedProcess& operator=(GuardedProcess const&) = delete;
 
-    // SIGTERM goes to the first process, SIGSTOP and SIGCONT to its process group.
+    // SIGSTOP and SIGCONT go to all its processes, and other signals to the first process.
     void signal(int number);
     void kill();  // Waits for all its processes. Their output remains readable.
 

@@ -9,6 +9,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <grp.h>
 #include <poll.h>
 #include <sys/select.h>
 #include <sys/wait.h>
@@ -67,6 +68,9 @@ void arrange_guardian_descriptors(Plan const& plan)
 [[noreturn]] void execute_guarded_program(Plan const& plan, int failure_pipe)
 {
     ::setpgid(0, 0);
+    if (plan.user &&
+        (::setgroups(0, nullptr) != 0 || ::setgid(*plan.user) != 0 || ::setuid(*plan.user) != 0))
+        report_failed_start(failure_pipe);
 #ifdef __linux__
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
 #endif
@@ -111,7 +115,7 @@ pid_t peek_at_child(idtype_t type, pid_t id, int states = WEXITED)
 
 void signal_guarded_program(pid_t program, int number)
 {
-    ::kill(number == SIGTERM ? program : -program, number);
+    ::kill(number == SIGSTOP || number == SIGCONT ? -program : program, number);
     // Threads stop asynchronously. The wait is bounded, because one in vfork() cannot stop.
     for (int ms = 0;
          number == SIGSTOP && ms < 200 && peek_at_child(P_PID, program, WEXITED | WSTOPPED) == 0;

@@ -1,10 +1,11 @@
 // The parent process of a program that runs in real time. It kills the program and its descendants
 // when its control socket closes, which also happens if Odradek is killed.
 //
-// Each byte on that socket is a signal for the program: SIGTERM, SIGSTOP or SIGCONT.
+// Each byte on that socket is a signal for the program: SIGTERM, SIGINT, SIGSTOP or SIGCONT.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 namespace odradek::cli::guardian {
 
@@ -17,6 +18,7 @@ struct Plan {
     int standard_output;
     int standard_error;
     int control;
+    std::optional<unsigned> user;  // Also the group.
 };
 
 struct Reply {

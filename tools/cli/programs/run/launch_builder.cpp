@@ -35,12 +35,14 @@ bool is_inherited_in_virtual_time(std::string_view name)
     return std::find(names.begin(), names.end(), name) != names.end();
 }
 
-LaunchVariables inherited_variables()
+LaunchVariables inherited_variables(bool is_complete)
 {
     LaunchVariables variables;
     for (char** entry = environ; *entry != nullptr; ++entry) {
         std::string_view const text = *entry;
-        if (std::size_t const equals = text.find('='); equals != std::string_view::npos)
+        if (std::size_t const equals = text.find('=');
+            equals != std::string_view::npos &&
+            (is_complete || is_inherited_in_virtual_time(text.substr(0, equals))))
             variables.emplace(text.substr(0, equals), text.substr(equals + 1));
     }
     return variables;
@@ -128,16 +130,33 @@ void add_default_java_options(LaunchVariables& chosen, LaunchVariables defaults,
 }  // namespace
 
 LaunchBuilder::LaunchBuilder(ProgramSettings const& settings, std::uint64_t seed,
-                             std::string const& private_directory)
+                             std::string scratch, std::string log_directory)
     : settings_(settings),
       seed_(seed),
-      private_directory_(create_empty_directory(private_directory))
+      scratch_(std::move(scratch)),
+      private_directory_(create_empty_directory(scratch_ + "/private")),
+      log_directory_(std::move(log_directory))
 {
     create_empty_directory(data_directory());
+    create_empty_directory(topic_directory());
+    // A supervised script must see the same path in a run and in its rerun.
+    std::filesystem::create_directory_symlink(std::filesystem::path(log_directory_).parent_path(),
+                                              private_directory_ + "/run");
+}
+
+std::string LaunchBuilder::service_files(ProgramInstance const& instance) const
+{
+    return private_directory_ + "/services/" + instance.file_name();
+}
+
+int LaunchBuilder::stop_signal(ProgramInstance const& instance) const
+{
+    return settings_.commands.at(instance.workload).stop_signal;
 }
 
 supervisor::Launch LaunchBuilder::next_incarnation(ProgramInstance const& instance)
 {
+    ProgramSettings::Command command = settings_.commands.at(instance.workload);
     int const incarnation = starts_[instance.name()]++;
     std::string const temporary = "/tmp/" + instance.file_name();
     if (incarnation == 0)
@@ -152,27 +171,105 @@ supervisor::Launch LaunchBuilder::next_incarnation(ProgramInstance const& instan
                               {"PYTHONDONTWRITEBYTECODE", "1"},
                               {"PYTHONUNBUFFERED", "1"},
                               {"TMPDIR", root + temporary}};
-    for (auto const& variable : inherited_variables())
-        if (settings_.real_time || is_inherited_in_virtual_time(variable.first))
-            variables.insert(variable);
-    ProgramSettings::Command command = settings_.commands.at(instance.workload);
+    LaunchVariables placeholders{{"{bootstrap}", instance.bootstrap_servers},
+                                 {"{data}", variables.at("ODRADEK_DATA")},
+                                 {"{instance}", variables.at("ODRADEK_INSTANCE")}};
+    if (instance.port)
+        placeholders["{port}"] = variables["PORT"] = std::to_string(*instance.port);
+    // Databases refuse to run as root. In real time they really change their user.
+    bool const changes_user =
+        settings_.real_time && instance.service != nullptr && instance.service->is_database();
+    if (instance.service != nullptr) {
+        std::string const files = service_files(instance);
+        placeholders["{files}"] = root + files.substr(private_directory_.size());
+        if (incarnation == 0)
+            copy_service_files(command.files, create_empty_directory(files));
+        if (incarnation == 0 && changes_user)
+            hand_over_to_unprivileged_user(scratch_, files);
+    }
+    if (instance.service == nullptr || !instance.service->is_database())
+        variables.merge(LaunchVariables{settings_.database_variables});
+    variables.merge(inherited_variables(settings_.real_time));
     add_default_java_options(command.environment, variables, settings_);
-    return assemble_launch(command, variables,
-                           {{"{bootstrap}", instance.bootstrap_servers},
-                            {"{data}", variables.at("ODRADEK_DATA")},
-                            {"{instance}", variables.at("ODRADEK_INSTANCE")}},
-                           settings_.directory);
+    supervisor::Launch launch =
+        assemble_launch(command, variables, placeholders,
+                        changes_user ? service_files(instance) : settings_.directory);
+    launch.is_unprivileged = changes_user || (instance.service != nullptr && !settings_.real_time);
+    return launch;
 }
 
-supervisor::Launch LaunchBuilder::check(ProgramSettings::Command const& command,
-                                        std::string const& log_directory) const
+// No service runs yet, so their addresses could only lead to a server outside the run.
+supervisor::Launch LaunchBuilder::setup() const { return script(*settings_.setup, false, {}); }
+
+supervisor::Launch LaunchBuilder::check(bool is_supervised) const
 {
-    LaunchVariables variables{{"ODRADEK_DATA", data_directory()},
-                              {"ODRADEK_LOGS", log_directory},
-                              {"ODRADEK_SEED", std::to_string(seed_)}};
-    variables.merge(inherited_variables());
-    return assemble_launch(command, std::move(variables), {{"{data}", data_directory()}},
-                           settings_.directory);
+    return script(*settings_.check, is_supervised, settings_.database_variables);
+}
+
+supervisor::Launch LaunchBuilder::query(std::uint32_t index) const
+{
+    return script(settings_.queries.at(index), !settings_.real_time, settings_.database_variables);
+}
+
+supervisor::Launch LaunchBuilder::script(ProgramSettings::Command const& command,
+                                         bool is_supervised, LaunchVariables variables) const
+{
+    std::string const root =
+        is_supervised ? std::string{supervisor::private_mount} : private_directory_;
+    variables.insert({{"ODRADEK_DATA", root + "/data"},
+                      {"ODRADEK_LOGS", is_supervised ? root + "/run/programs" : log_directory_},
+                      {"ODRADEK_SEED", std::to_string(seed_)},
+                      {"ODRADEK_TOPICS", root + "/topics"}});
+    variables.merge(inherited_variables(!is_supervised));
+    ProgramSettings::Command complete = command;
+    if (is_supervised) {
+        variables.insert({{"PYTHONDONTWRITEBYTECODE", "1"}, {"TMPDIR", root + "/tmp"}});
+        add_default_java_options(complete.environment, variables, settings_);
+    }
+    LaunchVariables placeholders;
+    if (command.has_placeholders)
+        placeholders["{data}"] = root + "/data";
+    return assemble_launch(complete, std::move(variables), placeholders, settings_.directory);
+}
+
+supervisor::Launch tool_launch(ProgramSettings::Command const& command,
+                               LaunchVariables const& placeholders, std::string const& directory)
+{
+    return assemble_launch(command, inherited_variables(false), placeholders, directory);
+}
+
+void copy_service_files(std::string const& from, std::string const& to)
+try {
+    namespace fs = std::filesystem;
+    if (!from.empty())
+        fs::copy(from, to, fs::copy_options::recursive);
+    fs::permissions(to, fs::perms::owner_all);
+} catch (std::filesystem::filesystem_error const& error) {
+    throw io_error(error.path1().string(), "cannot be copied: " + error.code().message());
+}
+
+void hand_over_to_unprivileged_user(std::string const& scratch, std::string const& directory)
+{
+    namespace fs = std::filesystem;
+    auto const hand_over = [](fs::path const& path) {
+        constexpr unsigned user = supervisor::unprivileged_user_id;
+        if (::lchown(path.c_str(), user, user) != 0)
+            throw io_error(path.string(), "cannot be given to the user nobody");
+    };
+    if (::geteuid() != 0)
+        return;
+    for (fs::path parent = scratch; parent.has_relative_path();)
+        if (parent = parent.parent_path();
+            (status(parent).permissions() & fs::perms::others_exec) == fs::perms::none)
+            throw UserError{ExitCode::io, parent.string(),
+                            "is closed to the user nobody, as which databases run",
+                            "set TMPDIR to a directory such as /tmp"};
+    for (auto const& entry : fs::recursive_directory_iterator(directory))
+        hand_over(entry.path());
+    hand_over(directory);
+    for (fs::path parent = directory; parent != scratch;)
+        fs::permissions(parent = parent.parent_path(), fs::perms::others_exec,
+                        fs::perm_options::add);
 }
 
 }  // namespace odradek::cli

@@ -14,22 +14,46 @@ namespace odradek::cli {
 // Failures are UserErrors (74).
 class LaunchBuilder {
 public:
-    // Creates `private_directory`, which holds the programs' data and temporary files.
-    LaunchBuilder(ProgramSettings const& settings, std::uint64_t seed,
-                  std::string const& private_directory);
+    // Creates the private directory in `scratch`. It holds the programs' data and temporary files.
+    LaunchBuilder(ProgramSettings const& settings, std::uint64_t seed, std::string scratch,
+                  std::string log_directory);
 
+    // The first one of a service gets a fresh copy of its files.
     supervisor::Launch next_incarnation(ProgramInstance const& instance);
-    supervisor::Launch check(ProgramSettings::Command const& command,
-                             std::string const& log_directory) const;
+    int stop_signal(ProgramInstance const& instance) const;
+    supervisor::Launch setup() const;
+    supervisor::Launch check(bool is_supervised) const;
+    supervisor::Launch query(std::uint32_t index) const;  // It is supervised in virtual time.
+    std::uint32_t query_count() const
+    {
+        return static_cast<std::uint32_t>(settings_.queries.size());
+    }
 
     std::string const& private_directory() const { return private_directory_; }
     std::string data_directory() const { return private_directory_ + "/data"; }
+    std::string topic_directory() const { return private_directory_ + "/topics"; }
+    std::string service_files(ProgramInstance const& instance) const;
 
 private:
+    supervisor::Launch script(ProgramSettings::Command const& command, bool is_supervised,
+                              std::map<std::string, std::string> variables) const;
+
     ProgramSettings const& settings_;
     std::uint64_t seed_;
+    std::string scratch_;
     std::string private_directory_;
+    std::string log_directory_;
     std::map<std::string, int> starts_;  // By instance name.
 };
+
+// A command that inherits only the variables that locate a runtime.
+supervisor::Launch tool_launch(ProgramSettings::Command const& command,
+                               std::map<std::string, std::string> const& placeholders,
+                               std::string const& directory);
+
+// Copies into an existing directory, which only its owner may then use.
+void copy_service_files(std::string const& from, std::string const& to);
+// Under root, lets a launch with `is_unprivileged` use `directory`, which is below `scratch`.
+void hand_over_to_unprivileged_user(std::string const& scratch, std::string const& directory);
 
 }  // namespace odradek::cli

@@ -1,11 +1,15 @@
 sources += files(
-  'check_command.cpp',
+  'command_output.cpp',
   'guarded_process.cpp',
   'guardian.cpp',
   'input_budget.cpp',
   'launch_builder.cpp',
+  'loopback_streams.cpp',
   'program_cluster.cpp',
   'program_log.cpp',
+  'query_schedule.cpp',
   'real_time_driver.cpp',
+  'supervised_streams.cpp',
+  'topic_files.cpp',
   'virtual_time_driver.cpp',
 )

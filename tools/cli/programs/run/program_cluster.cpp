@@ -21,12 +21,15 @@ static ProgramInstances list_program_instances(kafka::Cluster const& cluster)
     std::map<std::string, int> counts;
     for (auto const& [client, ports] : setup.ports) {
         kafka::Workload const& workload = layout.workload(layout.roster.plans()[client]);
-        if (!std::get<kafka::ExternalWorkload>(workload.is).is_program)
+        if (!workload.is_program())
             continue;
         std::string servers;
         for (auto const& [broker, port] : ports)
             servers += (servers.empty() ? "" : ",") + host_and_port(setup.advertised_host, port);
-        instances[client] = {workload.name, counts[workload.name]++, servers};
+        ProgramInstance& instance = instances[client] = {workload.name, counts[workload.name]++,
+                                                         servers, std::nullopt, workload.service()};
+        if (auto const port = std::get<kafka::ExternalWorkload>(workload.is).port)
+            instance.port = static_cast<std::uint16_t>(*port + instance.number);
     }
     return instances;
 }
@@ -69,6 +72,8 @@ bool ProgramCluster::collect_outputs()
     for (ExternalOutput& output : outputs) {
         if (output.kind == Kind::frame || output.kind == Kind::closed)
             outputs_.push_back(std::move(output));
+        else if (output.kind >= Kind::stream_accept)
+            stream_outputs_.push_back(std::move(output));
         else if (output.kind == Kind::rejected)
             log_rejection(output.connection, output.bytes);
         else if (output.kind != Kind::programs_finished)
@@ -123,6 +128,27 @@ std::vector<ExternalOutput> ProgramCluster::take_outputs()
     if (!commands_.empty())
         return {};
     return std::exchange(outputs_, {});
+}
+
+std::optional<ExternalOutput> ProgramCluster::take_stream_output()
+{
+    if (!commands_.empty() || stream_outputs_.empty())
+        return std::nullopt;
+    ExternalOutput output = std::move(stream_outputs_.front());
+    stream_outputs_.pop_front();
+    return output;
+}
+
+void ProgramCluster::submit_input(ExternalInput input)
+{
+    budget_.count_request();
+    submit(std::move(input));
+}
+
+void ProgramCluster::on_listening(std::uint32_t client, std::uint16_t port)
+{
+    opened_ports_.insert(port);
+    submit({.kind = ExternalInput::Kind::listening, .client = client, .port = port});
 }
 
 kafka::ConnectionId ProgramCluster::open(BrokerPort const& port)
@@ -183,8 +209,15 @@ void ProgramCluster::on_killed(std::uint32_t client)
 
 void ProgramCluster::on_unknown_port(std::uint32_t client, std::uint16_t port)
 {
-    if (unknown_ports_.insert(port).second)
+    if (!opened_ports_.contains(port) && refused_ports_.insert(port).second)
         logs_.at(client).note(now(), fmt::format("nothing listens on port {} in this run", port));
+}
+
+std::set<std::uint16_t> ProgramCluster::unknown_ports() const
+{
+    std::set<std::uint16_t> ports = refused_ports_;
+    std::erase_if(ports, [this](std::uint16_t port) { return opened_ports_.contains(port); });
+    return ports;
 }
 
 void ProgramCluster::flush_files()
@@ -204,15 +237,15 @@ void ProgramCluster::close_logs()
     flush_files();
 }
 
-void ProgramCluster::finish(std::optional<ExternalInput> check_result, RunRecord& record)
+void ProgramCluster::finish(std::vector<ExternalInput> results, RunRecord& record)
 {
     if (watch_.interrupted) {
         record.result = cluster_.stop("interrupted");
         record.outcome = Outcome::interrupted;
         return;
     }
-    if (check_result)
-        submit(std::move(*check_result));
+    for (ExternalInput& result : results)
+        submit(std::move(result));
     ExternalInput const settle{
         .kind = ExternalInput::Kind::settle,
         .time = now(),

@@ -26,6 +26,7 @@ public:
                    std::string const& log_directory, Watch& watch);
 
     ProgramInstance const& instance(std::uint32_t client) const { return instances_.at(client); }
+    ProgramInstances const& instances() const { return instances_; }
     // Once this is false, the driver kills the remaining programs and returns.
     bool is_running() const { return state_ == State::running && !must_stop(); }
     bool have_programs_finished() const { return state_ == State::finished && !must_stop(); }
@@ -37,20 +38,23 @@ public:
     // Responses and closes. They are withheld until all commands are taken, so that a fault at a
     // request hits the program before the response does.
     std::vector<kafka::ExternalOutput> take_outputs() override;
+    std::optional<kafka::ExternalOutput> take_stream_output();
 
     kafka::ConnectionId open(BrokerPort const& port) override;
     void send(kafka::ConnectionId connection, std::string frame) override;
+    void submit_input(kafka::ExternalInput input);  // Of a stream or a query.
+    void on_listening(std::uint32_t client, std::uint16_t port);
     void on_output(std::uint32_t client, OutputStream stream, std::string_view bytes);
     void on_exit(std::uint32_t client, int status);
     void on_killed(std::uint32_t client);
     void on_unknown_port(std::uint32_t client, std::uint16_t port);  // It refuses a connection.
-    std::set<std::uint16_t> const& unknown_ports() const { return unknown_ports_; }
+    std::set<std::uint16_t> unknown_ports() const;
     void log_rejection(kafka::ConnectionId connection, std::string const& problem);
     void flush_files();
     void close_logs();  // Call it when no program runs any more.
 
     // Runs the settle phase, unless the request ends the run before it, and fills in the result.
-    void finish(std::optional<kafka::ExternalInput> check_result, RunRecord& record);
+    void finish(std::vector<kafka::ExternalInput> results, RunRecord& record);
 
 private:
     enum class State : std::uint8_t {
@@ -72,7 +76,9 @@ private:
     std::vector<std::uint32_t> client_of_connection_;
     std::deque<kafka::ExternalOutput> commands_;
     std::vector<kafka::ExternalOutput> outputs_;
-    std::set<std::uint16_t> unknown_ports_;
+    std::deque<kafka::ExternalOutput> stream_outputs_;
+    std::set<std::uint16_t> refused_ports_;
+    std::set<std::uint16_t> opened_ports_;
     InputBudget budget_;
     State state_{State::running};
     std::uint64_t reviewed_events_{0};

@@ -1,9 +1,11 @@
 // A driver runs the programs and keeps the cluster in step with their clock.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <vector>
 
+#include "tools/cli/programs/run/command_output.h"
 #include "tools/cli/programs/run/launch_builder.h"
 #include "tools/cli/programs/run/program_cluster.h"
 
@@ -15,12 +17,16 @@ inline constexpr std::uint64_t max_program_frame_bytes = std::uint64_t{100} << 2
 
 class ProgramDriver {
 public:
+    // Called if the programs have finished, while the services are up. `run` reaches them.
+    using Inspection = std::function<void(CommandRunner const& run)>;
+
     virtual ~ProgramDriver() = default;
 
     // Sets the ports and the start date. `rehearsal` is a new cluster that the driver may run.
     virtual void prepare(kafka::Cluster& rehearsal, kafka::ExternalSetup& setup) = 0;
     // Runs while the cluster is_running(). No program is left afterwards, even if it throws.
-    virtual void run(ProgramCluster& cluster, LaunchBuilder& launches) = 0;
+    virtual void run(ProgramCluster& cluster, LaunchBuilder& launches,
+                     Inspection const& inspect) = 0;
 };
 
 std::unique_ptr<ProgramDriver> make_real_time_driver(Watch const& watch);

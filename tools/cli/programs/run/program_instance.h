@@ -1,10 +1,12 @@
-// The instances of a scenario's program workloads.
+// The instances of a scenario's program workloads and services.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 
+#include "model/scenario/services.h"
 #include "tools/cli/host/path_part.h"
 
 namespace odradek::cli {
@@ -13,6 +15,8 @@ struct ProgramInstance {
     std::string workload;
     int number{0};
     std::string bootstrap_servers;
+    std::optional<std::uint16_t> port;
+    kafka::ServiceSpec const* service{nullptr};  // In the scenario.
 
     std::string name() const { return workload + "[" + std::to_string(number) + "]"; }
     std::string file_name() const { return path_part(workload) + "-" + std::to_string(number); }

@@ -6,8 +6,14 @@
 #include <optional>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "tools/cli/host/user_error.h"
 #include "tools/cli/programs/run/guarded_process.h"
+#include "tools/cli/programs/run/loopback_streams.h"
 #include "tools/cli/programs/run/program_driver.h"
+#include "tools/cli/programs/run/query_schedule.h"
+#include "tools/cli/programs/services/databases.h"
 #include "tools/cli/serving/transport/tcp_transport.h"
 
 namespace odradek::cli {
@@ -17,8 +23,47 @@ namespace {
 class RealTimePrograms {
 public:
     RealTimePrograms(ProgramCluster& cluster, LaunchBuilder& launches)
-        : cluster_(cluster), launches_(launches)
+        : cluster_(cluster), launches_(launches), streams_(cluster), queries_(cluster, launches)
     {
+        // The programs would otherwise use, and change, a server that is not part of the run.
+        for (auto const& [client, instance] : cluster.instances())
+            if (instance.port && is_loopback_port_open(*instance.port))
+                throw UserError{ExitCode::io,
+                                {},
+                                fmt::format("{} needs port {}, which is in use on this machine",
+                                            instance.name(), *instance.port),
+                                "stop that server, set another \"port\", or omit --real-time"};
+    }
+
+    void exchange_streams()
+    {
+        for (auto& [client, program] : running_)
+            if (auto const port = cluster_.instance(client).port;
+                port && !program.is_listening && is_loopback_port_open(*port)) {
+                program.is_listening = true;
+                release_shared_memory(launches_.service_files(cluster_.instance(client)));
+                cluster_.on_listening(client, *port);
+            }
+        streams_.exchange();
+    }
+
+    void run_queries()
+    {
+        if (auto launch = queries_.take_due_query())
+            query_.emplace(std::move(*launch));
+        if (query_)
+            query_output_.read_from(*query_);
+        if (query_output_.status) {
+            query_.reset();
+            queries_.on_result(std::exchange(query_output_, {}));
+        }
+    }
+
+    void prepare_inspection()
+    {
+        query_.reset();
+        for (auto& [client, program] : running_)
+            program.process.signal(SIGCONT);
     }
 
     void read_output()
@@ -56,7 +101,8 @@ public:
             else if (command->kind == Kind::kill_program)
                 kill(client);
             else if (command->kind == Kind::stop_program)
-                running_.at(client).process.signal(SIGTERM);
+                running_.at(client).process.signal(
+                    launches_.stop_signal(cluster_.instance(client)));
             else
                 running_.at(client).process.signal(command->kind == Kind::pause_program ? SIGSTOP
                                                                                         : SIGCONT);
@@ -75,6 +121,7 @@ private:
 
         GuardedProcess process;
         int calls_since_exit{0};
+        bool is_listening{false};
     };
 
     void read_output(std::uint32_t client, GuardedProcess& process)
@@ -86,6 +133,7 @@ private:
     void kill(std::uint32_t client)
     {
         GuardedProcess& process = running_.at(client).process;
+        release_shared_memory(launches_.service_files(cluster_.instance(client)));
         process.kill();
         read_output(client, process);
         cluster_.on_killed(client);
@@ -94,6 +142,10 @@ private:
 
     ProgramCluster& cluster_;
     LaunchBuilder& launches_;
+    LoopbackStreams streams_;
+    QuerySchedule queries_;
+    std::optional<GuardedProcess> query_;
+    CommandOutput query_output_;
     std::map<std::uint32_t, Running> running_;
 };
 
@@ -119,7 +171,7 @@ public:
             current_system_date() - sim::Duration{rehearsal.now().ns / 1'000'000 * 1'000'000};
     }
 
-    void run(ProgramCluster& cluster, LaunchBuilder& launches) override
+    void run(ProgramCluster& cluster, LaunchBuilder& launches, Inspection const& inspect) override
     {
         RealTimePrograms programs(cluster, launches);
         cluster.advance(sim::Instant::never());  // To the first start of a program.
@@ -132,9 +184,16 @@ public:
         update(cluster, programs);
         while (!loop_.stop_requested())
             loop_.run_ready(std::chrono::nanoseconds{shortest_sleep.ns});
-        programs.kill_all();
         transport_->close();
         log_.flush();
+        if (cluster.have_programs_finished()) {
+            programs.prepare_inspection();
+            inspect([&](supervisor::Launch const& launch, bool) {
+                return run_in_real_time(launch, watch_.interrupted,
+                                        [&] { programs.read_output(); });
+            });
+        }
+        programs.kill_all();
     }
 
 private:
@@ -164,6 +223,8 @@ private:
     {
         programs.report_exits();
         catch_up(cluster, programs);
+        programs.exchange_streams();
+        programs.run_queries();
         transport_->flush();
         if (!cluster.is_running())
             return loop_.request_stop();

@@ -1,6 +1,5 @@
 // Runs the programs under the supervisor, taking turns with the cluster. It uses no real port.
 #include <algorithm>
-#include <csignal>
 #include <filesystem>
 #include <map>
 #include <set>
@@ -12,6 +11,8 @@
 #include "sim/trace/one_line.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/programs/run/program_driver.h"
+#include "tools/cli/programs/run/query_schedule.h"
+#include "tools/cli/programs/run/supervised_streams.h"
 #include "tools/cli/serving/transport/frame_buffer.h"
 
 namespace odradek::cli {
@@ -127,13 +128,19 @@ public:
           brokers_(brokers),
           cluster_(cluster),
           launches_(launches),
-          connections_(supervisor_, cluster)
+          connections_(supervisor_, cluster),
+          streams_(supervisor_, cluster),
+          queries_(cluster, launches)
     {
     }
 
     void run()
     try {
         while (cluster_.is_running()) {
+            if (command_output_.status)
+                queries_.on_result(std::exchange(command_output_, {}));
+            if (auto const query = queries_.take_due_query())
+                supervisor_.start(command_id(), *query);
             bool const has_run = supervisor_.run_slice();
             if (submit_events() || has_run)
                 catch_up();
@@ -145,7 +152,32 @@ public:
         throw;
     }
 
+    // Only the supervisor's time advances, because the cluster has reached its settle phase.
+    CommandOutput run_command(supervisor::Launch const& launch, Watch const& watch)
+    {
+        for (auto const& [program, instance] : cluster_.instances())
+            supervisor_.resume(program);
+        supervisor::Time const deadline = supervisor_.now() + command_timeout;
+        supervisor_.kill(command_id());  // A query of the drain phase may still run.
+        submit_events();
+        command_output_ = {};
+        supervisor_.start(command_id(), launch);
+        while (!command_output_.status && supervisor_.now() < deadline && !watch.interrupted) {
+            bool const has_run = supervisor_.run_slice();
+            if (!submit_events() && !has_run)
+                supervisor_.advance_to(std::min(supervisor_.next_wakeup(), deadline));
+        }
+        supervisor_.kill(command_id());
+        submit_events();
+        return std::move(command_output_);
+    }
+
 private:
+    supervisor::ProgramId command_id() const
+    {
+        return static_cast<supervisor::ProgramId>(cluster_.cluster().clients().size());
+    }
+
     void catch_up()
     {
         sim::Instant const target{supervisor_.now().count()};
@@ -156,7 +188,8 @@ private:
 
     void skip_idle_time()
     {
-        sim::Instant target{supervisor_.next_wakeup().count()};
+        sim::Instant target =
+            std::min(sim::Instant{supervisor_.next_wakeup().count()}, queries_.next_start());
         if (connections_.any_blocked())  // With acks=0, room appears without any output.
             target = std::min(target, cluster_.cluster().next_event_time());
         cluster_.advance(target);
@@ -175,14 +208,23 @@ private:
     void submit(supervisor::Event const& event)
     {
         using Kind = supervisor::Event::Kind;
+        if (streams_.submit(event))
+            return;
+        if (event.program == command_id())
+            return on_command_event(event);
         switch (event.kind) {
         case Kind::connected:
             return connections_.open(event.connection,
                                      {event.program, {}, brokers_.at(event.port)});
         case Kind::received:
             return connections_.receive(event.connection, event.bytes);
+        case Kind::shut_down:
         case Kind::disconnected:
             return connections_.close(event.connection);
+        case Kind::listening:
+            return cluster_.on_listening(event.program, event.port);
+        case Kind::refused:
+            return cluster_.on_unknown_port(event.program, event.port);
         case Kind::standard_output:
             return cluster_.on_output(event.program, OutputStream::standard_output, event.bytes);
         case Kind::standard_error:
@@ -192,12 +234,24 @@ private:
         }
     }
 
+    void on_command_event(supervisor::Event const& event)
+    {
+        using Kind = supervisor::Event::Kind;
+        if (event.kind == Kind::exited)
+            command_output_.status = event.status;
+        else if (event.kind == Kind::standard_output)
+            command_output_.add(OutputStream::standard_output, event.bytes);
+        else if (event.kind == Kind::standard_error)
+            command_output_.add(OutputStream::standard_error, event.bytes);
+    }
+
     void apply_outputs()
     {
         connections_.resume_blocked();
         while (auto const command = cluster_.take_command())
             execute(command->kind, command->client);
         connections_.deliver_outputs();
+        streams_.deliver_outputs();
     }
 
     void execute(kafka::ExternalOutput::Kind command, supervisor::ProgramId program)
@@ -206,7 +260,7 @@ private:
         if (command == Kind::start_program)
             supervisor_.start(program, launches_.next_incarnation(cluster_.instance(program)));
         else if (command == Kind::stop_program)
-            supervisor_.signal(program, SIGTERM);
+            supervisor_.signal(program, launches_.stop_signal(cluster_.instance(program)));
         else if (command == Kind::pause_program)
             supervisor_.pause(program);
         else if (command == Kind::resume_program)
@@ -223,6 +277,9 @@ private:
     ProgramCluster& cluster_;
     LaunchBuilder& launches_;
     SupervisedConnections connections_;
+    SupervisedStreams streams_;
+    QuerySchedule queries_;
+    CommandOutput command_output_;
 };
 
 UserError describe_supervisor_error(supervisor::Error const& error, ProgramCluster const& cluster)
@@ -231,7 +288,9 @@ UserError describe_supervisor_error(supervisor::Error const& error, ProgramClust
     if (error.kind == supervisor::Error::Kind::unavailable)
         return usage_error("virtual time is not available on this machine: " + cause,
                            "use --real-time");
-    std::string const name = cluster.instance(error.program).name();
+    std::string const name = cluster.instances().contains(error.program)
+                                 ? cluster.instance(error.program).name()
+                                 : "a query or the check command";
     if (error.kind == supervisor::Error::Kind::cannot_start)
         return {ExitCode::io, "", fmt::format("{} cannot be started: {}", name, cause),
                 "check the command, or try --real-time"};
@@ -244,7 +303,10 @@ UserError describe_supervisor_error(supervisor::Error const& error, ProgramClust
 
 class VirtualTimeDriver final : public ProgramDriver {
 public:
-    explicit VirtualTimeDriver(supervisor::Settings settings) : settings_(std::move(settings)) {}
+    VirtualTimeDriver(supervisor::Settings settings, Watch const& watch)
+        : settings_(std::move(settings)), watch_(watch)
+    {
+    }
 
     void prepare(kafka::Cluster& rehearsal, kafka::ExternalSetup& setup) override
     {
@@ -259,20 +321,32 @@ public:
         }
     }
 
-    void run(ProgramCluster& cluster, LaunchBuilder& launches) override
+    void run(ProgramCluster& cluster, LaunchBuilder& launches, Inspection const& inspect) override
     {
         using supervisor::PortState;
         settings_.private_directory = std::filesystem::canonical(launches.private_directory());
         settings_.port_state = [&](supervisor::ProgramId program, std::uint16_t port) {
             auto const broker = brokers_.find(port);
             if (broker == brokers_.end())
-                cluster.on_unknown_port(program, port);
-            return broker != brokers_.end() && cluster.is_listening(broker->second)
+                return PortState::unknown;
+            return cluster.is_running() && cluster.instances().contains(program) &&
+                           cluster.is_listening(broker->second)
                        ? PortState::listening
                        : PortState::refusing;
         };
+        for (auto const& [program, instance] : cluster.instances()) {
+            settings_.host_names.emplace(instance.workload, program);
+            settings_.host_names.emplace(fmt::format("{}-{}", instance.workload, instance.number),
+                                         program);
+        }
         try {
-            SupervisedPrograms(settings_, brokers_, cluster, launches).run();
+            SupervisedPrograms programs(settings_, brokers_, cluster, launches);
+            programs.run();
+            if (cluster.have_programs_finished())
+                inspect([&](supervisor::Launch const& launch, bool is_supervised) {
+                    return is_supervised ? programs.run_command(launch, watch_)
+                                         : run_in_real_time(launch, watch_.interrupted);
+                });
         } catch (supervisor::Error const& error) {
             if (error.kind != supervisor::Error::Kind::cancelled)
                 throw describe_supervisor_error(error, cluster);
@@ -281,6 +355,7 @@ public:
 
 private:
     supervisor::Settings settings_;
+    Watch const& watch_;
     BrokersByPort brokers_;
 };
 
@@ -294,7 +369,7 @@ make_virtual_time_driver(std::uint64_t seed, sim::Duration spin_limit, Watch con
     settings.spin_limit =
         std::chrono::ceil<std::chrono::milliseconds>(std::chrono::nanoseconds{spin_limit.ns});
     settings.is_cancelled = [&watch] { return watch.interrupted.load(); };
-    return std::make_unique<VirtualTimeDriver>(std::move(settings));
+    return std::make_unique<VirtualTimeDriver>(std::move(settings), watch);
 }
 
 #else

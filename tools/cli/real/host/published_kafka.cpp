@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/storage/posix_directory.h"
+#include "tools/cli/host/cache_directory.h"
 #include "tools/cli/host/file_lock.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -116,16 +117,7 @@ void fetch(std::string const& release, std::string const& artifact, std::string 
 
 }  // namespace
 
-std::string kafka_cache()
-{
-    for (auto const& [variable, below] : {std::pair{"XDG_CACHE_HOME", ""}, {"HOME", "/.cache"}})
-        if (char const* const value = std::getenv(variable); value != nullptr && *value == '/')
-            return std::string(value) + below + "/odradek/kafka";
-    throw UserError{ExitCode::io,
-                    {},
-                    "cannot determine the cache folder for Kafka's jars",
-                    "set HOME or XDG_CACHE_HOME"};
-}
+std::string kafka_cache() { return cache_directory("kafka", "Kafka's jars"); }
 
 static std::string cached_jars(std::string const& release, std::string const& artifact,
                                std::string const& name)

@@ -193,7 +193,8 @@ std::string test_notice_lines(std::vector<RunRecord const*> const& runs, std::st
         text += wrapped_message(
             "  note:    ",
             fmt::format("{}connections to port {} were refused. In virtual time, a program reaches "
-                        "only the brokers and its own listeners; --real-time lifts this limit",
+                        "nothing outside the run; declare that server in \"services\", or use "
+                        "--real-time",
                         prefix, fmt::join(ports, ", ")));
     return text;
 }

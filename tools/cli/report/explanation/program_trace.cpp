@@ -42,7 +42,8 @@ public:
             add("output", instance(event.client),
                 (event.kind == Kind::stdout_line ? "stdout: " : "stderr: ") + event.text);
         else
-            add("lifecycle", instance(event.client), event.text);
+            add(event.kind == Kind::http_call ? "call" : "lifecycle", instance(event.client),
+                event.text);
     }
 
     void on_observation(kafka::check::Fact const& fact)
@@ -53,6 +54,8 @@ public:
         if (auto const* const request = get_if<kafka::ExternalRequest>(&fact.is)) {
             if (!request->responded)
                 on_request(*request, *fact.process);
+        } else if (auto const* const served = get_if<kafka::ServiceRequest>(&fact.is)) {
+            on_service_request(*served, *fact.process);
         } else if (auto const* const written = get_if<kafka::RecordsAcknowledged>(&fact.is)) {
             if (written->base_offset != kafka::no_offset)
                 add_request(written->client,
@@ -149,6 +152,17 @@ private:
             last_poll_ = std::move(entry);
     }
 
+    // Of an HTTP request, only the first line says what it is about.
+    void on_service_request(kafka::ServiceRequest const& request, std::string const& server)
+    {
+        constexpr std::size_t longest = 100;
+        std::string const text = request.text.substr(0, request.text.find(" HTTP/1."));
+        if (!request.responded && !text.empty())
+            add("service", server,
+                fmt::format("receives from {}: {}{}", instance(request.client),
+                            text.substr(0, longest), text.size() > longest ? "..." : ""));
+    }
+
     // A polling request matters if it triggered a fault, which then follows within 1 ns.
     void offer_trigger()
     {
@@ -168,7 +182,8 @@ private:
     // Each kind has its own limit, so that a verbose program cannot displace the faults.
     void offer(Entry entry, sim::Instant end)
     {
-        std::size_t const limit = entry.kind == "output" || entry.kind == "request" ? 6 : 4;
+        std::size_t const limit =
+            entry.kind == "output" || entry.kind == "request" || entry.kind == "service" ? 6 : 4;
         std::int64_t const distance = weighted_distance(times_, entry.time, end);
         auto& entries = by_kind_.try_emplace(entry.kind, limit * scale_).first->second;
         entries.offer(distance, offered_++, std::move(entry));

@@ -14,7 +14,8 @@ namespace odradek::cli {
 
 struct ProgramTrace {
     struct Entry {
-        std::string_view kind;  // "fault", "lifecycle", "output", "request" or "group"
+        // "fault", "lifecycle", "output", "request", "group", "service" or "call"
+        std::string_view kind;
         sim::Instant time;
         std::string process;  // Empty for a fault or a change of phase.
         std::string text;

@@ -114,10 +114,29 @@ static kafka::ReadOptions load_options(std::string const& file, ScenarioArgument
     return options;
 }
 
+// Makes the paths relative to the working directory, so that a saved copy finds the files too.
+static void locate_service_files(kafka::ReadResult& read)
+{
+    std::error_code ignored;
+    for (kafka::Scenario& scenario : read.variants)
+        for (kafka::Workload& workload : scenario.workloads) {
+            if (workload.service() == nullptr)
+                continue;
+            kafka::ServiceSpec& service = *std::get<kafka::ExternalWorkload>(workload.is).service;
+            for (std::string* const path : {&service.schema, &service.files})
+                if (auto const beside =
+                        std::filesystem::path(workload.source.file).parent_path() / *path;
+                    !path->empty() && exists(beside, ignored))
+                    *path = beside.string();
+        }
+}
+
 kafka::ReadResult load(std::string const& file, ScenarioArguments const& arguments)
 {
     kafka::ReadOptions const options = load_options(file, arguments);
     kafka::ReadResult read = read_text(find_scenario(file), options);
+    if (!options.of_saved_run)
+        locate_service_files(read);
     if (options.of_saved_run || options.with_programs)
         return read;
     return refuse_external_workloads(std::move(read), file);

@@ -12,18 +12,21 @@ void add_program_options(Options& options, ProgramArguments& programs, ScenarioA
                        "Set an environment variable for the programs. Without a value, pass on the "
                        "current one and do not save it. In virtual time, programs inherit only "
                        "PATH, HOME and a few others. May be repeated.");
+    options.value("--setup", programs.setup, "SCRIPT",
+                  "Run this shell command before every run and rerun, for example to reset a "
+                  "database that is not one of the scenario's services.");
     options.value("--check", programs.check, "SCRIPT",
-                  "Run this shell command after the programs have stopped. The run fails unless it "
-                  "exits with 0.");
+                  "Run this shell command after the programs have stopped, while the services are "
+                  "up. The run fails unless it exits with 0.");
     options.flag("--real-time", programs.real_time,
-                 "Run the programs in real time, so that they can use databases and other "
-                 "services. Runs then do not repeat exactly.");
+                 "Run the programs in real time, so that they can reach servers outside the "
+                 "run. Runs then do not repeat exactly.");
     options.value("--spin-limit", programs.spin_limit, "TIME",
                   "In virtual time, give up on a thread that uses this much CPU time without a "
                   "system call (default: 10s).");
     options.flag("--allow-programs", programs.allow_programs,
-                 "Use the commands and environment variables in a scenario or run folder. They "
-                 "can run any code with your permissions.");
+                 "Use the commands, variables, schemas and queries in a scenario or run folder. "
+                 "They can run any code with your permissions.");
 }
 
 std::string shell_arguments(std::vector<std::string> const& words)
@@ -39,6 +42,8 @@ std::string program_options_text(ProgramArguments const& programs)
     std::string text = programs.real_time ? " --real-time" : "";
     for (std::string const& variable : programs.environment)
         text += " --env " + shell_word(variable);
+    if (!programs.setup.empty())
+        text += " --setup " + shell_word(programs.setup);
     if (!programs.check.empty())
         text += " --check " + shell_word(programs.check);
     if (!programs.spin_limit.empty())

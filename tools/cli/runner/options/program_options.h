@@ -11,6 +11,7 @@ namespace odradek::cli {
 struct ProgramArguments {
     std::vector<std::string> command;      // The words after `--`.
     std::vector<std::string> environment;  // "NAME=value", or "NAME" to pass on our own value.
+    std::string setup;
     std::string check;
     std::string spin_limit;
     bool real_time{false};

@@ -15,19 +15,25 @@ namespace odradek::cli::recording_entry {
 inline constexpr std::size_t checked_header_bytes = 1 + 8 + 8 + 4 + 4;
 inline constexpr std::size_t header_bytes = checked_header_bytes + 4;
 inline constexpr std::size_t open_payload_bytes = 4 + 4;
+inline constexpr std::size_t port_payload_bytes = 4 + 4 + 2;
 inline constexpr std::size_t program_prefix_bytes = 4 + 4;  // Client and status.
 
 using Kind = kafka::ExternalInput::Kind;
 // By code.
-inline constexpr std::array kinds{Kind::open,        Kind::frame,        Kind::close,
-                                  Kind::steps,       Kind::settle,       Kind::stdout_line,
-                                  Kind::stderr_line, Kind::program_exit, Kind::check_result};
+inline constexpr std::array kinds{Kind::open,         Kind::frame,           Kind::close,
+                                  Kind::steps,        Kind::settle,          Kind::stdout_line,
+                                  Kind::stderr_line,  Kind::program_exit,    Kind::check_result,
+                                  Kind::query_result, Kind::listening,       Kind::stream_open,
+                                  Kind::stream_data,  Kind::stream_shutdown, Kind::stream_close};
 inline constexpr std::uint8_t abandoned_code = 255;
 
 constexpr bool is_from_program(Kind kind)
 {
     return kind == Kind::stdout_line || kind == Kind::stderr_line || kind == Kind::program_exit ||
-           kind == Kind::check_result;
+           kind == Kind::check_result || kind == Kind::query_result;
 }
+
+// The payload is the client, the server and the port.
+constexpr bool has_port(Kind kind) { return kind == Kind::listening || kind == Kind::stream_open; }
 
 }  // namespace odradek::cli::recording_entry

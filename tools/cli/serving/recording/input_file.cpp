@@ -89,6 +89,14 @@ std::optional<InputFile::Entry> InputFile::entry_at(std::uint64_t position) cons
         input.client = endpoints.u32();
         input.broker = kafka::BrokerId{endpoints.i32()};
         input.bytes.clear();
+    } else if (layout::has_port(input.kind)) {
+        if (payload_bytes != layout::port_payload_bytes)
+            reject(position, "does not name its programs and port");
+        kafka::ByteReader address(input.bytes);
+        input.client = address.u32();
+        input.server = address.u32();
+        input.port = static_cast<std::uint16_t>(address.i16());
+        input.bytes.clear();
     } else if (layout::is_from_program(input.kind)) {
         if (payload_bytes < layout::program_prefix_bytes)
             reject(position, "lacks the program's client index and status");

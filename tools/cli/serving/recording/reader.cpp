@@ -89,13 +89,31 @@ private:
                 add_steps(timelines_.empty() ? scenario : *timelines_.rbegin()->second, input);
             } else if (input.kind == Kind::settle) {
                 settle_time_ = std::min(settle_time_, input.time);
-            } else if (recording_entry::is_from_program(input.kind)) {
-                if (!scenario.has_program_workload() ||
-                    (input.kind != Kind::check_result && !setup.ports.contains(input.client)))
-                    file_.reject(end_, "names a program that is not in scenario.json");
+            } else if (input.is_from_program() || input.is_of_stream()) {
+                check_program_input(input, scenario, setup);
             }
             end_ = entry->end;
         }
+    }
+
+    void check_program_input(kafka::ExternalInput const& input, kafka::Scenario const& scenario,
+                             kafka::ExternalSetup const& setup)
+    {
+        bool const opens = input.kind == Kind::stream_open;
+        bool const has_client =
+            opens || (input.is_from_program() && input.kind != Kind::check_result &&
+                      input.kind != Kind::query_result);
+        if (!scenario.has_program_workload() ||
+            (has_client && !setup.ports.contains(input.client)) ||
+            (opens && !setup.ports.contains(input.server)))
+            file_.reject(end_, "names a program that is not in scenario.json");
+        if (input.kind == Kind::query_result &&
+            input.client >= scenario.application.queries().size())
+            file_.reject(end_, "names a query that is not in scenario.json");
+        if (opens && (kafka::is_server_end(input.connection) ||
+                      input.connection >= kafka::first_simulated_stream ||
+                      input.connection <= std::exchange(last_stream_, input.connection)))
+            file_.reject(end_, "has an invalid stream ID");
     }
 
     void add_steps(kafka::Scenario const& previous, kafka::ExternalInput const& input)
@@ -115,6 +133,7 @@ private:
     InputFile file_;
     std::uint64_t end_{0};  // The position after the last valid input.
     std::map<std::uint64_t, std::shared_ptr<kafka::Scenario const>> timelines_;  // By position.
+    kafka::ConnectionId last_stream_{0};
     sim::Instant last_time_;
     sim::Instant settle_time_{sim::Instant::never()};
     std::string gap_;

@@ -72,10 +72,16 @@ void RecordingWriter::append(kafka::ExternalInput const& input)
     using recording_entry::kinds;
     auto const code = static_cast<std::uint8_t>(std::find(kinds.begin(), kinds.end(), input.kind) -
                                                 kinds.begin());
+    std::string payload;
+    if (recording_entry::has_port(input.kind)) {
+        kafka::put_u32(payload, input.client);
+        kafka::put_u32(payload, input.server);
+        kafka::put_bytes(payload, input.port, sizeof input.port);
+        return file_->write(code, input.time, input.connection, payload);
+    }
     bool const opens = input.kind == recording_entry::Kind::open;
     if (!opens && !recording_entry::is_from_program(input.kind))
         return file_->write(code, input.time, input.connection, input.bytes);
-    std::string payload;
     kafka::put_u32(payload, input.client);
     kafka::put_i32(payload, opens ? input.broker.value : input.status);
     file_->write(code, input.time, input.connection, payload.append(input.bytes));

@@ -7,6 +7,7 @@
 #include "model/analysis/explain/planned_end.h"
 #include "model/analysis/shrink/simpler.h"
 #include "model/analysis/shrink/written_out.h"
+#include "model/base/catalog/vocabulary.h"
 #include "model/cluster/steps/occurrence.h"
 #include "tools/cli/report/explanation/program_trace.h"
 
@@ -38,9 +39,7 @@ kafka::EventCondition* request_trigger(kafka::Step& step)
     auto* const when = std::get_if<kafka::When>(&step.trigger);
     auto* const event =
         when != nullptr ? std::get_if<kafka::EventCondition>(&when->when.is) : nullptr;
-    return event != nullptr && (event->event == "RequestReceived" || event->event == "ResponseSent")
-               ? event
-               : nullptr;
+    return event != nullptr && kafka::is_request_event(event->event) ? event : nullptr;
 }
 
 std::int64_t requests_before(RequestTimes const& all, kafka::EventCondition const& trigger,

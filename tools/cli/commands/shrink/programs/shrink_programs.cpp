@@ -18,6 +18,7 @@
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/programs/program_choice.h"
+#include "tools/cli/programs/services/service_setup.h"
 
 namespace odradek::cli {
 
@@ -114,9 +115,10 @@ ExitCode shrink_programs(NamedRun const& run, std::uint64_t seeds, ShrinkArgumen
         throw usage_error("--doctest is not available, because the C++ library starts no programs",
                           "use -o FILE, and run the printed `odradek test` command in CI");
     std::error_code ignored;
-    ProgramChoice const choice =
+    ProgramChoice choice =
         choose_programs(arguments.programs, *run.scenario,
                         std::filesystem::is_directory(run.given, ignored) ? run.given : "");
+    prepare_services(*run.scenario, choice.settings);
     if (choice.settings.real_time && !arguments.quiet)
         fmt::print(stderr, "odradek: in real time, the scenarios run one at a time and must fail "
                            "twice; the result can vary, and --budget limits the search\n");

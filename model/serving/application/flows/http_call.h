@@ -1,0 +1,26 @@
+// A call of an HTTP workload, and its outcome.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "model/base/record_bytes/batch_reader.h"
+#include "model/check/history.h"
+
+namespace odradek::kafka::wire {
+
+struct HttpCall {
+    std::string workload;
+    std::string title;                      // "POST /orders"
+    RecordInFile request;                   // The key is the call's {id}, and the value its body.
+    check::Moment at;                       // Of its outcome, or of its start if it timed out.
+    std::optional<std::uint32_t> server{};  // An index into Cluster::clients().
+    unsigned status{0};                     // 0 without a response.
+    std::string response{};
+    std::string outcome{};  // "got HTTP 201"
+
+    bool has_succeeded() const { return status / 100 == 2; }
+};
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,21 @@
+// Parses the response to a call of an HTTP workload.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace odradek::kafka::wire {
+
+struct HttpResponse {
+    enum class State : std::uint8_t { incomplete, complete, malformed };
+
+    State state{};
+    unsigned status{0};
+    std::string body{};
+};
+
+// Parses all bytes received so far, and skips 1xx responses. `has_ended` means that no more follow.
+HttpResponse parse_http_response(std::string_view bytes, bool is_for_head, bool has_ended);
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,1 @@
+sources += files('http_caller.cpp', 'http_response.cpp', 'stream_network.cpp')

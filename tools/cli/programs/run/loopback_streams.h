@@ -1,0 +1,33 @@
+// Delivers the calls of HTTP workloads to programs that run in real time, over loopback sockets.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "sim/storage/posix_directory.h"
+#include "tools/cli/programs/run/program_cluster.h"
+
+namespace odradek::cli {
+
+bool is_loopback_port_open(std::uint16_t port);
+
+class LoopbackStreams {
+public:
+    explicit LoopbackStreams(ProgramCluster& cluster) : cluster_(cluster) {}
+
+    void exchange();  // Does not block.
+
+private:
+    struct Socket {
+        sim::Descriptor descriptor;
+        std::string unsent{};
+    };
+
+    bool transfer(kafka::ConnectionId end, Socket& socket);  // False once it is closed.
+
+    ProgramCluster& cluster_;
+    std::map<kafka::ConnectionId, Socket> sockets_;
+};
+
+}  // namespace odradek::cli

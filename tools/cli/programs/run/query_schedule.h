@@ -1,0 +1,31 @@
+// Repeats the queries during the drain phase, so that the flows see whether rows still appear.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "tools/cli/programs/run/command_output.h"
+#include "tools/cli/programs/run/launch_builder.h"
+#include "tools/cli/programs/run/program_cluster.h"
+
+namespace odradek::cli {
+
+kafka::ExternalInput query_result(std::uint32_t query, CommandOutput const& output);
+
+class QuerySchedule {
+public:
+    QuerySchedule(ProgramCluster& cluster, LaunchBuilder const& launches);
+
+    sim::Instant next_start() const { return next_start_; }  // Never, while a query runs.
+    // The caller must start it, and pass on its output when it has ended.
+    std::optional<supervisor::Launch> take_due_query();
+    void on_result(CommandOutput const& output);
+
+private:
+    ProgramCluster& cluster_;
+    LaunchBuilder const& launches_;
+    std::uint32_t query_{0};
+    sim::Instant next_start_;
+};
+
+}  // namespace odradek::cli

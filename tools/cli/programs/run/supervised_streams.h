@@ -1,0 +1,38 @@
+// Connects the supervisor's sockets to the cluster's streams, which run between programs.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+
+#include "tools/cli/host/supervisor/supervisor.h"
+#include "tools/cli/programs/run/program_cluster.h"
+
+namespace odradek::cli {
+
+class SupervisedStreams {
+public:
+    SupervisedStreams(supervisor::Supervisor& programs, ProgramCluster& cluster)
+        : supervisor_(programs), cluster_(cluster)
+    {
+    }
+
+    // Returns false if the event concerns no stream.
+    bool submit(supervisor::Event const& event);
+    void deliver_outputs();
+
+private:
+    void forward(kafka::ExternalInput input);
+    void deliver(kafka::ExternalOutput const& output);
+    void add(kafka::ConnectionId end, supervisor::ConnectionId socket);
+    void erase(kafka::ConnectionId end);
+
+    supervisor::Supervisor& supervisor_;
+    ProgramCluster& cluster_;
+    kafka::ConnectionId last_stream_{0};
+    std::set<kafka::ConnectionId> query_streams_;  // Their client ends.
+    std::map<supervisor::ConnectionId, kafka::ConnectionId> ends_;
+    std::map<kafka::ConnectionId, supervisor::ConnectionId> sockets_;
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,49 @@
+#include "tools/cli/programs/run/topic_files.h"
+
+#include <filesystem>
+
+#include <nlohmann/json.hpp>
+
+#include "model/base/process/names.h"
+#include "model/base/record_bytes/schema_reader.h"
+#include "model/base/text/utf8.h"
+#include "model/serving/programs/committed_records.h"
+#include "tools/cli/host/whole_file.h"
+
+namespace odradek::cli {
+
+static nlohmann::ordered_json record_field_json(std::optional<std::string> const& bytes)
+{
+    if (!bytes)
+        return nullptr;
+    if (kafka::utf8_until(*bytes) == bytes->size())
+        return *bytes;
+    return {{"base64", kafka::base64(*bytes)}};
+}
+
+void write_topic_files(kafka::Cluster const& cluster, std::string const& directory)
+{
+    using Json = nlohmann::ordered_json;
+    for (std::string const& topic : cluster.names().topics()) {
+        if (topic.empty() || topic.starts_with("__"))
+            continue;
+        std::string lines;
+        kafka::wire::visit_committed_records(
+            cluster, topic, [&](std::int32_t partition, kafka::RecordInFile const& record) {
+                Json headers = Json::object();
+                for (auto const& [name, value] : record.headers)
+                    headers[name] = record_field_json(value);
+                lines += Json{{"partition", partition},
+                              {"offset", record.offset},
+                              {"timestamp", record.timestamp},
+                              {"key", record_field_json(record.key)},
+                              {"value", record_field_json(record.value)},
+                              {"headers", headers}}
+                             .dump(-1, ' ', false, Json::error_handler_t::replace);
+                lines += '\n';
+            });
+        write_file((std::filesystem::path(directory) / (topic + ".jsonl")).string(), lines);
+    }
+}
+
+}  // namespace odradek::cli

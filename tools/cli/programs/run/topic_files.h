@@ -1,0 +1,13 @@
+// The records of a cluster as files, which the check command reads.
+#pragma once
+
+#include <string>
+
+#include "model/cluster/cluster.h"
+
+namespace odradek::cli {
+
+// Writes TOPIC.jsonl for each topic that is not internal. Throws a UserError (74) on failure.
+void write_topic_files(kafka::Cluster const& cluster, std::string const& directory);
+
+}  // namespace odradek::cli

@@ -1,0 +1,16 @@
+// Creates the initial files of a database, and keeps them in the user's cache.
+#pragma once
+
+#include <string>
+
+#include "tools/cli/programs/services/databases.h"
+
+namespace odradek::cli {
+
+// Returns the directory, which must not be changed. `schema` is a file, or empty. Throws a
+// UserError with the server's or client's output if a step fails.
+std::string prepare_database_files(std::string const& name, kafka::ServiceSpec const& spec,
+                                   Database const& database, std::string const& schema,
+                                   std::string const& working_directory);
+
+}  // namespace odradek::cli

@@ -1,0 +1,35 @@
+// The commands that initialize, run and query an installed PostgreSQL, Redis or MariaDB.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "model/scenario/services.h"
+
+namespace odradek::cli {
+
+// The commands contain the placeholders {files} and {port}, and {socket} for a directory.
+struct Database {
+    using Words = std::vector<std::string>;
+
+    Words server;          // On its port.
+    Words private_server;  // On a Unix socket only.
+    int stop_signal{0};    // It closes the open connections.
+    // Shell scripts, which need `script_variables`.
+    std::string initialize;   // Creates the files, before any server runs.
+    std::string load_schema;  // Into the private server, from the file $SCHEMA.
+    std::string query;        // Runs $1.
+    std::map<std::string, std::string> script_variables;
+    std::map<std::string, std::string> client_variables;  // For programs that connect to it.
+};
+
+// Throws a UserError (74) that names the package if the server is not installed.
+Database find_database(std::string const& name, kafka::ServiceSpec const& spec, std::int32_t port);
+
+// PostgreSQL leaves a System V segment behind when it is killed in real time. After this call, the
+// segment ends with the server that runs in `files`. It does nothing for other servers.
+void release_shared_memory(std::string const& files);
+
+}  // namespace odradek::cli

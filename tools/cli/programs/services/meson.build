@@ -1,0 +1,1 @@
+sources += files('database_files.cpp', 'databases.cpp', 'service_setup.cpp')

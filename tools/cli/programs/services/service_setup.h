@@ -1,0 +1,19 @@
+// Turns a scenario's services and queries into commands.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "model/scenario/scenario.h"
+#include "tools/cli/programs/program_run.h"
+
+namespace odradek::cli {
+
+// The parts of the databases and queries that can run code, in words. They need --allow-programs.
+std::vector<std::string> service_code(kafka::Scenario const& scenario);
+
+// Completes the settings, and prepares the files of each database unless they are cached. Throws a
+// UserError if a server or file is missing, or a schema is invalid.
+void prepare_services(kafka::Scenario const& scenario, ProgramSettings& settings);
+
+}  // namespace odradek::cli
