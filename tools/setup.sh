@@ -47,6 +47,10 @@ pip   cmd:pip3                   python3-pip         python3-pip         python-
 go    cmd:go                     golang-go           golang              go              go            go                     go
 openssl cmd:openssl              openssl             openssl             openssl         openssl       openssl                openssl
 kcat  cmd:kcat                   kcat                kcat                -               kcat          -                      kcat
+curl  cmd:curl                   curl                curl                curl            curl          curl                   curl
+postgresql server:postgres       postgresql          postgresql-server   postgresql      postgresql    postgresql-server      postgresql
+redis server:redis-server        redis-server        redis               redis           redis         redis                  redis
+mariadb server:mariadbd          mariadb-server      mariadb-server      mariadb         mariadb       mariadb                mariadb
 ci    cmd:fish                   fish                fish                fish            fish          fish                   fish
 ci    system-py:yaml             python3-yaml        python3-pyyaml      python-yaml     py3-yaml      python3-PyYAML         -
 grid  cmd:sbatch                 slurm-wlm           -                   -               -             -                      -
@@ -90,6 +94,10 @@ is_there() {
     cmd:javac) command -v javac >/dev/null 2>&1 || [ -x "${JAVA_HOME:-/none}/bin/javac" ] ;;
     cmd:chromium) browser >/dev/null ;;
     cmd:*) command -v "${1#cmd:}" >/dev/null 2>&1 ;;
+    server:*)
+      command -v "${1#server:}" >/dev/null 2>&1 ||
+        [ -n "$(find /usr/sbin /usr/lib/postgresql -name "${1#server:}" 2>/dev/null)" ]
+      ;;
     hdr:*)
       # Unquoted on purpose: CXX may be "ccache g++".
       # shellcheck disable=SC2086

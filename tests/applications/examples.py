@@ -4,14 +4,17 @@ from pathlib import Path
 
 from launch import EXAMPLES, describe, example_scenario, passed, require_passes
 
-MAX_FAULTS = 3
-
 
 @dataclass
 class Example:
     source: Path
     scenario: str
     violation: str
+    max_faults: int = 3
+
+    @property
+    def needs(self):
+        return [one["type"] for one in example_scenario(self.scenario).get("services", {}).values()]
 
     def find_bug(self, launcher, scenario, command, seeds):
         runs = launcher.test("buggy", scenario, command, seeds)
@@ -31,13 +34,14 @@ class Example:
         print(f"      faults: {summary}", flush=True)
         assert "chaos" not in result["scenario"], "the shrunk scenario still has random faults"
         assert result["violation"]["name"] == self.violation, result["violation"]
-        assert 1 <= faults <= MAX_FAULTS, f"expected 1 to {MAX_FAULTS} faults"
+        assert 1 <= faults <= self.max_faults, f"expected 1 to {self.max_faults} faults"
         name = result["scenario"]["name"]
         assert name.startswith(f"{self.violation}-after-"), f"misleading scenario name {name}"
         return summary
 
     def test(self, launcher, arguments):
-        scenario, command = example_scenario(self.scenario), launcher.command_of(self.source)
+        scenario = example_scenario(self.scenario)
+        command = launcher.command_of(self.source, self.scenario)
         figures = []
         if "no-faults" not in arguments.skip:
             require_passes(launcher.test("no-faults", {**scenario, "chaos": {"profile": "none"}},
@@ -62,4 +66,9 @@ CASES = {
     "payments": Example(EXAMPLES / "payments/main.go", "at-most-once", "output-duplicated"),
     "ledger": Example(EXAMPLES / "ledger/main.go", "exactly-once", "output-duplicated"),
     "accounting": Example(EXAMPLES / "Accounting.java", "exactly-once", "output-missing"),
+    "orders": Example(EXAMPLES / "orders.py", "orders", "output-missing", 2),
+    "outbox": Example(EXAMPLES / "outbox/main.go", "orders", "output-missing", 2),
+    "crediting": Example(EXAMPLES / "crediting/Crediting.java", "crediting",
+                         "output-duplicated", 2),
+    "notifying": Example(EXAMPLES / "notifying.py", "notifying", "output-missing", 2),
 }

@@ -24,7 +24,11 @@ def command_of(source, *release):
 
 
 def example_scenario(name):
-    return json.loads((EXAMPLES / f"{name}.json").read_text())
+    scenario = json.loads((EXAMPLES / f"{name}.json").read_text())
+    for service in scenario.get("services", {}).values():
+        if "schema" in service:
+            service["schema"] = str(EXAMPLES / service["schema"])
+    return scenario
 
 
 def passed(run):
@@ -47,13 +51,13 @@ class Launcher:
     def __init__(self, program, folder, jobs=None):
         self.program, self.folder, self.jobs = program, folder, jobs
 
-    def command_of(self, source):
+    def command_of(self, source, scenario_name="at-least-once"):
         """Like command_of(), but with a JVM that is tuned for many short runs."""
         command = command_of(source)
         if source.suffix != ".java":
             return command
         command[1:1] = SHORT_LIVED_JVM
-        scenario = example_scenario("at-least-once")
+        scenario = example_scenario(scenario_name)
         del scenario["chaos"]
         scenario["run"]["duration"] = "10s"
         scenario["workloads"]["app"]["count"] = 1
@@ -65,7 +69,8 @@ class Launcher:
         file.write_text(json.dumps(scenario, indent=2))
         jobs = ["--jobs", self.jobs] if self.jobs else []
         line = [str(word) for word in (self.program, verb, file, "--format", "json", *jobs,
-                                       *options, "--", *command)]
+                                       "--allow-programs", *options,
+                                       *(["--", *command] if command else []))]
         log = self.folder / f"{label}.log"
         with open(log, "w") as stderr:
             print(shlex.join(line), file=stderr, flush=True)

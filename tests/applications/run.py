@@ -5,20 +5,23 @@ import sys
 import time
 import traceback
 
+import connect_workers
+import databases
 import determinism
 import examples
 from client_bugs import releases
 from launch import PROGRAM, ROOT, TOOLCHAINS, Launcher
 
 PARTS = {"examples": examples.CASES, "determinism": determinism.CASES,
+         "databases": databases.CASES, "connect": connect_workers.CASES,
          "client-bugs": releases.CASES}
 CASES = {name: case for part in PARTS.values() for name, case in part.items()}
-SHORT = ["billing", "confluent-kafka", "franz-go", "java"]
+SHORT = ["orders", "redis", "confluent-kafka", "franz-go", "java"]
 # Option: its default, its default with --short, and its purpose.
 SEED_COUNTS = {"seeds": (20, 20, "to find an example's bug"),
                "fixed_seeds": (100, 3, "for a fixed example"),
-               "determinism_seeds": (20, 2, "for each sweep of a relay"),
-               "bug_seeds": (5, 2, "for each release of a client")}
+               "determinism_seeds": (20, 2, "for each relay or database"),
+               "bug_seeds": (5, 2, "for each release of a client, and for Connect")}
 
 
 def parse_arguments():
@@ -52,8 +55,11 @@ def parse_arguments():
     return arguments
 
 
-def toolchain_of(name):
-    return TOOLCHAINS[CASES[name].source.suffix][0]
+def toolchains_of(name):
+    """A database's toolchain has the name of its service type."""
+    case = CASES[name]
+    languages = [TOOLCHAINS[case.source.suffix][0]] if hasattr(case, "source") else []
+    return {*languages, *getattr(case, "needs", [])}
 
 
 def passes(name, arguments):
@@ -77,10 +83,10 @@ def passes(name, arguments):
 def main():
     arguments = parse_arguments()
     if arguments.toolchains:
-        print(*sorted(set(map(toolchain_of, arguments.names))))
+        print(*sorted(set().union(*map(toolchains_of, arguments.names))))
         return 0
     results = [passes(name, arguments) for name in arguments.names
-               if toolchain_of(name) not in arguments.without]
+               if toolchains_of(name).isdisjoint(arguments.without)]
     print(f"{results.count(True)} passed, {results.count(False)} failed")
     return int(False in results)
 

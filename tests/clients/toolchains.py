@@ -107,9 +107,7 @@ def jdk_tool(name):
     return shutil.which(name) or Path(os.environ["JAVA_HOME"], "bin", name)
 
 
-def pinned_jars():
-    pom = HERE / "java/pom.xml"
-
+def pinned_jars(pom=HERE / "java/pom.xml"):
     def download(folder):
         shutil.copy(pom, folder)
         output_of("mvn", "-B", "-q", "dependency:copy-dependencies", f"-DoutputDirectory={folder}",
@@ -118,11 +116,11 @@ def pinned_jars():
     return cached("jars", [pom], download)
 
 
-def compiled_java(sources, jars, main_class):
+def compiled_java(sources, jars, main_class, pom=HERE / "java/pom.xml"):
     # The disabled warnings are about the jars, not about these sources.
-    classes = cached("classes", [HERE / "java/pom.xml", *sources], lambda folder: output_of(
+    classes = cached("classes", [pom, *sources], lambda folder: output_of(
         jdk_tool("javac"), "-Xlint:all,-classfile,-path", "-Werror", "-proc:none", "-cp",
-        pinned_jars() / "*", "-d", folder, *sources))
+        pinned_jars(pom) / "*", "-d", folder, *sources))
     return [jdk_tool("java"), "-Xmx512m", "-XX:+UseSerialGC", QUICK_JIT,
             "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
             "-cp", ":".join(map(str, [*jars, classes])), main_class]
@@ -134,6 +132,8 @@ def java(main_class):
 
 def java_file(source, release=None):
     """Compiles one file. `release`, such as "3.1.0", replaces kafka-clients when it runs."""
+    if (pom := source.with_name("pom.xml")).exists():
+        return compiled_java([source], [pinned_jars(pom) / "*"], source.stem, pom)
     jars = pinned_jars()
     clients = jars if not release else cached(f"kafka-clients-{release}", [], lambda to: output_of(
         "mvn", "-B", "-q", "dependency:copy", f"-DoutputDirectory={to}",

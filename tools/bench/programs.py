@@ -2,8 +2,9 @@
 """Measure how much faster than real time `odradek test` runs a program.
 
 One instance of a relay from tests/applications/ reads and writes 600 records in 120 virtual
-seconds, with 30 cluster faults. Times include startup, the simulator and the run folder. The table
-shows medians over the seeds. The exit code is 1 if a target for the wall time is missed.
+seconds, with 30 cluster faults. The row "postgresql" instead runs the fixed example orders.py for a
+minute without faults. Times include startup, the simulator and the run folder. The table shows
+medians over the seeds. The exit code is 1 if a target for the wall time is missed.
 """
 
 from __future__ import annotations
@@ -25,6 +26,7 @@ ROWS: dict[str, tuple[str, list[str], int]] = {
     "go": ("franz-go", [], 60),
     "java": ("java", [], 15),
     "java-full-jit": ("java", ["-XX:TieredStopAtLevel=4"], 0),
+    "postgresql": ("", [], 20),
 }
 # Each fault occurs six times. The first two move leaders and coordinators.
 FAULTS: list[dict] = [
@@ -36,7 +38,14 @@ FAULTS: list[dict] = [
 ]
 
 
-def scenario() -> dict:
+def service_scenario() -> dict:
+    result = launch.example_scenario("orders")
+    del result["chaos"]
+    result["application"]["drain"] = "1s"  # Idle time would flatter the ratio.
+    return result
+
+
+def relay_scenario() -> dict:
     result = launch.example_scenario("at-least-once")
     del result["chaos"]
     result["run"]["duration"] = "120s"
@@ -45,12 +54,12 @@ def scenario() -> dict:
     return result
 
 
-def measure(program: str, command: list[str], seed: int) -> tuple[float, ...]:
+def measure(program: str, scenario: dict, command: list[str], seed: int) -> tuple[float, ...]:
     """Returns the columns of one run."""
     with tempfile.TemporaryDirectory() as folder:
         start = time.monotonic()
         _, document = launch.Launcher(program, Path(folder), jobs=1).call(
-            "bench", "test", scenario(), ["--seed", seed, "--out", Path(folder, "out")], command)
+            "bench", "test", scenario, ["--seed", seed, "--out", Path(folder, "out")], command)
         wall = time.monotonic() - start
     (run,) = document["results"]
     launch.require_passes([run])
@@ -70,10 +79,16 @@ def main() -> int:
     missed = False
     for name in arguments.row or ROWS:
         relay, options, target = ROWS[name]
-        command = [word for word in launch.command_of(CASES[relay].source)
-                   if word != launch.toolchains.QUICK_JIT]
-        command[1:1] = options
-        runs = [measure(arguments.program, command, seed + 1) for seed in range(arguments.seeds)]
+        if relay:
+            scenario = relay_scenario()
+            command = [word for word in launch.command_of(CASES[relay].source)
+                       if word != launch.toolchains.QUICK_JIT]
+            command[1:1] = options
+        else:
+            scenario = service_scenario()
+            command = [*launch.command_of(launch.EXAMPLES / "orders.py"), "--fixed"]
+        runs = [measure(arguments.program, scenario, command, seed + 1)
+                for seed in range(arguments.seeds)]
         medians = [statistics.median(column) for column in zip(*runs)]
         too_slow = medians[3] < target
         missed |= too_slow

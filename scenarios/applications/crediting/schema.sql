@@ -1,0 +1,2 @@
+CREATE TABLE credits (payment text NOT NULL, cents bigint NOT NULL);
+CREATE TABLE processed (payment text PRIMARY KEY);
