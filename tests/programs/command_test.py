@@ -213,6 +213,7 @@ class Results(CommandCase):
     def test_a_failure_quotes_the_error_above_its_stack_trace(self):
         for headline, stream in {
             "panic: assignment to entry in nil map": "stderr",
+            "MultipleErrors [AggregateError]: fetch failed 4 times.": "stderr",
             "java.lang.IllegalStateException: no bean": "stdout",
             "Error [ERR_CLOSED]: the producer is closed": "stderr",
         }.items():

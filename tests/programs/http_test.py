@@ -36,6 +36,7 @@ class Calls(ServiceCase):
         for outcome in "503", "404", "None", "'garbage\\r\\n\\r\\n'", "time.sleep(0.7) or 201":
             self.passes(handler(f"if order != 3: invoices(order)\n"
                                 f"return ({outcome}) if order in (2, 3) else 201"))
+            self.assertRegex(self.notices["http-calls-failed"], "^2 of the 10 calls")
         self.violates("output-duplicated", handler(
             "invoices(*[order] * (1 + (order == 2)))\nreturn None if order == 2 else 201"))
 

@@ -35,6 +35,17 @@ for host in 'store', 'localhost':
     except ConnectionRefusedError: pass""")
         self.assertEqual(self.summary["unknownPorts"], [21301])
 
+    def test_the_addresses_of_the_host_lead_into_the_run(self):
+        self.passes("""
+import fcntl
+addresses = []
+for _, name in socket.if_nameindex():
+    request = name.encode().ljust(40, bytes(1))
+    try: reply = fcntl.ioctl(socket.socket(type=socket.SOCK_DGRAM), 0x8915, request)  # SIOCGIFADDR
+    except OSError: continue
+    addresses.append(socket.inet_ntoa(reply[20:24]))
+assert addresses and all(ask('ECHO x', one) == 'x' for one in addresses)""")
+
     def test_instances_with_one_port_are_told_apart_by_their_names(self):
         self.scenario["workloads"]["app"]["count"] = 2
         self.passes("""

@@ -272,7 +272,7 @@ void check_package_homes(Source const& source, Findings& findings)
         if (starts_with_any(source.path,
                             {"tools/cli/host/supervisor/", "tools/cli/programs/run/guard"}) &&
             starts_with_any(include.path, {"sys/", "linux/", "arpa/", "netinet/", "dirent.h",
-                                           "elf.h", "grp.h", "sched.h"}))
+                                           "elf.h", "grp.h", "ifaddrs.h", "sched.h"}))
             continue;
         auto const home = std::find_if(homes().begin(), homes().end(), [&](Home const& each) {
             return include.path.starts_with(each.include);

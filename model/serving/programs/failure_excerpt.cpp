@@ -27,6 +27,8 @@ bool is_error_headline(std::string_view line)
         return true;
     std::string_view const type = line.substr(0, line.find_first_of(": "));
     std::string_view const rest = line.substr(type.size());
+    if (rest.starts_with(" [") && rest.substr(0, rest.find(':')).ends_with("Error]"))
+        return !type.empty();  // Node.js names the class, and then the error.
     return (type.ends_with("Error") || type.ends_with("Exception")) &&
            (rest.empty() || rest.starts_with(':') || rest.starts_with(" ["));
 }

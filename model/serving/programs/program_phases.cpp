@@ -313,6 +313,8 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
     external.usage.ports = ports_;
     for (auto const& [client, instance] : instances_)
         instance.add_notices(notices);
+    for (HttpCaller const& caller : callers_)
+        caller.add_notices(notices);
     weigh(notices, *expect_);
     if (!end_was_checked_)
         return;

@@ -167,13 +167,23 @@ void HttpCaller::report(ProgramContext const& context, HttpCall const& call)
         text += fmt::format(" ({})", context.names.client(*call.server));
     if (!call.has_succeeded() && !call.response.empty())
         text += ": " + printable_line(call.response, shown_bytes);
-    has_succeeded_ |= call.has_succeeded();
-    if (first_failure_.empty() || (call.status != 0 && !first_failure_has_response_)) {
+    if (call.has_succeeded()) {
+        ++successes_;
+    } else if (first_failure_.empty() || (call.status != 0 && !first_failure_has_response_)) {
         first_failure_ = text;
         first_failure_has_response_ = call.status != 0;
     }
     context.cluster.report({ProgramEvent::Kind::http_call, context.now(),
                             context.cluster.engine().last().event.seq, client_, std::move(text)});
+}
+
+void HttpCaller::add_notices(std::vector<Notice>& notices) const
+{
+    if (successes_ != 0 && successes_ != call_count_)
+        notices.push_back(
+            {"http-calls-failed", name_,
+             fmt::format("{} of the {} calls of {} got no 2xx response; for example, {}",
+                         call_count_ - successes_, call_count_, name_, first_failure_)});
 }
 
 std::string HttpCaller::failure_text() const

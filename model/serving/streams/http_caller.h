@@ -30,8 +30,9 @@ public:
     void abandon_calls(ProgramContext const& context);
 
     bool has_open_calls() const { return !calls_.empty(); }
-    bool has_succeeded() const { return has_succeeded_; }
+    bool has_succeeded() const { return successes_ != 0; }
     std::string failure_text() const;  // Says why no call has succeeded.
+    void add_notices(std::vector<Notice>& notices) const;
 
 private:
     struct OpenCall {
@@ -55,7 +56,7 @@ private:
     bool has_wakeup_{false};  // For the next call.
     std::uint64_t call_count_{0};
     std::map<ConnectionId, OpenCall> calls_;
-    bool has_succeeded_{false};
+    std::uint64_t successes_{0};
     std::string first_failure_;
     bool first_failure_has_response_{false};
 };

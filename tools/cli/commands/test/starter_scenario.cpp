@@ -96,6 +96,11 @@ StarterJson starter_json(ObservedProgram const& seen)
             scenario["topics"][topic] = {{"partitions", 3}, {"replicationFactor", 3}};
     add_starter_services(scenario, seen.refused_ports);
     bool const has_services = scenario.contains("services");
+    if (!has_services)
+        scenario["_services"] = "If the program needs a database, add \"services\": { \"db\": { "
+                                "\"type\": \"postgresql\", "
+                                "\"schema\": \"FILE\" } }, or redis or mariadb, and use the chaos "
+                                "profile \"services\".";
 
     StarterJson& workloads = scenario["workloads"];
     workloads["app"] = {{"type", "program"}, {"count", 1}};
@@ -163,7 +168,7 @@ void print_starter_summary(ObservedProgram const& seen)
     };
     fmt::print("The program ran once, without input or faults.\n");
     row("topics written:", seen.written_topics);
-    row("other topics:", seen.read_topics);
+    row("topics named:", seen.read_topics);
     row("groups:", seen.groups);
     row("listens on:", seen.open_ports);
     row("found nothing on:", seen.refused_ports);

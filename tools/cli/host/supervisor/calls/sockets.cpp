@@ -5,6 +5,7 @@
 
 #include <arpa/inet.h>
 #include <fmt/format.h>
+#include <ifaddrs.h>
 #include <unistd.h>
 
 #include "tools/cli/host/supervisor/calls/call_table.h"
@@ -21,18 +22,39 @@ std::string address_text(sockaddr_in const& address)
     return fmt::format("{}:{}", host.data(), ntohs(address.sin_port));
 }
 
+bool is_loopback_address(sockaddr_in const& address)
+{
+    return ntohl(address.sin_addr.s_addr) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET;
+}
+
+// Programs see the host's interfaces. Tomcat connects to itself through one when it stops.
+bool is_interface_address(sockaddr_in const& address)
+{
+    ifaddrs* interfaces = nullptr;
+    if (::getifaddrs(&interfaces) != 0)
+        return false;
+    bool found = false;
+    for (ifaddrs const* one = interfaces; one != nullptr; one = one->ifa_next)
+        found = found || (one->ifa_addr != nullptr && one->ifa_addr->sa_family == AF_INET &&
+                          reinterpret_cast<sockaddr_in const*>(one->ifa_addr)->sin_addr.s_addr ==
+                              address.sin_addr.s_addr);
+    ::freeifaddrs(interfaces);
+    return found;
+}
+
 bool is_local_address(sockaddr_in const& address)
 {
-    return address.sin_addr.s_addr == INADDR_ANY ||
-           ntohl(address.sin_addr.s_addr) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET;
+    return address.sin_addr.s_addr == INADDR_ANY || is_loopback_address(address) ||
+           is_interface_address(address);
 }
 
 // Empty for an address that all programs share, such as 127.0.0.1.
 std::optional<ProgramId> address_owner(sockaddr_in const& address)
 {
     std::uint32_t const number = ntohl(address.sin_addr.s_addr);
-    return number >= first_program_address ? std::optional{number - first_program_address}
-                                           : std::nullopt;
+    return is_loopback_address(address) && number >= first_program_address
+               ? std::optional{number - first_program_address}
+               : std::nullopt;
 }
 
 std::string own_port_name(Call const& call, sockaddr_in const& address)
