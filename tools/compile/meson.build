@@ -2,17 +2,19 @@
 
 # With `jumbo`, each row is compiled as one file. A folder that no row names belongs to the unit of
 # its parent. The base program links the libraries `model` and `cli_base`.
-# unit, library, optimization in a release build, folders
+# unit, library, optimization in a release build, folders or files
 units = [
   ['running', 'model', '2', ['model/cluster', 'model/kafka/machine']],
   ['client', 'model', '2', ['model/client']],
   ['server', 'model', '2', ['model/base/messages', 'model/base/metadata', 'model/base/network',
     'model/base/observations', 'model/base/process', 'model/base/record', 'model/kafka/log',
     'model/kafka/metadata', 'model/kafka/replica', 'model/kafka/server']],
-  ['outcome', 'model', '1', ['model/causes', 'model/cluster/actions', 'model/cluster/faults',
+  # It has all files of this level that include partition.h, so that an edit there spares the rest.
+  ['outcome', 'model', '1', ['model/check/tiered', 'model/cluster/actions', 'model/cluster/faults',
     'model/cluster/making', 'model/cluster/moves', 'model/cluster/outcome', 'model/cluster/share',
-    'model/cluster/tiered']],
-  ['check', 'model', '1', ['model/base/catalog', 'model/check']],
+    'model/cluster/tiered', 'model/kafka/broker/broker_control.cpp', 'model/kafka/broker/moves',
+    'model/kafka/broker/share', 'model/kafka/broker/tiered']],
+  ['check', 'model', '1', ['model/base/catalog', 'model/causes', 'model/check']],
   ['controller', 'model', '1', ['model/base', 'model/kafka/controller', 'model/kafka/kraft',
     'model/kafka/zk']],
   ['broker', 'model', '1', ['model', 'model/base/assignors']],
@@ -57,6 +59,7 @@ foreach source : sources
       unit = unit_of[folder]
     endif
   endforeach
+  unit = unit_of.get(folder / fs.name(source), unit)
   if (jumbo or as_library) and folder not in get_option('separate')
     line = '#include "@0@"\n'.format(folder / fs.name(source))
     includes_of += {unit: includes_of.get(unit, '') + line}
