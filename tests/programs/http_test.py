@@ -17,8 +17,8 @@ class Calls(ServiceCase):
     def setUp(self):
         super().setUp()
         self.store = self.scenario.pop("services")
-        self.shop = {"type": "http", "path": "/orders/{id}", "body": {"order": "{id}"},
-                     "rate": "1/s"}
+        self.shop: dict = {"type": "http", "path": "/orders/{id}", "body": {"order": "{id}"},
+                           "rate": "1/s"}
         self.scenario["workloads"] = {"app": {"type": "program", "port": 21310}, "shop": self.shop}
         self.flows({"input": CALLS, "output": INVOICES, "delivery": "exactly-once"})
 

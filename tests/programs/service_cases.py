@@ -6,7 +6,7 @@ from pathlib import Path
 
 from harness import ProgramTest, fixture
 
-STORE = {"command": fixture("peers", "--files", "{files}"), "port": 21300}
+STORE: dict = {"command": fixture("peers", "--files", "{files}"), "port": 21300}
 ROWS = {"command": shlex.join(fixture("peers", "LIST"))}
 ORDERS = {"topic": "orders", "id": "json:/order"}
 INVOICES = {"topic": "invoices", "id": "json:/order"}
@@ -19,7 +19,7 @@ def script(text):
 class ServiceCase(ProgramTest):
     def setUp(self):
         super().setUp()
-        self.scenario = {
+        self.scenario: dict = {
             "version": 1,
             "name": "services",
             "run": {"duration": "10s", "kafka": "4.4"},

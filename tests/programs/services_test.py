@@ -151,7 +151,7 @@ class Lifecycle(ServiceCase):
                       "time.sleep(2); add(1); invoices(1)"))
 
     def test_code_in_a_file_needs_permission(self):
-        database = {"type": "postgresql"}
+        database: dict = {"type": "postgresql"}
         for services, output, shown in (
                 ({"store": STORE}, INVOICES, "--files"),
                 ({"db": {**database, "schema": "evil.sql"}}, INVOICES, "evil.sql"),

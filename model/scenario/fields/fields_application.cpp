@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/text/spelling.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/text/spelling.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/schema.h"
 #include "model/scenario/shapes.h"
@@ -213,7 +214,9 @@ Node schema_of_service() { return schema_of({&service_shape, &service_process_sh
 bool request_contains(std::string_view request, std::string_view part)
 {
     auto const lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : int{c}; };
-    return part.empty() || !std::ranges::search(request, part, {}, lower, lower).empty();
+    auto const is_same = [&](char a, char b) { return lower(a) == lower(b); };
+    return part.empty() || std::search(request.begin(), request.end(), part.begin(), part.end(),
+                                       is_same) != request.end();
 }
 
 void Decoder::check_services()

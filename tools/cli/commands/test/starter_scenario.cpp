@@ -13,6 +13,7 @@
 #include "model/scenario/reader.h"
 #include "model/scenario/shapes.h"
 #include "sim/ensure.h"
+#include "sim/storage/posix_directory.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
