@@ -197,7 +197,9 @@ class ServedRunTest(unittest.TestCase):
         for damaged, problem in (
                 (frame[:17] + b"\xff" + frame[18:], "has a wrong header checksum"),
                 (frame[:HEADER_BYTES] + b"abd", "has a wrong payload checksum"),
-                (entry(9, 5), "has the unknown code 9"),
+                (entry(99, 5), "has the unknown code 99"),
+                (entry(11, 5, b"\0" * 9), "does not name its programs and port"),
+                (entry(12, 5, b"abc"), "names a program that is not in scenario.json"),
                 (entry(FRAME, 4), "goes back in time"),
                 (entry(OPEN, 5), "opens a connection without"),
                 (entry(OPEN, 5, struct.pack(">II", 0, 2**31)), "names a client or broker"),
