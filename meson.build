@@ -100,6 +100,7 @@ root_file = files('meson.build')[0]
 sources = []
 generated_headers = []
 cli_deps = []
+format_deps = []
 subdir('model')
 if not as_library
   subdir('tools/cli')

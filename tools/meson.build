@@ -70,7 +70,7 @@ foreach name, libs : {
   # Everything but main(), which tests replace.
   program_deps += {name: declare_dependency(link_whole: libs + commands_lib,
     link_with: [build_version_lib, gallery_lib],
-    dependencies: [allocator_dep, model_deps, cli_deps])}
+    dependencies: [allocator_dep, model_deps, cli_deps, is_complete ? format_deps : []])}
   programs += {name: executable(name,
     cpp_args: profile_args,
     link_with: main_lib,

@@ -24,6 +24,10 @@ run   hdr:re2/re2.h              libre2-dev          re2-devel           re2    
 run   hdr:md4c.h                 libmd4c-dev         md4c-devel          md4c            md4c-dev      md4c-devel             md4c
 run   hdr:yaml-cpp/dll.h         libyaml-cpp-dev     yaml-cpp-devel      yaml-cpp        yaml-cpp-dev  yaml-cpp-devel         yaml-cpp
 run   hdr:librdkafka/rdkafka.h   librdkafka-dev      librdkafka-devel    librdkafka      librdkafka-dev librdkafka-devel      librdkafka
+run   hdr:avro.h                 libavro-dev         -                   avro-c          -             -                      avro-c
+run   hdr:google/protobuf/message.h libprotobuf-dev  protobuf-devel      protobuf        protobuf-dev  protobuf-devel         protobuf
+run   hdr:google/protobuf/compiler/parser.h libprotoc-dev -              -               -             -                      -
+run   hdr:valijson/schema.hpp    libvalijson-dev     valijson-devel      valijson        -             -                      valijson
 run   hdr:mimalloc.h             libmimalloc-dev     -                   -               -             -                      -
 run   hdr:seccomp.h              libseccomp-dev      libseccomp-devel    libseccomp      libseccomp-dev libseccomp-devel      -
 run   hdr:editline/readline.h    libedit-dev         libedit-devel       libedit         libedit-dev   libedit-devel          -

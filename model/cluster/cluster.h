@@ -85,6 +85,7 @@ public:
     // Inputs must be submitted in the order of their times, and not for a time before now().
     void submit(ExternalInput input);
     ExternalGateway& gateway() { return *gateway_.get(); }
+    ExternalGateway const& gateway() const { return *gateway_.get(); }
     RequestFaults const& request_faults() const;
     TimelineState const& timeline() const;
     Operator const& operators() const;

@@ -17,8 +17,8 @@ struct FlowEndpoint {
     using Filter = std::map<std::string, std::vector<std::string>>;  // Values by location.
 
     std::string topic;
-    // For records and calls: "key", "value", "header:NAME" or "json:/POINTER". A call's key is its
-    // {id}, and its ID can also be at "response:/POINTER".
+    // For records and calls: "key", "value", "header:NAME", "json:/POINTER" or "key:/POINTER". A
+    // call's key is its {id}, and its ID can also be at "response:/POINTER".
     std::string id{"key"};
     std::string line;  // "billed {id}"
     std::string http;  // The name of a workload.

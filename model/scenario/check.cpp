@@ -17,6 +17,7 @@ namespace odradek::kafka {
 
 void Decoder::check_all()
 {
+    check_schemas();
     add_internal_topics();
     check_topics();
     check_topic_names();

@@ -109,6 +109,7 @@ public:
     sim::Ref<BrokerConfig> broker_config() { return broker_config(scenario_.cluster.config); }
     sim::Ref<BrokerConfig> broker_config(ConfigMap const& told);
     Node const& root() const { return root_; }
+    ReadOptions const& options() const { return options_; }
     Topic const* topic_named(std::string_view name) const;
     Workload* workload_named(std::string_view name);
 
@@ -151,6 +152,7 @@ private:
     void check_transactions();
     void check_programs();  // fields_program.cpp
     void check_services();  // fields_services.cpp
+    void check_schemas();   // fields_schemas.cpp
     void check_sizes();  // check_sizes.cpp
     // check_extensions.cpp
     void add_internal_topics();

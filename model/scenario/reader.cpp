@@ -297,6 +297,7 @@ ReadResult read_scenario(std::string_view text, std::string_view file_name,
             add_serve_defaults(*root);
         assign_pointers(*root, "");
         if (!options.exhibit.empty()) {
+            add_registry_defaults(*root, options.served || options.with_programs);
             put_profile(*root, diagnostics);
             add_program_defaults(*root, options.with_programs);
             apply_exhibit(*root, options, diagnostics);
@@ -315,6 +316,7 @@ ReadResult read_scenario(std::string_view text, std::string_view file_name,
                 put_value(variant, axes[i].pointer, value);
                 name += (name.empty() ? "" : ",") + name_of(axes[i], value);
             }
+            add_registry_defaults(variant, options.served || options.with_programs);
             put_profile(variant, diagnostics);
             add_program_defaults(variant, options.with_programs);
             set_program_counts(variant, options.instances);

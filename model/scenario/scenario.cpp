@@ -36,6 +36,11 @@ ServiceSpec const* Workload::service() const
     return external != nullptr && external->service ? &*external->service : nullptr;
 }
 
+bool Workload::is_registry() const
+{
+    return service() != nullptr && service()->type == ServiceSpec::Type::schema_registry;
+}
+
 HttpSpec const* Workload::http() const
 {
     auto const* const external = std::get_if<ExternalWorkload>(&is);
@@ -44,8 +49,15 @@ HttpSpec const* Workload::http() const
 
 bool Scenario::has_services() const
 {
-    return std::any_of(workloads.begin(), workloads.end(),
-                       [](Workload const& workload) { return workload.service() != nullptr; });
+    return std::ranges::any_of(workloads, [](Workload const& workload) {
+        return workload.service() != nullptr && !workload.is_registry();
+    });
+}
+
+Workload const* Scenario::registry() const
+{
+    auto const found = std::ranges::find_if(workloads, &Workload::is_registry);
+    return found != workloads.end() ? &*found : nullptr;
 }
 
 TemplateBinding Scenario::template_ids(Workload const& workload, std::int32_t index) const

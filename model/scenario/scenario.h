@@ -19,6 +19,7 @@
 #include "model/scenario/action.h"
 #include "model/scenario/application.h"
 #include "model/scenario/machine.h"
+#include "model/scenario/schemas.h"
 #include "model/scenario/services.h"
 #include "model/scenario/share_spec.h"
 #include "model/scenario/terms.h"
@@ -264,7 +265,11 @@ struct RecordTemplate {
     std::optional<TextTemplate> key;
     std::optional<TextTemplate> value;
     HeaderTemplates headers;
+    TemplateEncoding key_encoding{};
+    TemplateEncoding value_encoding{};
+    SampleFile samples{};
 
+    bool has_values() const { return value || !samples.file.empty(); }
     bool operator==(RecordTemplate const&) const = default;
 };
 
@@ -370,7 +375,7 @@ struct TransformWorkload {
 // Real clients: they connect to `odradek serve`, or `odradek test` starts them ("type": "program").
 // Services and HTTP callers are external workloads too.
 struct ExternalWorkload {
-    bool is_program{false};            // Includes services.
+    bool is_program{false};            // Includes services, except the built-in registry.
     std::vector<std::string> command;  // Empty: the command line names it.
     std::map<std::string, std::string> environment;
     sim::Duration stop_timeout{30'000'000'000};  // From SIGTERM to SIGKILL.
@@ -413,7 +418,8 @@ struct Workload {
     // The client.id of what it produces with, and of all else; its name, where the file says none.
     std::string producer_id() const;
     std::string consumer_id() const;
-    bool is_program() const;             // Includes services.
+    bool is_program() const;             // Includes services, except the built-in registry.
+    bool is_registry() const;
     ServiceSpec const* service() const;  // These two are null for other workloads.
     HttpSpec const* http() const;
 };
@@ -557,6 +563,8 @@ struct Scenario {
     std::vector<Workload> workloads;          // Sorted by name. Includes the services.
     std::vector<Step> timeline;               // In the file's order.
     std::optional<Chaos> chaos;
+    std::vector<SchemaSpec> schemas;      // In the file's order.
+    CompiledSchemasRef compiled_schemas;  // Null without schemas and samples.
     Application application;
     Expect expect;
     std::vector<Exhibit> exhibits;  // In the file's order.
@@ -578,7 +586,8 @@ struct Scenario {
     sim::Instant start_date() const;  // The wall-clock time at time 0, since 1970.
     bool has_external_workload() const;  // Includes programs.
     bool has_program_workload() const;
-    bool has_services() const;
+    bool has_services() const;         // Other than the built-in registry.
+    Workload const* registry() const;  // The built-in one, or null.
     // The {id} sequence of a client. All clients with a template take turns in one sequence, so
     // their IDs stay small and never collide.
     TemplateBinding template_ids(Workload const& workload, std::int32_t index) const;

@@ -14,6 +14,7 @@ inline Node schema_of(Shape const& shape) { return schema_of(std::vector{&shape}
 Node schema_of_actions();   // What each verb wants.
 Node schema_of_workload();  // What each type has.
 Node schema_of_service();
+Node schema_of_record_schema();
 
 // Of a map of Kafka keys, made from the table of keys: which exist in these scopes, their values,
 // defaults and documentation. Wide enough for every version; the decoder knows the one that runs.

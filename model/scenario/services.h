@@ -14,9 +14,9 @@
 namespace odradek::kafka {
 
 // An entry of `services`. It runs like a program with one instance, but starts before the programs
-// and outlives them.
+// and outlives them. The schema registry is part of the model, and runs from the start.
 struct ServiceSpec {
-    enum class Type : std::uint8_t { command, postgresql, redis, mariadb };
+    enum class Type : std::uint8_t { command, postgresql, redis, mariadb, schema_registry };
 
     Type type{Type::command};
     std::string ready;  // Part of a printed line. Empty: it is ready once its port listens.
@@ -27,7 +27,7 @@ struct ServiceSpec {
     std::string user{"app"};
     std::vector<std::string> arguments;
 
-    bool is_database() const { return type != Type::command; }
+    bool is_database() const { return type != Type::command && type != Type::schema_registry; }
     bool operator==(ServiceSpec const&) const = default;
 };
 

@@ -53,6 +53,8 @@ extern FieldType const directory_disks;
 extern FieldType const groups;
 extern FieldType const workloads;
 extern FieldType const services;  // They are added to the workloads.
+extern FieldType const schemas;
+extern FieldType const file_contents;
 extern FieldType const program_argument;
 extern FieldType const program_variables;
 extern FieldType const template_text;   // TextTemplate
@@ -102,6 +104,11 @@ std::vector<Word> const& known_judges();
 void add_serve_defaults(Node& root);
 // Implements ReadOptions::with_programs.
 void add_program_defaults(Node& root, bool with_programs);
+// Adds the built-in registry for the framed schemas of a scenario with real clients.
+void add_registry_defaults(Node& root, bool has_clients);
+// Chooses the schemas of a producer's template. `given` is the template in the file.
+void resolve_template_schemas(Decoder& decoder, Node const& given, ProducerWorkload& producer);
+void write_template_schemas(RecordTemplate const& record, Node& json);
 void check_program_timeout(Decoder& decoder, Fields& fields, std::string_view name,
                            sim::Duration timeout);
 

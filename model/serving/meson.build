@@ -2,9 +2,11 @@ if as_library
   subdir_done()
 endif
 subdir('application')
+subdir('formats')
 subdir('gateway')
 subdir('observer')
 subdir('programs')
 subdir('restore')
+subdir('schemas')
 subdir('streams')
 subdir('wire')

@@ -43,6 +43,7 @@ struct Home {
 };
 
 constexpr std::string_view web_server_lives = "use Beast only for HTTP, as in tools/cli/host/http/";
+constexpr std::string_view formats_live = "use model/serving/formats/format.h";
 constexpr std::string_view codecs_live =
     "the codecs of record batches live in model/base/record_bytes/codec_*.cpp";
 
@@ -59,7 +60,8 @@ std::vector<Home> const& homes()
          true,
          "JSON lives in model/scenario*, model/base/config*, model/report* and tools"},
         {"nlohmann/",
-         {"model/scenario", "model/base/config", "model/report", "tools/", "tests/"},
+         {"model/scenario", "model/base/config", "model/report", "model/serving/formats/", "tools/",
+          "tests/"},
          false,
          "JSON lives in the .cpp of model/scenario*, model/base/config*, model/report* and "
          "in tools; a header takes nlohmann/json_fwd.hpp"},
@@ -77,7 +79,7 @@ std::vector<Home> const& homes()
          true,
          "Asio is slow to compile: use it only inside the servers, the relays and LineReader"},
         {"boost/beast/",
-         {"tools/cli/host/http/", "model/serving/streams/http_response.cpp"},
+         {"tools/cli/host/http/", "model/serving/streams/http_re"},
          false,
          web_server_lives},
         {"boost/", {}, false, "of Boost we use the graph library, Asio and the web server only"},
@@ -106,7 +108,9 @@ std::vector<Home> const& homes()
          "use model/base/text/name_pattern.h or tools/cli/importer/input/pattern.h"},
         {"benchmark/", {"tools/bench"}, false, "Google Benchmark lives in tools/bench*"},
         {"ns3/", {"tools/bench/ns3_phold"}, false, "ns-3 is only measured, in tools/bench"},
-        {"valijson/", {"tests/"}, false, "schema validation is for tests"},
+        {"valijson/", {"model/serving/formats/json_schema", "tests/"}, false, formats_live},
+        {"avro.h", {"model/serving/formats/avro_"}, true, formats_live},
+        {"google/protobuf/", {"model/serving/formats/protobuf_"}, true, formats_live},
         {"xxhash.h", {"sim/"}, false, "the digest is made in sim"},
         {"unistd.h", {"tools/", "tests/", "sim/storage/posix"}, false, "the system is for tools"},
         {"sys/", {"tools/", "tests/", "sim/storage/posix"}, false, "the system is for tools"},
@@ -207,6 +211,7 @@ std::vector<Ban> const& bans()
         {{"float", "double"},
          run,
          {"model/report",                        // Decimals for a reader, after the run.
+          "model/serving/formats/avro_",         // Avro's types, which are only converted.
           "model/client/producer/perf_report"},  // Kafka's own summary of a performance test.
          "floats differ between machines; use integers, or a ratio of integers"},
         {{"getenv", "setlocale"}, run, {}, "a run reads no environment; pass an option"},
@@ -240,6 +245,14 @@ bool is_ordered_by_pointer(std::string_view line)
     return false;
 }
 
+// These libraries are not thread-safe, and Avro has floating-point types.
+bool wraps_format_library(Source const& source)
+{
+    return starts_with_any(source.path, {"model/serving/formats/avro_library",
+                                         "model/serving/formats/avro_values",
+                                         "model/serving/formats/json_schema_format"});
+}
+
 // `static int runs = 0;`: what one engine leaves there, the next one finds.
 bool is_mutable_static(std::string_view line)
 {
@@ -261,7 +274,7 @@ void check_package_homes(Source const& source, Findings& findings)
             continue;
         if (include.path.find_first_of("/.") == std::string::npos) {
             auto const banned = banned_standard_headers().find(include.path);
-            if (banned != banned_standard_headers().end() &&
+            if (banned != banned_standard_headers().end() && !wraps_format_library(source) &&
                 (source.is_in("sim") || source.is_in("model")))
                 find(findings, source, include.line,
                      "<" + include.path + "> in " + top_folder(source.path) + "; " +
@@ -310,7 +323,7 @@ void check_banned_calls(Source const& source, Findings& findings)
         if (in_run && is_ordered_by_pointer(line))
             find(findings, source, number,
                  "a container ordered by address, which differs from run to run; order by id");
-        if (in_run && is_mutable_static(line))
+        if (in_run && !wraps_format_library(source) && is_mutable_static(line))
             find(findings, source, number,
                  "a static that changes; two engines may live in one process, so pass it");
     }

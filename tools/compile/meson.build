@@ -23,6 +23,7 @@ units = [
   ['gateway', 'serving', '2', ['model/serving/gateway', 'model/serving/observer',
     'model/serving/wire', 'model/serving/wire/handlers/records']],
   ['handlers', 'serving', 'g', ['model/serving', 'model/serving/wire/handlers']],
+  ['formats', 'serving', 'g', ['model/serving/formats']],
   ['runner', 'cli_base', 'g', ['tools/cli/app', 'tools/cli/commands/reference',
     'tools/cli/commands/run', 'tools/cli/host', 'tools/cli/output', 'tools/cli/runner']],
   ['supervisor', 'cli', '2', ['tools/cli/host/supervisor']],
@@ -94,7 +95,7 @@ if jumbo and optimization == '3' and cxx.get_id() == 'gcc'
     '-fno-ipa-icf', '-fno-ipa-sra', '-fno-tree-pre', '-fno-tree-vectorize', '-fno-tree-vrp']}
 endif
 header_deps = []
-foreach dep : model_deps + cli_deps
+foreach dep : model_deps + cli_deps + format_deps
   header_deps += dep.partial_dependency(compile_args: true, includes: true)
 endforeach
 target_at = {}
@@ -125,7 +126,7 @@ analysis_lib = static_library('analysis', objects: objects_of['analysis'])
 serving_lib = static_library('serving', wire_messages,
   objects: objects_of['serving'],
   cpp_args: jumbo_args,
-  dependencies: header_deps,
+  dependencies: header_deps + format_deps,
   override_options: cold_optimization,
 )
 main_lib = static_library('main', objects: target_at[cold_level].extract_objects(main_source))

@@ -4,8 +4,10 @@
 #include <limits>
 
 #include "model/base/record/record_size.h"
+#include "model/base/record/record_source.h"
 #include "model/base/record_bytes/big_endian.h"
 #include "sim/random/words.h"
+#include "sim/storage/storage.h"
 
 namespace odradek::kafka {
 
@@ -49,7 +51,16 @@ RecordShape::RecordShape(Description description) : description_(std::move(descr
                                                        : as_size(description_.value_bytes.lowest());
     headers_fixed_ = std::all_of(description_.headers.begin(), description_.headers.end(),
                                  [](Header const& h) { return !h.value || h.value->plain(); });
+    headers_fixed_ = headers_fixed_ && !description_.binding.source;
     header_bytes_ = text_header_bytes(0);
+}
+
+// A record's size must follow from its number. The scenario's reader verifies that the encoded size
+// does not depend on a drawn key.
+RecordShape::Facts RecordShape::sizing_facts(std::uint64_t number) const
+{
+    return {number, keyed() ? std::optional{key_by_number(number)} : std::nullopt,
+            description_.binding.start_date_ms};
 }
 
 TextTemplate::Facts RecordShape::text_facts(Facts const& facts, std::string const& key) const
@@ -61,6 +72,8 @@ TextTemplate::Facts RecordShape::text_facts(Facts const& facts, std::string cons
 
 std::int32_t RecordShape::template_key_bytes(std::uint64_t number) const
 {
+    if (description_.binding.source)
+        return static_cast<std::int32_t>(key_text(key_by_number(number)).size());
     return static_cast<std::int32_t>(
         description_.binding.key->size(text_facts({key_by_number(number), {}, 0}, some_key_)));
 }
@@ -83,6 +96,14 @@ std::string RecordShape::key_placeholder(Facts const& facts) const
 
 std::uint32_t RecordShape::text_header_bytes(std::uint64_t number) const
 {
+    if (description_.binding.source) {
+        std::vector<RecordHeader> const all = headers(sizing_facts(number));
+        std::uint32_t bytes = varint_bytes(std::ssize(all));
+        for (auto const& [key, value] : all)
+            bytes += field_bytes(as_size(std::ssize(key))) +
+                     field_bytes(value ? as_size(std::ssize(*value)) : null_bytes);
+        return bytes;
+    }
     TextTemplate::Facts const facts = text_facts({number, {}, 0}, some_key_);
     std::uint32_t bytes = varint_bytes(static_cast<std::int64_t>(description_.headers.size()));
     for (Header const& header : description_.headers)
@@ -95,6 +116,8 @@ std::uint32_t RecordShape::text_header_bytes(std::uint64_t number) const
 std::vector<RecordHeader> RecordShape::headers(Facts const& facts) const
 {
     std::string const key = key_placeholder(facts);
+    if (description_.binding.source)
+        return description_.binding.source->headers(text_facts(facts, key));
     std::vector<RecordHeader> headers;
     for (Header const& header : description_.headers) {
         RecordHeader& made = headers.emplace_back();
@@ -116,6 +139,8 @@ std::string RecordShape::key_text(std::uint64_t key) const
     if (!description_.binding.key)
         return description_.key_prefix + digits;
     // A key with {id} has the number of its record.
+    if (description_.binding.source)
+        return description_.binding.source->key(text_facts({key, {}, 0}, digits));
     std::string text;
     description_.binding.key->write(text_facts({key, {}, 0}, digits), text);
     return text;
@@ -127,6 +152,12 @@ std::int32_t RecordShape::drawn_value_bytes(std::uint64_t number) const
     sim::Ratio const tombstones = description_.tombstones;
     if (!tombstones.is_never() && words.below(tombstones.denominator) < tombstones.numerator)
         return null_bytes;
+    if (description_.filling == Filling::text && description_.binding.source) {
+        Facts const facts = sizing_facts(number);
+        auto const value =
+            description_.binding.source->value(text_facts(facts, key_placeholder(facts)));
+        return value ? as_size(std::ssize(*value)) : null_bytes;
+    }
     if (description_.filling == Filling::text)
         return as_size(static_cast<std::int64_t>(
             description_.text.size(text_facts({number, {}, 0}, some_key_))));
@@ -141,7 +172,16 @@ void RecordShape::write_value(Facts const& facts, std::string& bytes) const
         return;
     if (description_.filling == Filling::text) {
         std::string const key = key_placeholder(facts);
-        description_.text.write(text_facts(facts, key), bytes);
+        if (!description_.binding.source)
+            return description_.text.write(text_facts(facts, key), bytes);
+        std::string const value =
+            description_.binding.source->value(text_facts(facts, key)).value_or("");
+        if (std::ssize(value) != size)
+            throw sim::StorageError(
+                {}, "the encoded size of a record of " + description_.sender +
+                        " depends on its {time} or {key}",
+                "put that placeholder into a string field");
+        bytes += value;
         return;
     }
     std::size_t const begin = bytes.size();

@@ -108,6 +108,7 @@ private:
     std::string key_placeholder(Facts const& facts) const;  // The text of {key}.
     std::int32_t drawn_value_bytes(std::uint64_t number) const;
     std::uint32_t text_header_bytes(std::uint64_t number) const;
+    Facts sizing_facts(std::uint64_t number) const;
     TextTemplate::Facts text_facts(Facts const& facts, std::string const& key) const;
 
     Description description_;

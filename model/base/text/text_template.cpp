@@ -169,6 +169,8 @@ std::int64_t TextTemplate::integer(Facts const& facts, std::size_t place) const
 {
     sim::Words words(sim::mix64(facts.number ^ facts.seed) + place);
     Place const& is = places_[place];
+    if (facts.probe)
+        return *facts.probe % 2 == 0 ? is.least : is.most;
     return is.least + static_cast<std::int64_t>(
                           words.below(static_cast<std::uint64_t>(is.most - is.least) + 1));
 }
@@ -176,7 +178,16 @@ std::int64_t TextTemplate::integer(Facts const& facts, std::size_t place) const
 std::string const& TextTemplate::pick(Facts const& facts, std::size_t place) const
 {
     sim::Words words(sim::mix64(facts.number ^ facts.seed) + place);
-    return places_[place].picks[words.below(places_[place].picks.size())];
+    std::vector<std::string> const& picks = places_[place].picks;
+    return picks[facts.probe ? *facts.probe % picks.size() : words.below(picks.size())];
+}
+
+std::size_t TextTemplate::probes() const
+{
+    std::size_t most = plain() ? 1 : 2;
+    for (Place const& place : places_)
+        most = std::max(most, place.picks.size());
+    return most;
 }
 
 std::size_t TextTemplate::plain_size() const

@@ -13,12 +13,15 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace odradek::kafka {
+
+class RecordSource;
 
 class TextTemplate {
 public:
@@ -30,6 +33,9 @@ public:
         std::int64_t time_ms{0};  // Since 1970.
         std::uint64_t seed{0};    // Of what is drawn.
         std::uint64_t id{0};
+        // Replaces the draws, for validation: {pick} takes its choice of this index, and {integer}
+        // alternates between its bounds.
+        std::optional<std::size_t> probe{};
     };
     enum class Fill : std::uint8_t { number, key, sender, time, integer, pick, id };
     // `problem` says what is wrong with the text; empty: nothing.
@@ -50,6 +56,7 @@ public:
     std::size_t plain_size() const;  // Of what stands between the places.
     std::size_t places() const { return places_.size(); }
     std::size_t count(Fill fill) const;
+    std::size_t probes() const;  // This many values of Facts::probe cover every choice and bound.
     std::size_t size(Facts const& facts) const;
     void write(Facts const& facts, std::string& into) const;
 
@@ -84,6 +91,8 @@ struct TemplateBinding {
     std::uint32_t first_id{0};
     std::uint32_t id_step{0};
     bool compacts_by_bytes{false};  // Compaction compares the keys' bytes, not their numbers.
+    std::shared_ptr<RecordSource const> source{};  // If set, it renders the template.
+    std::int64_t start_date_ms{0};  // Stands in for {time} where only a record's size is needed.
 
     bool has_template() const { return id_step != 0; }
     bool operator==(TemplateBinding const&) const = default;

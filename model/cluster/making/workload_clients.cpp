@@ -108,10 +108,15 @@ ProducerWorkload bind_template(ProducerWorkload producer, Scenario const& scenar
         producer.binding.id_step = ids.id_step;
         producer.binding.key = record->key;
         producer.value.headers = record->headers;
-        if (record->value) {
+        if (record->has_values()) {
             producer.value.gen = ValueSpec::Gen::text;
-            producer.value.text = *record->value;
+            producer.value.text = record->value.value_or(TextTemplate{});
         }
+        if (scenario.compiled_schemas)
+            producer.binding.source = scenario.compiled_schemas->record_source(scenario, workload);
+        if (record->samples.has_keys)
+            producer.binding.key.emplace();
+        producer.binding.start_date_ms = scenario.start_date().ns / 1'000'000;
     }
     return producer;
 }

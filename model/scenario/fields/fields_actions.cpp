@@ -294,7 +294,8 @@ void read_details(Decoder& decoder, Fields& fields, Action& action, std::string 
     if (with != nullptr) {
         decoder.read(*with, *row->is.shape, details);
         if (std::holds_alternative<DropDetails>(action.with) && with->member("api") == nullptr &&
-            decoder.scenario().has_services() && !action.target.empty() &&
+            (decoder.scenario().has_services() || decoder.scenario().registry() != nullptr) &&
+            !action.target.empty() &&
             std::all_of(action.target.terms.begin(), action.target.terms.end(), selects_brokers))
             decoder.error(*with, "a fault at a broker needs \"api\"", "for example, \"EndTxn\"");
     } else if (action.verb == Verb::move_replica) {  // Even its defaults need several directories.

@@ -21,10 +21,11 @@ bool is_pointer_location(std::string_view location, std::string_view prefix)
 bool is_id_location(std::string_view id)
 {
     return id == "key" || id == "value" || (id.starts_with("header:") && id != "header:") ||
-           is_pointer_location(id, "json:/");
+           is_pointer_location(id, "json:/") || is_pointer_location(id, "key:/");
 }
 
-constexpr char const* id_locations = R"(use "key", "value", "header:NAME" or "json:/POINTER")";
+constexpr char const* id_locations =
+    R"(use "key", "value", "header:NAME", "json:/POINTER" or "key:/POINTER")";
 
 bool read_flow_filter(Decoder& decoder, Node const& node, FieldRow const&, void* into)
 {
@@ -65,8 +66,9 @@ constexpr std::array flow_endpoint_fields{
     field<&FlowEndpoint::topic>("topic", "Topic whose records are the items.")
         .as(types::used_topic),
     field<&FlowEndpoint::id>(
-        "id", "Location of the ID in a record or call: \"key\", \"value\", \"header:NAME\", or "
-              "\"json:/POINTER\" for a JSON value. A call's key is its {id}, and "
+        "id", "Location of the ID in a record or call: \"key\", \"value\", \"header:NAME\", "
+              "\"json:/POINTER\" for a value that is JSON or has a schema, or \"key:/POINTER\" "
+              "for such a key. A call's key is its {id}, and "
               "\"response:/POINTER\" reads its response.")
         .quiet(),
     field<&FlowEndpoint::line>("line", "Pattern of the line that a program prints for each item, "

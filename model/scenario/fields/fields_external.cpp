@@ -57,7 +57,7 @@ bool check_drop(Decoder& decoder, Fields& fields, DropDetails& details)
     if (fields.get("api") != nullptr) {
         fields.refuse("contains", R"("contains" cannot be combined with "api")",
                       "it selects requests to a service, not to a broker");
-    } else if (!decoder.scenario().has_services() &&
+    } else if (!decoder.scenario().has_services() && decoder.scenario().registry() == nullptr &&
                (details.contains.empty() || !decoder.scenario().has_program_workload())) {
         fields.need("api", "for example, \"EndTxn\"");
         return true;

@@ -72,7 +72,7 @@ void refuse_replaced_values(Decoder& decoder, Node const& value, RecordTemplate 
 {
     for (Member const& member : value.members)
         if (member.name == "text" || member.name == "json" || member.name == "headers" ||
-            (record.value && (member.name == "gen" || member.name == "size")))
+            (record.has_values() && (member.name == "gen" || member.name == "size")))
             decoder.key_error(member, "this field cannot be combined with \"template\"",
                               "describe the value and the headers in the template");
 }
@@ -131,6 +131,7 @@ bool check_producer(Decoder& decoder, Fields& fields, ProducerWorkload& producer
     fields.refuse("topics", "a producer takes \"topic\", not \"topics\"",
                   "use a range such as \"t-[0-3]\" for several topics");
     if (producer.record_template) {
+        resolve_template_schemas(decoder, *fields.get("template"), producer);
         resolve_template_keys(decoder, fields, *producer.record_template, producer.key);
         if (Node const* const given = fields.get("value"))
             refuse_replaced_values(decoder, *given, *producer.record_template);
@@ -165,9 +166,10 @@ void leave_out_unused_fields(ProducerWorkload const& producer, Node& json)
         leave_out(json, "transactions");
     if (!producer.record_template)
         return;
-    if (replaces_key_generator(*producer.record_template))
+    if (replaces_key_generator(*producer.record_template) ||
+        producer.record_template->samples.has_keys)
         leave_out(json, "key");
-    if (producer.record_template->value)
+    if (producer.record_template->has_values())
         for (char const* const name : {"gen", "size"})
             leave_out(member_named(json, "value"), name);
 }

@@ -104,6 +104,14 @@ Node const* find_program_selector(Node const& node, bool app_is_free, bool is_se
     return nullptr;
 }
 
+// `serve` can run the built-in registry too, so it implies no program.
+bool has_only_registry(Node const& services)
+{
+    Node const* const type =
+        services.members.size() == 1 ? value_at(services.members[0].value, "/type") : nullptr;
+    return type != nullptr && type->text == "schema-registry";
+}
+
 // The "type" values of the workloads of that type.
 std::vector<Node*> workload_type_nodes(Node& root, std::string_view type)
 {
@@ -141,8 +149,9 @@ void check_program_timeout(Decoder& decoder, Fields& fields, std::string_view na
 void add_program_defaults(Node& root, bool with_programs)
 {
     Node const* reason = with_programs ? &root : value_at(root, "/application");
-    if (reason == nullptr)
-        reason = value_at(root, "/services");
+    if (Node const* const services = value_at(root, "/services");
+        reason == nullptr && services != nullptr && !has_only_registry(*services))
+        reason = services;
     if (reason == nullptr)
         reason = find_program_selector(root, value_at(root, "/workloads/app/type") == nullptr);
     bool const is_declared = !workload_type_nodes(root, "program").empty();

@@ -263,15 +263,36 @@ Node write_template_text(FieldRow const&, void const* from)
     return text_node(static_cast<TextTemplate const*>(from)->text());
 }
 
+constexpr FieldType template_key{
+    [](Decoder& decoder, Node const& node, FieldRow const& field, void* into) {
+        bool const is_text = node.kind == Node::Kind::string || node.kind == Node::Kind::null;
+        return (is_text ? text_template : json_template).read(decoder, node, field, into);
+    },
+    write_template_text, R"({"type": ["string", "object", "array", "number", "boolean"]})"};
+
 constexpr std::array record_template_fields{
-    field<&RecordTemplate::key>("key", "Text of the key, with either {key} or {id}.")
-        .as(types::template_text),
+    field<&RecordTemplate::key>("key", "Text of the key, or any JSON, with either {key} or {id}.")
+        .as(template_key),
     field<&RecordTemplate::value>("value", "Text of the value, or any JSON. Inside JSON, a string "
                                            "that is exactly \"{id}\" becomes a number.")
         .as(types::template_value),
     field<&RecordTemplate::headers>(
         "headers", "Headers added to every record, by name. Each value is a text template or null.")
         .whole(types::header_templates),
+    field<&RecordTemplate::key_encoding, &TemplateEncoding::schema>(
+        "keySchema", "Entry of `schemas` that encodes the key, or \"none\". Default: the last one "
+                     "with the subject TOPIC-key."),
+    field<&RecordTemplate::value_encoding, &TemplateEncoding::schema>(
+        "valueSchema", "Entry of `schemas` that encodes the value, or \"none\". Default: the last "
+                       "one with the subject TOPIC-value."),
+    field<&RecordTemplate::samples, &SampleFile::file>(
+        "samples",
+        "File of records to send in turn, instead of `value`. Each line is a JSON value, "
+        "or an object with \"value\" and optionally \"key\" and \"headers\"."),
+    field<&RecordTemplate::samples, &SampleFile::contents>(
+        "contents",
+        "Text of `samples`, by file name. A saved scenario has it in place of the file.")
+        .whole(types::file_contents),
 };
 
 // The model identifies a key by one number, so the key's text can depend on nothing else.
@@ -403,7 +424,8 @@ bool uses_placeholder(RecordTemplate const& record, TextTemplate::Fill fill)
 }
 
 Shape const record_template_shape =
-    shape<RecordTemplate, check_record_template>("a template", record_template_fields);
+    shape<RecordTemplate, check_record_template>("a template", record_template_fields)
+        .tidied<RecordTemplate, write_template_schemas>();
 Shape const key_shape = shape<KeySpec, check_key>("a key", key_fields).kinds();
 Shape const value_shape =
     shape<ValueSpec, check_value>("a value", value_fields).tidied<ValueSpec, tell_text>();

@@ -101,6 +101,10 @@ constexpr std::array scenario_fields{
         "Client quotas on produce throughput, fetch throughput and request processing time.")
         .as(quota_shape)
         .quiet(),
+    field<&Scenario::schemas>("schemas",
+                              "Avro, Protobuf and JSON Schema files, keyed by subject. The schema "
+                              "\"orders-value\" applies to the values of the topic orders.")
+        .whole(types::schemas),
     field<&Scenario::workloads>("workloads",
                                 "Producer and consumer applications, keyed by workload name.")
         .whole(types::workloads),

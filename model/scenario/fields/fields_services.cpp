@@ -28,8 +28,9 @@ bool has_only(std::string_view text, std::string_view punctuation)
 
 constexpr std::array service_fields{
     field<&ServiceSpec::type>("type", "An installed database server that Odradek prepares and "
-                                      "starts. Omit it to give a `command`.")
-        .words("- postgresql redis mariadb")
+                                      "starts, or its built-in schema registry. Omit it to give a "
+                                      "`command`.")
+        .words("- postgresql redis mariadb schema-registry")
         .quiet(),
     field<&ServiceSpec::ready>(
         "ready", "Text in the line that the service prints when it is ready. By default, it is "
@@ -53,6 +54,17 @@ bool check_service(Decoder& decoder, Fields& fields, ServiceSpec& service)
 {
     if (!fields.is_sound("type"))
         return false;
+    if (service.type == ServiceType::schema_registry) {
+        for (char const* const name :
+             {"command", "env", "ready", "files", "schema", "database", "user", "arguments"})
+            fields.refuse(name, fmt::format("the built-in registry has no \"{}\"", name),
+                          R"(remove it; schema files belong in the section "schemas")");
+        if (Workload const* const other = decoder.scenario().registry())
+            decoder.error(fields.node(),
+                          fmt::format("the service {} is a schema registry already", other->name),
+                          "remove one of them");
+        return true;
+    }
     if (!service.is_database()) {
         for (char const* const name : {"schema", "database", "user", "arguments"})
             fields.refuse(name, fmt::format("\"{}\" applies only to a database", name),
@@ -106,7 +118,9 @@ bool read_service(Decoder& decoder, Node const& node, ExternalWorkload& process)
     decoder.read(fields, service_process_shape, &process);
     decoder.read(fields, service_shape, &service);
     constexpr std::array<std::int32_t, 4> default_ports{0, 5432, 6379, 3306};
-    if (service.is_database()) {
+    if (service.type == ServiceType::schema_registry) {
+        process.is_program = false;
+    } else if (service.is_database()) {
         process.port = process.port.value_or(default_ports[static_cast<std::size_t>(service.type)]);
     } else if (fields.is_sound() && (process.command.empty() || process.command[0].empty())) {
         decoder.error(node, R"(a service needs a "type" or a "command")",
@@ -236,7 +250,7 @@ void Decoder::check_services()
         if (process == nullptr || !process->port)
             continue;
         // Redis would execute the body of a call, which needs no permission.
-        if (!process->service || !process->service->is_database())
+        if (!process->service || process->service->type == ServiceType::command)
             callable.push_back(workload.name);
         if (!process->service)
             programs.push_back(workload.name);

@@ -18,6 +18,7 @@ sources += files(
   'fields_readers.cpp',
   'fields_records.cpp',
   'fields_run.cpp',
+  'fields_schemas.cpp',
   'fields_services.cpp',
   'fields_share.cpp',
   'fields_spec.cpp',

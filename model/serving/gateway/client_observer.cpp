@@ -18,8 +18,7 @@ ClientObserver::ClientObserver(Scenario const& scenario)
 {
     if (scenario.has_program_workload())
         programs_.emplace(
-            ProgramCheckers{ProgressChecker(scenario.application),
-                            FlowChecker(scenario.application, scenario.has_services())});
+            ProgramCheckers{ProgressChecker(scenario.application), FlowChecker(scenario)});
 }
 
 static void note_usage(ProgramUsage& usage, std::any const& body)

@@ -27,6 +27,8 @@ Gateway::Gateway(Situation const& cluster)
 {
     if (cluster.scenario.has_program_workload())
         programs_.emplace(cluster);
+    if (cluster.scenario.registry() != nullptr)
+        registry_.emplace(cluster);
     for (std::uint32_t i = 0; i < cluster.roster.plans().size(); ++i) {
         Roster::Client const& client = cluster.roster.plans()[i];
         if (std::holds_alternative<ExternalWorkload>(cluster.workload(client).is))
@@ -63,6 +65,8 @@ void Gateway::check_end(check::ClusterEnd const& end, Names const& names,
 void Gateway::describe(ExternalResult& external, std::vector<Notice>& notices) const
 {
     observer_.describe(external, notices);
+    if (registry_)
+        registry_->add_notices(notices);
     if (programs_)
         programs_->describe(observer_, external, notices);
 }
@@ -242,7 +246,7 @@ bool Gateway::poll(World const& world)
             erase(connection);
         }
     }
-    if (programs_)
+    if (programs_ || registry_)
         pass_on_stream_outputs(world);
     return next_to_flush(world).has_value();
 }
@@ -251,7 +255,9 @@ void Gateway::pass_on_stream_outputs(World const& world)
 {
     streams_.poll(world);
     for (ExternalOutput& output : streams_.take_outputs())
-        if (output.connection >= first_simulated_stream && !is_server_end(output.connection))
+        if (registry_ && registry_->on_stream_output(world, streams_, output))
+            continue;
+        else if (output.connection >= first_simulated_stream && !is_server_end(output.connection))
             programs_->on_stream_output(program_context(world), output);
         else if (!setup_->recording)
             outputs_.push_back(std::move(output));
@@ -287,7 +293,7 @@ void Gateway::translate_observations(World const& world)
         auto const* const event = get_if<WireEvent>(&observation);
         if (event == nullptr)
             observer_.forward(context(world, {}), std::move(observation));
-        else if (programs_ && streams_.on_event(world, *event, observations_))
+        else if ((programs_ || registry_) && streams_.on_event(world, *event, observations_))
             continue;
         else if (event->kind <= WireEvent::Kind::delivered)
             on_client_event(world, *event);

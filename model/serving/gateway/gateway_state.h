@@ -8,6 +8,7 @@
 
 #include "model/serving/gateway/gateway.h"
 #include "model/serving/programs/program_phases.h"
+#include "model/serving/schemas/registry_server.h"
 
 namespace odradek::kafka::wire {
 
@@ -22,6 +23,10 @@ public:
     std::vector<ExternalOutput> take_outputs() override { return std::exchange(outputs_, {}); }
     bool has_room(ConnectionId id) const override;
     bool is_listening(Engine const& engine, NodeId broker) const override;
+    SchemaRegistry const* schema_registry() const override
+    {
+        return registry_ ? &registry_->registry() : nullptr;
+    }
     void apply(World const& world, ExternalInput const& input) override;
     void translate_observations(World const& world) override;
     bool poll(World const& world) override;
@@ -67,8 +72,12 @@ private:
 
     ClientObserver::Context context(World const& world, Origin const& origin)
     {
-        return {origin, world.engine.now(), world.names, observations_,
-                world.engine.last().event.seq};
+        return {origin,
+                world.engine.now(),
+                world.names,
+                observations_,
+                world.engine.last().event.seq,
+                schema_registry()};
     }
     ProgramContext program_context(World const& world);
     Connection* find(ConnectionId id);
@@ -95,6 +104,7 @@ private:
     std::map<ConnectionId, Connection> connections_;
     ClientObserver observer_;
     std::optional<ProgramPhases> programs_;
+    std::optional<RegistryServer> registry_;
     StreamNetwork streams_;
     std::vector<Observation> observations_;  // For the next handler call.
     std::vector<sim::Note> notes_;           // The same.

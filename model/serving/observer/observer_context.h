@@ -11,12 +11,15 @@
 
 namespace odradek::kafka::wire {
 
+class SchemaRegistry;
+
 struct ObserverContext {
     Origin const& origin;
     sim::Instant now;
     Names& names;
     std::vector<Observation>& observations;
     std::uint64_t event{0};
+    SchemaRegistry const* registry{nullptr};  // The built-in one, wherever records are observed.
 };
 
 }  // namespace odradek::kafka::wire

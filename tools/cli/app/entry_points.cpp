@@ -8,6 +8,7 @@
 
 #include <unistd.h>
 
+#include "model/serving/schemas/scenario_schemas.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/serving/recording/recording.h"
 
@@ -19,6 +20,16 @@ constexpr bool is_complete = ODRADEK_COMPLETE;
 constexpr bool has_real = ODRADEK_REAL;
 char** original_arguments = nullptr;
 
+// Only the scenario's text shows this need, and standard input cannot be read again.
+void compile_schemas_in_complete_program(kafka::Decoder&)
+{
+    for (char** argument = original_arguments; *argument != nullptr; ++argument)
+        if (std::strcmp(*argument, "-") == 0)
+            throw usage_error("schemas and samples need the complete program, which is not built",
+                              "pass the scenario as a file once");
+    require_complete_program();
+}
+
 }  // namespace
 
 constexpr EntryPoints entry_points{
@@ -26,6 +37,8 @@ constexpr EntryPoints entry_points{
     .real_run = is_complete && has_real ? run_beside_real : nullptr,
     .real_exhibits = is_complete && has_real ? run_real_exhibits : nullptr,
     .recording = is_complete ? with_recording : nullptr,
+    .compile_schemas =
+        is_complete ? kafka::wire::compile_scenario_schemas : compile_schemas_in_complete_program,
 };
 
 void remember_command_line(char** argv) { original_arguments = argv; }

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/scenario/schemas.h"
 #include "sim/containers/shelf.h"
 #include "sim/ensure.h"
 #include "sim/storage/storage.h"
@@ -128,6 +129,7 @@ int main(int argc, char** argv)
 {
     using namespace odradek::cli;
     remember_command_line(argv);
+    odradek::kafka::schema_compiler = entry_points.compile_schemas;
     odradek::sim::shelving.put = put_on_temporary_shelf;
     Wishes const wishes = wishes_in(argc, argv);
     set_exit_code_for_want_of_memory(number(ExitCode::memory, wishes.style));

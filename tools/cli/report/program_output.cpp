@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/causes/invariant_sets.h"
+#include "tools/cli/report/explanation/decoded_records.h"
 #include "tools/cli/report/explanation/program_trace.h"
 
 namespace odradek::report {
@@ -60,6 +61,15 @@ RecordedOutput record_program_output(RunToRecord const& run, RecordedRun const& 
                           {event.time, cluster.clients()[event.client].value, is_stderr,
                            cli::abbreviated_line(event.text)});
     });
+    cli::DecodedRecords records(cluster);
+    if (cli::may_have_schemas(*run.scenario))
+        cluster.listen_to_facts([&](kafka::check::Fact const& fact) {
+            for (cli::DecodedRecords::Line const& line : records.appended(fact.is))
+                if (sim::Instant const now = cluster.now(); line.writer < cluster.clients().size())
+                    nearest.offer(cli::weighted_distance(times, now, now), printed++,
+                                  {now, cluster.clients()[line.writer].value, false,
+                                   cli::abbreviated_line(line.text())});
+        });
     cli::RunRecord replay;  // The report already describes any failure of the simulator.
     cli::keep_failure(replay, [&] {
         while (!interrupted && cluster.next_event_time() <= end && cluster.step()) {

@@ -13,6 +13,7 @@
 #include "model/base/observations/controller.h"
 #include "model/base/versions/version.h"
 #include "tools/cli/report/charts.h"
+#include "tools/cli/report/explanation/decoded_records.h"
 #include "tools/cli/report/groups_over_time.h"
 #include "tools/cli/report/logs_over_time.h"
 #include "tools/cli/report/messages_around.h"
@@ -149,6 +150,8 @@ RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrup
     recorded.settling = cluster.settle_begin();
     recorded.verdict = verdict_of(record);
     recorded.summary = summary_of(record, complaints);
+    if (!complaints.empty())  // Each needs another run, so only the worst gets it.
+        cli::add_decoded_record(run.scenario, run.seed, complaints.front());
     if (chronicle)
         add_steps(*chronicle, complaints, record, recorder.elections(), run.found_out,
                   recorder.processes(), recorded);

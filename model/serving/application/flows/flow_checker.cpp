@@ -6,6 +6,7 @@
 
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/share_fetch.h"
+#include "model/scenario/scenario.h"
 #include "model/serving/application/flows/missing_outputs.h"
 #include "model/serving/application/flows/unexpected_outputs.h"
 
@@ -26,7 +27,7 @@ std::uint64_t count_identified_items(FlowReview& review, ItemStream const& strea
     std::uint64_t count = 0;
     FlowReview::Items unreadable;
     for (FlowItem const& item : stream.items()) {
-        if (!item.is_committed())
+        if (!item.is_committed() || (item.fails_filter && &stream != &review.output))
             continue;
         if (!item.id.empty())
             ++count;
@@ -38,7 +39,13 @@ std::uint64_t count_identified_items(FlowReview& review, ItemStream const& strea
     }
     if (&stream != &review.input)
         review.unreadable_outputs += unreadable.size();
-    if (!unreadable.empty())
+    if (!unreadable.empty() && !unreadable.front()->decoding_problem.empty())
+        review.set_inconclusive(fmt::format(
+            "cannot read the ID of {} of {} records: in {}, {}; if some values are malformed on "
+            "purpose, put the ID into a header",
+            unreadable.size(), unreadable.size() + count, review.place(*unreadable.front()),
+            unreadable.front()->decoding_problem));
+    else if (!unreadable.empty())
         review.set_inconclusive(fmt::format(
             "finds no ID at `{}` in {} of {} records: {} has {}; set \"id\" to a location that "
             "every record has, such as a header if some values are malformed on purpose",
@@ -91,6 +98,7 @@ void review_flow(FlowReview& review)
         count_identified_items(review, *review.dead_letters);
     review.totals.inputs = count_identified_items(review, review.input);
     review.totals.outputs = count_identified_items(review, review.output);
+    check_undecodable_outputs(review);
     check_flow_inputs(review);
     check_missing_outputs(review);
     check_duplicated_outputs(review);
@@ -105,15 +113,15 @@ void review_flow(FlowReview& review)
 
 }  // namespace
 
-FlowChecker::FlowChecker(Application const& application, bool has_services)
-    : drain_(application.drain)
+FlowChecker::FlowChecker(Scenario const& scenario) : drain_(scenario.application.drain)
 {
-    programs_.has_services = has_services;
+    Application const& application = scenario.application;
+    programs_.has_services = scenario.has_services();
     auto const stream_of = [&](FlowEndpoint const& endpoint) {
         for (std::size_t i = 0; i < streams_.size(); ++i)
             if (streams_[i].endpoint() == endpoint)
                 return i;
-        streams_.emplace_back(endpoint);
+        streams_.emplace_back(endpoint, RecordDecoder(scenario, endpoint.topic));
         return streams_.size() - 1;
     };
     for (Flow const& flow : application.flows) {

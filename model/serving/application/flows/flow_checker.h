@@ -23,7 +23,7 @@ class FlowChecker {
 public:
     using Context = ObserverContext;
 
-    FlowChecker(Application const& application, bool has_services);
+    explicit FlowChecker(Scenario const& scenario);
 
     void see(Context const& context, Observation const& observation);
     // After the batch has been identified.

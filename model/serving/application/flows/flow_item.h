@@ -29,6 +29,11 @@ struct FlowItem {
     Offset offset{no_offset};
     State state{State::lost};
     bool is_tombstone{false};  // Only set if the ID is in the value.
+    // These four describe a record with a schema.
+    std::string decoded{};  // Its key and value, printable.
+    std::string decoding_problem{};
+    bool is_invalid{false};    // It contradicts a declared schema.
+    bool fails_filter{false};  // It is kept, without an ID, only because it is invalid.
     bool was_fetched{false};   // By a program.
     bool was_compacted{false};
     sim::Instant readable{sim::Instant::never()};  // When the last stable offset first passed it.

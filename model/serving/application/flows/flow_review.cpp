@@ -80,6 +80,8 @@ check::Violation FlowReview::violation(Items const& items, check::Moment at, std
 {
     if (items.size() > 1)
         what += fmt::format("; {} IDs are affected: {}", items.size(), list(items));
+    if (!items.front()->decoded.empty())
+        what += fmt::format("; {} has {}", place(*items.front()), items.front()->decoded);
     if (std::string const hint = mismatch_hint(); !hint.empty())
         what += "; hint: " + hint;
     return check::violation_of(items.front()->partition, at, items.size(), std::move(what));

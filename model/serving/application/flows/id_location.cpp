@@ -69,7 +69,7 @@ std::string id_in_bytes(std::optional<std::string> const& bytes)
 
 IdLocation::IdLocation(std::string location) : location_(std::move(location))
 {
-    if (location_.starts_with("json:"))
+    if (location_.starts_with("json:") || location_.starts_with("key:"))
         json_path_ = pointer_steps(location_.substr(location_.find(':') + 1)).value_or(json_path_);
 }
 
@@ -81,6 +81,8 @@ std::string IdLocation::read(RecordInFile const& record) const
         return id_in_bytes(record.value);
     if (is_in_value())
         return record.value ? id_in_json(*record.value, json_path_) : "";
+    if (location_.starts_with("key:"))
+        return record.key ? id_in_json(*record.key, json_path_) : "";
     // As Headers.lastHeader().
     auto const name = std::string_view{location_}.substr(location_.find(':') + 1);
     for (auto header = record.headers.rbegin(); header != record.headers.rend(); ++header)

@@ -32,8 +32,9 @@ constexpr std::string_view response_location = "response:";
 
 }  // namespace
 
-ItemStream::ItemStream(FlowEndpoint const& endpoint)
+ItemStream::ItemStream(FlowEndpoint const& endpoint, RecordDecoder decoder)
     : endpoint_(endpoint),
+      decoder_(std::move(decoder)),
       location_(endpoint.id.starts_with(response_location)
                     ? "json:" + endpoint.id.substr(response_location.size())
                     : endpoint.id),
@@ -144,6 +145,34 @@ void ItemStream::on_line(ObserverContext const& context, std::string_view line)
         unmatched_line_ = printable_line(line, line_sample_bytes);
 }
 
+// A filter must not hide a record just because it is undecodable.
+void ItemStream::add_record(ObserverContext const& context, RecordsAppended const& appended,
+                            RecordInFile record)
+{
+    DecodedRecord const decoded = decoder_.decode(record, context.registry);
+    std::string const summary = decoded.has_schema() ? decoded.summary(record) : "";
+    decoded.apply_to(record);
+    bool const passes = passes_filter(record);
+    if (!passes && decoded.problem().empty())
+        return;
+    std::string const id = passes ? location_.read(record) : "";
+    bool const is_invalid = decoded.key.is_invalid || decoded.value.is_invalid;
+    add({.id = id,
+         .key = record.key,
+         .written = {context.now, context.event},
+         .client = context.names.process_of(appended.batch->client),
+         .sample = !id.empty()                 ? ""
+                   : decoded.problem().empty() ? record_sample(record)
+                                               : summary,
+         .partition = appended.partition,
+         .offset = Offset{record.offset},
+         .is_tombstone = !record.value && location_.is_in_value(),
+         .decoded = summary,
+         .decoding_problem = decoded.problem(),
+         .is_invalid = is_invalid,
+         .fails_filter = !passes && is_invalid});
+}
+
 void ItemStream::on_appended(ObserverContext const& context, RecordsAppended const& appended)
 {
     RecordBatch const& batch = *appended.batch;
@@ -152,19 +181,8 @@ void ItemStream::on_appended(ObserverContext const& context, RecordsAppended con
         return history.on_replicated(appended.broker, batch);
     std::size_t const first = items_.size();
     if (batch.from_producer() && !batch.control)
-        for (RecordInFile const& record : producer_records(batch)) {
-            if (!passes_filter(record))
-                continue;
-            std::string const id = location_.read(record);
-            add({.id = id,
-                 .key = record.key,
-                 .written = {context.now, context.event},
-                 .client = context.names.process_of(batch.client),
-                 .sample = id.empty() ? record_sample(record) : "",
-                 .partition = appended.partition,
-                 .offset = Offset{record.offset},
-                 .is_tombstone = !record.value && location_.is_in_value()});
-        }
+        for (RecordInFile& record : producer_records(batch))
+            add_record(context, appended, std::move(record));
     history.on_leader_append({items_, context.now}, appended, first);
 }
 
@@ -206,9 +224,11 @@ void ItemStream::on_sent(ObserverContext const& context, RecordBatch const& batc
     check::BatchIdentity const identity(batch);
     Send const send{{context.now, context.event}, context.origin.client};
     if (sends_.insert_or_assign(identity, send).second)
-        for (RecordInFile const& record : producer_records(*batch.stamped(Offset{0}, Epoch{0})))
+        for (RecordInFile& record : producer_records(*batch.stamped(Offset{0}, Epoch{0}))) {
+            decoder_.decode(record, context.registry).apply_to(record);
             if (passes_filter(record))
                 sent_ids_[bounded_identifier(location_.read(record))] = identity;
+        }
 }
 
 void ItemStream::on_response(ObserverContext const& context, Message const& request,

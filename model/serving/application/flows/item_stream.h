@@ -15,6 +15,7 @@
 #include "model/serving/application/flows/line_pattern.h"
 #include "model/serving/application/flows/partition_history.h"
 #include "model/serving/observer/observer_context.h"
+#include "model/serving/schemas/record_decoder.h"
 
 namespace odradek::kafka::wire {
 
@@ -29,7 +30,7 @@ public:
         std::optional<Error> response{};
     };
 
-    explicit ItemStream(FlowEndpoint const& endpoint);
+    ItemStream(FlowEndpoint const& endpoint, RecordDecoder decoder);
 
     void see(ObserverContext const& context, Observation const& observation);
     void on_line(ObserverContext const& context, std::string_view line);
@@ -46,6 +47,7 @@ public:
     bool is(FlowEndpoint::Kind kind) const { return endpoint_.kind() == kind; }
     bool is_topic() const { return is(FlowEndpoint::Kind::record); }
     bool is_query() const { return is(FlowEndpoint::Kind::row); }
+    bool has_declared_schema() const { return decoder_.has_declared_schema(); }
     std::string query_name() const;  // "db", or "the output of `COMMAND`"
     sim::Instant last_query() const { return last_query_.value_or(sim::Instant{}); }
     // Not empty if the query has not run, or its last run failed.
@@ -64,6 +66,8 @@ public:
 private:
     void add(FlowItem item);
     bool passes_filter(RecordInFile const& record);
+    void add_record(ObserverContext const& context, RecordsAppended const& appended,
+                    RecordInFile record);
     void on_appended(ObserverContext const& context, RecordsAppended const& appended);
     // Null unless the observation has this type and concerns this topic.
     template <class Event>
@@ -74,6 +78,7 @@ private:
     }
 
     FlowEndpoint endpoint_;
+    RecordDecoder decoder_;
     IdLocation location_;
     LinePattern pattern_;
     std::vector<std::pair<IdLocation, std::vector<std::string>>> filter_;

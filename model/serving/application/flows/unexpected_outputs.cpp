@@ -133,6 +133,37 @@ void check_output_order(FlowReview& review)
                                 "in the template or the line pattern, or remove keyOrder");
 }
 
+void check_undecodable_outputs(FlowReview& review)
+{
+    if (review.sources.front() != &review.input)
+        return;  // An earlier flow has checked this output.
+    FlowReview::Items invalid;
+    FlowReview::Items unchecked;
+    std::uint64_t checked = 0;
+    for (FlowItem const& item : review.output.items())
+        if (item.is_committed() && (item.is_invalid || item.decoding_problem.empty())) {
+            ++checked;
+            if (item.is_invalid)
+                invalid.push_back(&item);
+        } else if (item.is_committed()) {
+            unchecked.push_back(&item);
+        }
+    if (!unchecked.empty())
+        review.set_inconclusive(fmt::format("cannot check {} of its outputs: in {}, {}",
+                                            unchecked.size(), review.origin(*unchecked.front()),
+                                            unchecked.front()->decoding_problem));
+    if (review.output.has_declared_schema())
+        review.findings.verdicts.exercised(law("output-undecodable"), checked);
+    if (invalid.empty())
+        return;
+    FlowItem const& first = *invalid.front();
+    review.report(
+        law("output-undecodable"),
+        check::violation_of(first.partition, first.written, invalid.size(),
+                            fmt::format("{} is an output, but {}; it has {}", review.origin(first),
+                                        first.decoding_problem, first.decoded)));
+}
+
 void check_outputs_without_input(FlowReview& review)
 {
     if (review.sources.front() != &review.input)

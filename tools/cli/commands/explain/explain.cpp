@@ -15,6 +15,7 @@
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/report/explanation/decoded_records.h"
 #include "tools/cli/report/explained.h"
 #include "tools/cli/report/explanation/question.h"
 #include "tools/cli/report/explanation/report.h"
@@ -379,6 +380,10 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
         for (kafka::RecordId const record : read_records(arguments.record, start)) {
             Cluster cluster(start.run.scenario, start.run.seed);
             report.lives.push_back(kafka::explain::life_of(cluster, record));
+            auto& life = report.lives.back();
+            if (auto const text = decoded_record(start.run.scenario, start.run.seed, life.name);
+                !text.empty())
+                life.end += "; it has " + text;
         }
     else
         find_complaint(start, arguments, report);
@@ -389,6 +394,8 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
         explain_complaint(start, options, report, budget);
     if (!report.complaints.empty() && start.run.scenario->has_program_workload())
         explain_programs(start.run, arguments.full, report);
+    if (!report.complaints.empty())
+        add_decoded_record(start.run.scenario, start.run.seed, report.complaints[report.chosen]);
     if (start.known &&
         (report.complaints.empty() ||
          asks_where_time_went(*start.run.scenario, report.complaints[report.chosen])))

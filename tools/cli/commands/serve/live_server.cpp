@@ -7,6 +7,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "model/cluster/situation.h"
+#include "model/serving/schemas/registry_server.h"
 #include "tools/cli/host/build_version.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/serving/cluster/cluster_health.h"
@@ -32,11 +34,18 @@ LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,
       data_(arguments, sweep, log_),
       boot_(rehearse_boot(sweep.variants.front(), settings.setup)),
       transport_(loop_, settings.transport, boot_.ports, log_),
+      registry_(open_registry(*sweep.variants.front().scenario)),
       http_(loop_.context(), http_options()),
       run_(with_addresses(sweep), arguments, settings.max_recorded_bytes, data_, log_),
       control_(run_, loop_, *this, fixture)
 {
     transport_.attach(run_.cluster(), [this] { before_input(); });
+    if (registry_)
+        registry_->attach(kafka::wire::registry_client(run_.cluster().cluster().situation()),
+                          [this](kafka::ExternalInput input) {
+                              before_input();
+                              run_.cluster().submit_stream_input(std::move(input));
+                          });
     loop_.on_wake([this] { update(); });
     if (arguments.stop_on_stdin_close)
         loop_.stop_when_stdin_closes();
@@ -53,6 +62,7 @@ LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,
 LiveServer::Boot LiveServer::rehearse_boot(Variant const& run, kafka::ExternalSetup setup) const
 {
     setup.initial_state = data_.initial_state();
+    setup.restored_schemas = data_.restored_schemas();
     setup.start_date = current_system_date();
     kafka::Cluster cluster(with_external_setup(*run.scenario, std::move(setup)), run.first_seed);
     sim::Instant const ready_at = measure_boot(cluster);
@@ -65,12 +75,23 @@ Sweep LiveServer::with_addresses(Sweep sweep) const
 {
     kafka::ExternalSetup setup = settings_.setup;
     setup.initial_state = data_.initial_state();
+    setup.restored_schemas = data_.restored_schemas();
     setup.start_date = boot_.start_date;
     for (BrokerPort const& port : transport_.ports())
         setup.ports[port.client][port.broker] = port.port;
     auto& scenario = sweep.variants.front().scenario;
     scenario = with_external_setup(*scenario, std::move(setup));
     return sweep;
+}
+
+std::unique_ptr<RegistryTransport> LiveServer::open_registry(kafka::Scenario const& scenario)
+{
+    if (scenario.registry() == nullptr)
+        return nullptr;
+    auto const port = std::get<kafka::ExternalWorkload>(scenario.registry()->is).port;
+    return std::make_unique<RegistryTransport>(loop_, settings_.transport.address,
+                                               static_cast<std::uint16_t>(port.value_or(0)),
+                                               boot_.ports, log_);
 }
 
 web::ServerOptions LiveServer::http_options()
@@ -110,16 +131,25 @@ ControlJson LiveServer::addresses() const
         if (port.client_name == first_client)
             brokers.push_back({{"id", port.broker.value}, {"host", host}, {"port", port.port}});
     }
-    return {{"schema", "odradek/serve/1"},
-            {"version", version},
-            {"kafka", to_string(run_.scenario()->run.kafka)},
-            {"bootstrapServers", clients.at(first_client)},
-            {"brokers", brokers},
-            {"clients", clients},
-            {"controlUrl",
-             "http://" + host_and_port(reachable_address(settings_.control_address), http_.port())},
-            {"seed", std::to_string(run_.seed())},
-            {"runFolder", run_.folder()}};
+    ControlJson json = {
+        {"schema", "odradek/serve/1"},
+        {"version", version},
+        {"kafka", to_string(run_.scenario()->run.kafka)},
+        {"bootstrapServers", clients.at(first_client)},
+        {"brokers", brokers},
+        {"clients", clients},
+        {"controlUrl",
+         "http://" + host_and_port(reachable_address(settings_.control_address), http_.port())},
+        {"seed", std::to_string(run_.seed())},
+        {"runFolder", run_.folder()}};
+    if (!registry_)
+        return json;
+    auto const registry_ports = registry_->ports();
+    for (BrokerPort const& port : transport_.ports())
+        json["schemaRegistryByClient"][port.client_name] =
+            "http://" + host_and_port(host, registry_ports.at(port.client));
+    json["schemaRegistry"] = ControlJson(json["schemaRegistryByClient"][first_client]);
+    return json;
 }
 
 sim::Instant LiveServer::clock() const
@@ -153,6 +183,11 @@ void LiveServer::update()
     ServedCluster& served = run_.cluster();
     behind_ = !catch_up();
     transport_.flush();
+    if (registry_) {
+        registry_->set_listening(kafka::wire::is_registry_listening(served.cluster().situation()));
+        for (kafka::ExternalOutput const& output : served.take_stream_outputs())
+            registry_->deliver(output);
+    }
     for (std::string const& line : activity_.poll(served.cluster()))
         log_.info(line);
     sim::Instant const now = clock();
@@ -198,6 +233,8 @@ Report LiveServer::run(std::function<void(ControlJson const&)> const& announce)
         update();
     });
     transport_.close();
+    if (registry_)
+        registry_->close();
     http_.stop_listening();
     control_.cancel_requests();
     loop_.shut_down();

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -10,6 +11,7 @@
 #include "tools/cli/host/http/http_server.h"
 #include "tools/cli/serving/cluster/activity_feed.h"
 #include "tools/cli/serving/control/control_api.h"
+#include "tools/cli/serving/transport/registry_transport.h"
 
 namespace odradek::cli {
 
@@ -33,6 +35,7 @@ private:
 
     Boot rehearse_boot(Variant const& run, kafka::ExternalSetup setup) const;
     Sweep with_addresses(Sweep sweep) const;
+    std::unique_ptr<RegistryTransport> open_registry(kafka::Scenario const& scenario);
     web::ServerOptions http_options();
 
     sim::Instant clock() const override;
@@ -54,6 +57,7 @@ private:
     Boot boot_;
     // The ports come first: a server that cannot listen must not replace an earlier run folder.
     TcpTransport transport_;
+    std::unique_ptr<RegistryTransport> registry_;  // Null without a schema registry.
     web::Server http_;
     ServedRun run_;
     ControlApi control_;

@@ -42,6 +42,10 @@ kafka::ReadResult read_served_scenario(ScenarioText const& text, ServeArguments 
             "/run/duration=" +
             kafka::duration_text(read_time("--duration", arguments.duration) - sim::Instant{}));
     kafka::ReadResult read = read_text(text, options);
+    if (arguments.schema_registry && !read.has_errors() && !read.variants.front().registry()) {
+        options.set.emplace_back(schema_registry_setting);
+        read = read_text(text, options);
+    }
     if (read.has_errors() || arguments.allow.empty())
         return read;
     auto const is_cause = [](std::string const& name) {
@@ -92,6 +96,12 @@ std::string server_ready_text(ControlJson const& ready)
                     field("kafka"), field("seed"), field("bootstrapServers"));
     if (ready["clients"].size() > 1)
         for (auto const& client : ready["clients"].items())
+            text += fmt::format("    {:<15}  {}\n", sim::one_line(client.key()),
+                                client.value().get<std::string>());
+    if (ready.contains("schemaRegistry"))
+        text += fmt::format("  schema registry    {}\n", field("schemaRegistry"));
+    if (ready.contains("schemaRegistry") && ready["clients"].size() > 1)
+        for (auto const& client : ready["schemaRegistryByClient"].items())
             text += fmt::format("    {:<15}  {}\n", sim::one_line(client.key()),
                                 client.value().get<std::string>());
     std::string const url = field("controlUrl");

@@ -99,6 +99,9 @@ void serve_options(Options& options, ServeArguments& a)
     options.value("FILE", a.files, "[FILE]",
                   "Scenario to serve (default: three brokers of the newest Kafka version).");
     serve_network_options(options, a);
+    options.flag(
+        "--schema-registry", a.schema_registry,
+        "Serve a schema registry on a free port. A scenario with `schemas` has one anyway.");
     options.value("--duration", a.duration, "TIME",
                   "Stop after this time (default: the scenario's run.duration, or never).");
     options.flag("--stop-on-stdin-close", a.stop_on_stdin_close,

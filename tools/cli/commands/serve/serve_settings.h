@@ -30,6 +30,7 @@ struct ServeArguments : RunArguments {
     std::vector<std::string> allow;
     bool stop_on_stdin_close{false};
     bool always_trace{false};
+    bool schema_registry{false};
 };
 
 void serve_options(Options& options, ServeArguments& a);

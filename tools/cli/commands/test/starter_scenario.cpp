@@ -21,6 +21,7 @@
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/programs/program_choice.h"
+#include "tools/cli/runner/loading/load.h"
 
 namespace odradek::cli {
 
@@ -181,7 +182,7 @@ void print_starter_summary(ObservedProgram const& seen)
 
 }  // namespace
 
-ExitCode write_starter_scenario(SweepArguments const& arguments)
+ExitCode write_starter_scenario(SweepArguments const& arguments, bool with_registry)
 {
     if (!arguments.seed.empty() || !arguments.seeds.empty() || !arguments.set.empty() ||
         !arguments.instances.empty() || !arguments.out.empty() || !arguments.reports.empty() ||
@@ -191,6 +192,8 @@ ExitCode write_starter_scenario(SweepArguments const& arguments)
                           "use `odradek test FILE -- COMMAND`, or omit them to write a scenario");
     kafka::ReadOptions options;
     options.with_programs = true;
+    if (with_registry)
+        options.set.emplace_back(schema_registry_setting);
     kafka::ReadResult read = kafka::read_scenario(observation_scenario, "", options);
     ENSURE(read.variants.size() == 1, "the observation scenario is valid");
     auto const scenario = std::make_shared<kafka::Scenario const>(std::move(read.variants.front()));
@@ -203,9 +206,15 @@ ExitCode write_starter_scenario(SweepArguments const& arguments)
         throw UserError{ExitCode::internal, {}, run.record.error};
 
     ObservedProgram const seen = observe_program(run);
-    StarterJson const json = starter_json(seen);
-    std::string const file = create_starter_file(dump(json));
+    StarterJson json = starter_json(seen);
     choice.arguments.allow_programs = json.contains("services");
+    if (with_registry)
+        json["services"][kafka::registry_service_name] = {
+            {"_why",
+             "To feed a topic, add \"schemas\": { \"TOPIC-value\": { \"file\": \"FILE\" } } "
+             "to the scenario."},
+            {"type", "schema-registry"}};
+    std::string const file = create_starter_file(dump(json));
     print_starter_summary(seen);
     fmt::print("\nWrote {0}. Nothing was tested yet. Edit it, and then run:\n"
                "  odradek test {0} --seeds 1..20{1}\n",

@@ -7,6 +7,6 @@
 namespace odradek::cli {
 
 // Overwrites nothing. It has tested nothing either, so it never returns ExitCode::held.
-ExitCode write_starter_scenario(SweepArguments const& arguments);
+ExitCode write_starter_scenario(SweepArguments const& arguments, bool with_registry);
 
 }  // namespace odradek::cli

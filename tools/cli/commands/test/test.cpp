@@ -18,12 +18,17 @@
 #include "tools/cli/runner/campaign/folder.h"
 #include "tools/cli/runner/folders/folder.h"
 #include "tools/cli/runner/folders/folder_mark.h"
+#include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/options/verb.h"
 #include "tools/cli/runner/runs/determinism.h"
 
 namespace odradek::cli {
 
 namespace {
+
+struct TestArguments : SweepArguments {
+    bool schema_registry{false};
+};
 
 // A run folder has its seed in run.json, not in scenario.json. Empty for any other file.
 std::string seed_of_saved_scenario(std::string const& file)
@@ -89,13 +94,15 @@ ProgramChoice prepare_programs(SweepArguments const& arguments, kafka::Scenario 
     return choice;
 }
 
-ExitCode test_programs(SweepArguments const& given)
+ExitCode test_programs(TestArguments const& given)
 {
     read_output_options(given);
     catch_interrupts();
     if (given.files.empty() && given.check_determinism.empty() && !given.programs.command.empty())
-        return write_starter_scenario(given);
-    SweepArguments const arguments = complete_test_arguments(given);
+        return write_starter_scenario(given, given.schema_registry);
+    SweepArguments arguments = complete_test_arguments(given);
+    if (given.schema_registry)
+        arguments.set.emplace_back(schema_registry_setting);
     SweepOptions const options = read_sweep_options(arguments);
     std::unique_ptr<Campaign> const campaign = read_or_refuse(arguments);
     if (campaign == nullptr)
@@ -113,13 +120,16 @@ ExitCode test_programs(SweepArguments const& given)
                         ProgramExecutor{*campaign, arguments, options, std::move(choices)});
 }
 
-void test_options(Options& options, SweepArguments& a)
+void test_options(Options& options, TestArguments& a)
 {
     options.value("FILE", a.files, "FILE...",
                   "Scenarios to run: files, folders, or built-in examples by name or folder. "
                   "Without one, run the command once and write a starter scenario.");
     add_run_selection(options, a);
     add_program_options(options, a.programs, a);
+    options.flag("--schema-registry", a.schema_registry,
+                 "Give the programs a schema registry in SCHEMA_REGISTRY_URL. A scenario with "
+                 "`schemas` has one anyway.");
     options.value(
         "--out", a.out, "DIR",
         "Save the recordings and logs of failed and inconclusive runs, or of a single run, in "

@@ -47,6 +47,7 @@ struct Settings {
     std::function<bool()> is_cancelled;  // Optional. Polled while a thread runs for a long time.
     // Each program has a loopback address of its own, to which these host names resolve.
     std::multimap<std::string, ProgramId> host_names;
+    std::vector<std::string> local_names;  // These resolve to 127.0.0.1.
 };
 
 struct Launch {

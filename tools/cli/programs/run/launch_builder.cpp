@@ -176,6 +176,8 @@ supervisor::Launch LaunchBuilder::next_incarnation(ProgramInstance const& instan
                                  {"{instance}", variables.at("ODRADEK_INSTANCE")}};
     if (instance.port)
         placeholders["{port}"] = variables["PORT"] = std::to_string(*instance.port);
+    if (!instance.registry_url.empty())
+        placeholders["{registry}"] = variables["SCHEMA_REGISTRY_URL"] = instance.registry_url;
     // Databases refuse to run as root. In real time they really change their user.
     bool const changes_user =
         settings_.real_time && instance.service != nullptr && instance.service->is_database();

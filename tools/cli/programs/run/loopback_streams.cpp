@@ -35,17 +35,19 @@ bool is_loopback_port_open(std::uint16_t port)
            (result.revents & (POLLERR | POLLHUP)) == 0;
 }
 
-void LoopbackStreams::exchange()
+void LoopbackStreams::deliver(kafka::ExternalOutput const& output)
 {
     using Output = kafka::ExternalOutput::Kind;
-    while (auto const output = cluster_.take_stream_output()) {
-        if (output->kind == Output::stream_accept)
-            sockets_.emplace(output->connection, Socket{connect_to_loopback(output->port)});
-        else if (output->kind == Output::stream_close)
-            sockets_.erase(output->connection);
-        else if (sockets_.contains(output->connection))
-            sockets_.at(output->connection).unsent += output->bytes;
-    }
+    if (output.kind == Output::stream_accept)
+        sockets_.emplace(output.connection, Socket{connect_to_loopback(output.port)});
+    else if (output.kind == Output::stream_close)
+        sockets_.erase(output.connection);
+    else if (sockets_.contains(output.connection))
+        sockets_.at(output.connection).unsent += output.bytes;
+}
+
+void LoopbackStreams::exchange()
+{
     for (auto entry = sockets_.begin(); entry != sockets_.end();)
         entry = transfer(entry->first, entry->second) ? std::next(entry) : sockets_.erase(entry);
 }

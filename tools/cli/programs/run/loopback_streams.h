@@ -16,6 +16,7 @@ class LoopbackStreams {
 public:
     explicit LoopbackStreams(ProgramCluster& cluster) : cluster_(cluster) {}
 
+    void deliver(kafka::ExternalOutput const& output);
     void exchange();  // Does not block.
 
 private:

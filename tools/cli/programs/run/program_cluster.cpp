@@ -30,6 +30,9 @@ static ProgramInstances list_program_instances(kafka::Cluster const& cluster)
                                                          servers, std::nullopt, workload.service()};
         if (auto const port = std::get<kafka::ExternalWorkload>(workload.is).port)
             instance.port = static_cast<std::uint16_t>(*port + instance.number);
+        if (setup.registry_ports.contains(client))
+            instance.registry_url =
+                "http://" + host_and_port(setup.advertised_host, setup.registry_ports.at(client));
     }
     return instances;
 }

@@ -17,6 +17,7 @@ struct ProgramInstance {
     std::string bootstrap_servers;
     std::optional<std::uint16_t> port;
     kafka::ServiceSpec const* service{nullptr};  // In the scenario.
+    std::string registry_url{};                  // Empty without a schema registry.
 
     std::string name() const { return workload + "[" + std::to_string(number) + "]"; }
     std::string file_name() const { return path_part(workload) + "-" + std::to_string(number); }

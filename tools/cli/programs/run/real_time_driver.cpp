@@ -8,12 +8,15 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/situation.h"
+#include "model/serving/schemas/registry_server.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/programs/run/guarded_process.h"
 #include "tools/cli/programs/run/loopback_streams.h"
 #include "tools/cli/programs/run/program_driver.h"
 #include "tools/cli/programs/run/query_schedule.h"
 #include "tools/cli/programs/services/databases.h"
+#include "tools/cli/serving/transport/registry_transport.h"
 #include "tools/cli/serving/transport/tcp_transport.h"
 
 namespace odradek::cli {
@@ -35,7 +38,7 @@ public:
                                 "stop that server, set another \"port\", or omit --real-time"};
     }
 
-    void exchange_streams()
+    void exchange_streams(std::optional<RegistryTransport>& registry)
     {
         for (auto& [client, program] : running_)
             if (auto const port = cluster_.instance(client).port;
@@ -44,6 +47,14 @@ public:
                 release_shared_memory(launches_.service_files(cluster_.instance(client)));
                 cluster_.on_listening(client, *port);
             }
+        if (registry)
+            registry->set_listening(
+                kafka::wire::is_registry_listening(cluster_.cluster().situation()));
+        while (auto const output = cluster_.take_stream_output())
+            if (registry && !kafka::is_server_end(output->connection))
+                registry->deliver(*output);
+            else
+                streams_.deliver(*output);
         streams_.exchange();
     }
 
@@ -164,6 +175,12 @@ public:
             external_ports(rehearsal), log_);
         for (BrokerPort const& port : transport_->ports())
             setup.ports[port.client][port.broker] = port.port;
+        if (kafka::Workload const* const registry = rehearsal.scenario().registry()) {
+            auto const port = std::get<kafka::ExternalWorkload>(registry->is).port.value_or(0);
+            registry_.emplace(loop_, program_broker_host, static_cast<std::uint16_t>(port),
+                              transport_->ports(), log_);
+            setup.registry_ports = registry_->ports();
+        }
         while (!watch_.interrupted && rehearsal.step() &&
                rehearsal.gateway().take_outputs().empty()) {
         }
@@ -180,11 +197,20 @@ public:
             catch_up(cluster, programs);
             wake_at(clock() + shortest_sleep);
         });
+        if (registry_)
+            registry_->attach(kafka::wire::registry_client(cluster.cluster().situation()),
+                              [&](kafka::ExternalInput input) {
+                                  catch_up(cluster, programs);
+                                  wake_at(clock() + shortest_sleep);
+                                  cluster.submit_input(std::move(input));
+                              });
         loop_.on_wake([&] { update(cluster, programs); });
         update(cluster, programs);
         while (!loop_.stop_requested())
             loop_.run_ready(std::chrono::nanoseconds{shortest_sleep.ns});
         transport_->close();
+        if (registry_)
+            registry_->close();
         log_.flush();
         if (cluster.have_programs_finished()) {
             programs.prepare_inspection();
@@ -223,7 +249,7 @@ private:
     {
         programs.report_exits();
         catch_up(cluster, programs);
-        programs.exchange_streams();
+        programs.exchange_streams(registry_);
         programs.run_queries();
         transport_->flush();
         if (!cluster.is_running())
@@ -241,6 +267,7 @@ private:
     ServerLog log_{true};
     EventLoop loop_{EventLoop::Signals::unchanged};
     std::optional<TcpTransport> transport_;
+    std::optional<RegistryTransport> registry_;
     EventLoop::Clock::time_point origin_;  // Of virtual time.
     bool warned_of_lag_{false};
 };

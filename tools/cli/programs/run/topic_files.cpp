@@ -1,13 +1,17 @@
 #include "tools/cli/programs/run/topic_files.h"
 
+#include <algorithm>
 #include <filesystem>
 
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "model/base/process/names.h"
 #include "model/base/record_bytes/schema_reader.h"
 #include "model/base/text/utf8.h"
+#include "model/cluster/external/gateway.h"
 #include "model/serving/programs/committed_records.h"
+#include "model/serving/schemas/record_decoder.h"
 #include "tools/cli/host/whole_file.h"
 
 namespace odradek::cli {
@@ -21,6 +25,18 @@ static nlohmann::ordered_json record_field_json(std::optional<std::string> const
     return {{"base64", kafka::base64(*bytes)}};
 }
 
+// The text is spliced in, because a JSON record may be nested too deeply to be printed from a tree.
+static void add_decoded_member(std::string& line, char const* name, std::string json)
+{
+    if (json.empty())
+        return;
+    if (json.starts_with("\xef\xbb\xbf"))
+        json.erase(0, 3);
+    std::ranges::replace_if(
+        json, [](char c) { return c == '\n' || c == '\r'; }, ' ');
+    line.insert(line.size() - 1, fmt::format(",\"{}\":{}", name, json));
+}
+
 void write_topic_files(kafka::Cluster const& cluster, std::string const& directory)
 {
     using Json = nlohmann::ordered_json;
@@ -28,6 +44,7 @@ void write_topic_files(kafka::Cluster const& cluster, std::string const& directo
         if (topic.empty() || topic.starts_with("__"))
             continue;
         std::string lines;
+        kafka::wire::RecordDecoder const decoder(cluster.scenario(), topic);
         kafka::wire::visit_committed_records(
             cluster, topic, [&](std::int32_t partition, kafka::RecordInFile const& record) {
                 Json headers = Json::object();
@@ -40,6 +57,9 @@ void write_topic_files(kafka::Cluster const& cluster, std::string const& directo
                               {"value", record_field_json(record.value)},
                               {"headers", headers}}
                              .dump(-1, ' ', false, Json::error_handler_t::replace);
+                auto const decoded = decoder.decode(record, cluster.gateway().schema_registry());
+                add_decoded_member(lines, "decodedKey", decoded.key.json);
+                add_decoded_member(lines, "decodedValue", decoded.value.json);
                 lines += '\n';
             });
         write_file((std::filesystem::path(directory) / (topic + ".jsonl")).string(), lines);

@@ -8,6 +8,8 @@
 #include <fmt/format.h>
 
 #include "model/base/text/datetime.h"
+#include "model/cluster/situation.h"
+#include "model/serving/schemas/registry_server.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/programs/run/program_driver.h"
@@ -199,9 +201,14 @@ private:
 
     bool submit_events()
     {
-        std::vector<supervisor::Event> const events = supervisor_.take_events();
-        for (supervisor::Event const& event : events)
+        std::vector<supervisor::Event> events = supervisor_.take_events();
+        for (supervisor::Event& event : events) {
+            // The only port that belongs to neither a program nor a broker is the registry's.
+            if (event.kind == supervisor::Event::Kind::connected && !event.server &&
+                !brokers_.contains(event.port))
+                event.server = kafka::wire::registry_client(cluster_.cluster().situation());
             submit(event);
+        }
         return !events.empty();
     }
 
@@ -301,6 +308,21 @@ UserError describe_supervisor_error(supervisor::Error const& error, ProgramClust
                            : "use --real-time");
 }
 
+// By default it is the usual port, or the next one that no program or service declares.
+std::uint16_t virtual_registry_port(kafka::Scenario const& scenario)
+{
+    std::int32_t port = 8081;
+    auto const is_declared = [&](kafka::Workload const& workload) {
+        auto const* const process = std::get_if<kafka::ExternalWorkload>(&workload.is);
+        return process != nullptr && process->port && port >= *process->port &&
+               port < *process->port + workload.count;
+    };
+    while (std::ranges::any_of(scenario.workloads, is_declared))
+        ++port;
+    return static_cast<std::uint16_t>(
+        std::get<kafka::ExternalWorkload>(scenario.registry()->is).port.value_or(port));
+}
+
 class VirtualTimeDriver final : public ProgramDriver {
 public:
     VirtualTimeDriver(supervisor::Settings settings, Watch const& watch)
@@ -319,6 +341,12 @@ public:
             ports[port.broker] = number;
             brokers_[number] = port.broker;
         }
+        if (kafka::Workload const* const registry = rehearsal.scenario().registry()) {
+            registry_port_ = virtual_registry_port(rehearsal.scenario());
+            settings_.local_names.push_back(registry->name);
+            for (auto const& [client, ports] : setup.ports)
+                setup.registry_ports[client] = *registry_port_;
+        }
     }
 
     void run(ProgramCluster& cluster, LaunchBuilder& launches, Inspection const& inspect) override
@@ -327,10 +355,12 @@ public:
         settings_.private_directory = std::filesystem::canonical(launches.private_directory());
         settings_.port_state = [&](supervisor::ProgramId program, std::uint16_t port) {
             auto const broker = brokers_.find(port);
-            if (broker == brokers_.end())
+            if (broker == brokers_.end() && port != registry_port_)
                 return PortState::unknown;
             return cluster.is_running() && cluster.instances().contains(program) &&
-                           cluster.is_listening(broker->second)
+                           (broker != brokers_.end()
+                                ? cluster.is_listening(broker->second)
+                                : kafka::wire::is_registry_listening(cluster.cluster().situation()))
                        ? PortState::listening
                        : PortState::refusing;
         };
@@ -357,6 +387,7 @@ private:
     supervisor::Settings settings_;
     Watch const& watch_;
     BrokersByPort brokers_;
+    std::optional<std::uint16_t> registry_port_;
 };
 
 }  // namespace

@@ -50,9 +50,12 @@ void prepare_services(kafka::Scenario const& scenario, ProgramSettings& settings
     std::map<std::string, Database> databases;
     for (kafka::Workload const& workload : scenario.workloads) {
         kafka::ServiceSpec const* const spec = workload.service();
-        if (spec == nullptr)
+        if (spec == nullptr || workload.is_registry())
             continue;
         std::string const& name = workload.name;
+        if (name == kafka::registry_service_name)
+            settings.database_variables["SCHEMA_REGISTRY_URL"] = fmt::format(
+                "http://localhost:{}", *std::get<kafka::ExternalWorkload>(workload.is).port);
         ProgramSettings::Command& command = settings.commands[name];
         command.files = service_path(name, spec->files, file_type::directory, settings.directory);
         if (!spec->is_database())

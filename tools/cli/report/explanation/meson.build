@@ -2,6 +2,7 @@ sources += files(
   'breach.cpp',
   'course.cpp',
   'decisive_times.cpp',
+  'decoded_records.cpp',
   'flaw.cpp',
   'json.cpp',
   'program_trace.cpp',

@@ -18,6 +18,7 @@
 #include "model/causes/invariant_sets.h"
 #include "model/cluster/faults/request_faults.h"
 #include "model/cluster/situation.h"
+#include "tools/cli/report/explanation/decoded_records.h"
 
 namespace odradek::cli {
 
@@ -27,6 +28,7 @@ class ProgramTracer {
 public:
     ProgramTracer(kafka::Cluster const& cluster, Complaint const& violation, bool full)
         : cluster_(cluster),
+          records_(cluster),
           times_(decisive_times(violation, kafka::explain::planned_settle(cluster.scenario()))),
           scale_(full ? 50 : 1),
           shows_polling_(
@@ -51,6 +53,9 @@ public:
         auto const partition = [&](auto const* of) {
             return cluster_.names().partition(of->partition);
         };
+        for (DecodedRecords::Line const& line : records_.appended(fact.is))
+            if (line.writer < cluster_.clients().size())
+                add("record", instance(line.writer), line.text());
         if (auto const* const request = get_if<kafka::ExternalRequest>(&fact.is)) {
             if (!request->responded)
                 on_request(*request, *fact.process);
@@ -190,6 +195,7 @@ private:
     }
 
     kafka::Cluster const& cluster_;
+    DecodedRecords records_;
     DecisiveTimes times_;
     std::size_t scale_;
     bool shows_polling_;

@@ -14,7 +14,7 @@ namespace odradek::cli {
 
 struct ProgramTrace {
     struct Entry {
-        // "fault", "lifecycle", "output", "request", "group", "service" or "call"
+        // "fault", "lifecycle", "output", "request", "group", "service", "call" or "record"
         std::string_view kind;
         sim::Instant time;
         std::string process;  // Empty for a fault or a change of phase.

@@ -32,7 +32,8 @@ using Json = nlohmann::ordered_json;
 // run.json is removed last, so that a partly removed folder is still recognized.
 constexpr std::array our_files{"history.ndjson",     "result.json",         "scenario.json",
                                "story.txt",          recording_setup_file,  recording_inputs_file,
-                               recording_state_file, program_settings_file, "run.json"};
+                               recording_state_file, program_settings_file, recording_schemas_file,
+                               "run.json"};
 // The files of the servers of a real run, and of the programs of a test.
 constexpr std::array our_directories{"servers", program_output_directory};
 

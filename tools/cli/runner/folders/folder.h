@@ -25,6 +25,7 @@ namespace odradek::cli {
 inline constexpr char const* recording_setup_file = "recording.json";
 inline constexpr char const* recording_inputs_file = "inputs.bin";
 inline constexpr char const* recording_state_file = "initial.state";  // Of a restored run.
+inline constexpr char const* recording_schemas_file = "schemas.json";  // The same.
 inline constexpr char const* program_settings_file = "programs.json";
 inline constexpr char const* program_output_directory = "programs";
 

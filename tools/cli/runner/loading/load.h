@@ -8,6 +8,10 @@
 
 namespace odradek::cli {
 
+// The --set argument that --schema-registry stands for.
+inline constexpr char const* schema_registry_setting =
+    "/services/schema-registry/type=schema-registry";
+
 // A scenario's text and what it is called: a file, or where there is none, a scenario of the
 // gallery by its name or path. "-" is stdin.
 struct ScenarioText {

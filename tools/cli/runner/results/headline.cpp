@@ -41,6 +41,7 @@ constexpr Harm harms[] = {
     {"output-duplicated", "output is duplicated", "outputs are duplicated"},
     {"output-reordered", "output is out of order", "outputs are out of order"},
     {"output-without-input", "output has no input", "outputs have no input"},
+    {"output-undecodable", "output cannot be decoded", "outputs cannot be decoded"},
     {"commit-past-unfetched", "record was committed without being fetched",
      "records were committed without being fetched"},
     {"request-storm", "", "A program repeats a request rapidly, without progress."},

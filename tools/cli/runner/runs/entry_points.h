@@ -11,6 +11,7 @@
 #include "tools/cli/host/exit_code.h"
 
 namespace odradek::kafka {
+class Decoder;
 struct Scenario;
 }  // namespace odradek::kafka
 
@@ -37,6 +38,7 @@ struct EntryPoints {
     decltype(&run_real_exhibits) real_exhibits;
     std::shared_ptr<kafka::Scenario const> (*recording)(kafka::Scenario const&, std::string const&,
                                                         sim::Instant);
+    void (*compile_schemas)(kafka::Decoder&);  // It requires the complete program by itself.
 };
 extern EntryPoints const entry_points;
 

@@ -19,7 +19,7 @@ std::vector<BrokerPort> external_ports(kafka::Cluster const& cluster)
     for (std::uint32_t i = 0; i < layout.roster.plans().size(); ++i) {
         kafka::Roster::Client const& client = layout.roster.plans()[i];
         kafka::Workload const& workload = layout.workload(client);
-        if (!std::holds_alternative<kafka::ExternalWorkload>(workload.is))
+        if (!std::holds_alternative<kafka::ExternalWorkload>(workload.is) || workload.is_registry())
             continue;
         std::string const name = fmt::format("{}[{}]", workload.name, counts[client.workload]++);
         for (sim::NodeId const broker : cluster.brokers())

@@ -60,7 +60,13 @@ std::vector<kafka::ExternalOutput> ServedCluster::take_outputs()
     data_.save(now());
     if (!data_.failure().empty())
         return {};
-    return cluster_.gateway().take_outputs();
+    std::vector<kafka::ExternalOutput> outputs = cluster_.gateway().take_outputs();
+    auto const is_of_stream = [](kafka::ExternalOutput const& output) {
+        return output.kind >= kafka::ExternalOutput::Kind::stream_accept;
+    };
+    std::ranges::copy_if(outputs, std::back_inserter(stream_outputs_), is_of_stream);
+    std::erase_if(outputs, is_of_stream);
+    return outputs;
 }
 
 std::vector<std::string> ServedCluster::add_steps(std::string const& json_array)

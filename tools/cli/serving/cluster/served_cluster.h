@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "model/cluster/cluster.h"
@@ -30,6 +31,12 @@ public:
     }
 
     std::vector<kafka::ExternalOutput> take_outputs() override;
+    // Streams lead to the schema registry. take_outputs() sets their outputs aside.
+    void submit_stream_input(kafka::ExternalInput input) { submit(std::move(input)); }
+    std::vector<kafka::ExternalOutput> take_stream_outputs()
+    {
+        return std::exchange(stream_outputs_, {});
+    }
 
     // Adds a JSON array of steps, applies those that are due, and returns warnings. If any step is
     // invalid, it throws a UserError and adds none.
@@ -48,6 +55,7 @@ private:
     std::shared_ptr<kafka::Scenario const> scenario_;
     sim::Storage* storage_;
     ServedData& data_;
+    std::vector<kafka::ExternalOutput> stream_outputs_;
 };
 
 }  // namespace odradek::cli

@@ -180,6 +180,8 @@ static constexpr std::string_view control_openapi_text = R"json({
             "additionalProperties": {"type": "string"}
           },
           "controlUrl": {"type": "string"},
+          "schemaRegistry": {"type": "string", "description": "Its URL, if there is one."},
+          "schemaRegistryByClient": {"type": "object", "additionalProperties": {"type": "string"}},
           "seed": {"type": "string"},
           "runFolder": {"type": "string"},
           "connections": {"type": "integer"},

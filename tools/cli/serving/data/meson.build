@@ -1,1 +1,1 @@
-sources += files('disk_mirror.cpp', 'served_data.cpp', 'state_file.cpp')
+sources += files('disk_mirror.cpp', 'saved_schemas.cpp', 'served_data.cpp', 'state_file.cpp')

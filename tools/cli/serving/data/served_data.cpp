@@ -111,6 +111,7 @@ ServedData::ServedData(RunArguments const& arguments, Sweep const& sweep, Server
     } catch (sim::StorageError const& error) {
         throw UserError{ExitCode::io, error.path, error.message, error.suggestion};
     }
+    schemas_ = SavedSchemas(directory_->path());
     open_state(*run.scenario, run.first_seed,
                plan.sync ? StateFile::Access::write_and_fsync : StateFile::Access::write);
 }
@@ -161,6 +162,7 @@ void ServedData::follow(kafka::Cluster& cluster)
 {
     if (!file_)
         return;
+    schemas_.follow(cluster);
     capture_ = std::make_unique<StateCapture>(
         cluster, file_->state(), [this](std::string_view entry) { file_->append(entry); });
     cluster.listen_to_facts(
@@ -182,6 +184,7 @@ void ServedData::write(std::function<void()> const& operation)
 void ServedData::save(sim::Instant now)
 {
     write([&] {
+        schemas_.save();  // Before any record that has a new ID.
         capture_->write_metadata();
         file_->commit();
         if (now < next_sync_)

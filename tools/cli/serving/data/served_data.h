@@ -10,6 +10,7 @@
 #include "sim/storage/storage.h"
 #include "tools/cli/runner/runs/all_runs.h"
 #include "tools/cli/runner/runs/arguments.h"
+#include "tools/cli/serving/data/saved_schemas.h"
 #include "tools/cli/serving/data/state_file.h"
 #include "tools/cli/serving/server_log.h"
 
@@ -22,6 +23,7 @@ public:
 
     // Null at the first start.
     std::shared_ptr<kafka::InitialState const> const& initial_state() const { return initial_; }
+    std::string const& restored_schemas() const { return schemas_.restored(); }
     // Copies the initial state to the run folder, and makes the first change to an existing
     // directory. Returns the storage for the cluster's disks, which this object owns, or null.
     sim::Storage* begin_run(std::string const& run_folder);
@@ -43,6 +45,7 @@ private:
     std::unique_ptr<StateFile> file_;
     std::shared_ptr<kafka::InitialState const> initial_;
     std::unique_ptr<kafka::restore::StateCapture> capture_;
+    SavedSchemas schemas_;
     sim::Instant next_sync_;
     std::string failure_;
 };

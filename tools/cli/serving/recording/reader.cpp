@@ -6,8 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "model/scenario/scenario.h"
+#include "model/cluster/cluster.h"
+#include "model/cluster/situation.h"
 #include "model/serving/gateway/gateway.h"
+#include "model/serving/schemas/registry_server.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/runner/folders/folder.h"
 #include "tools/cli/runner/loading/more_steps.h"
@@ -27,6 +29,11 @@ public:
                   kafka::ExternalSetup const& setup, sim::Instant settle_at)
         : file_(std::move(path))
     {
+        if (scenario.registry() != nullptr) {
+            auto const own = std::make_shared<kafka::Scenario>(scenario);
+            own->external.reset();
+            registry_ = kafka::wire::registry_client(kafka::Cluster(own, 0).situation());
+        }
         scan(scenario, setup);
         if (settle_time_ != sim::Instant::never())
             return;
@@ -103,9 +110,9 @@ private:
         bool const has_client =
             opens || (input.is_from_program() && input.kind != Kind::check_result &&
                       input.kind != Kind::query_result);
-        if (!scenario.has_program_workload() ||
+        if (!(scenario.has_program_workload() || (input.is_of_stream() && registry_)) ||
             (has_client && !setup.ports.contains(input.client)) ||
-            (opens && !setup.ports.contains(input.server)))
+            (opens && !setup.ports.contains(input.server) && input.server != registry_))
             file_.reject(end_, "names a program that is not in scenario.json");
         if (input.kind == Kind::query_result &&
             input.client >= scenario.application.queries().size())
@@ -134,6 +141,7 @@ private:
     std::uint64_t end_{0};  // The position after the last valid input.
     std::map<std::uint64_t, std::shared_ptr<kafka::Scenario const>> timelines_;  // By position.
     kafka::ConnectionId last_stream_{0};
+    std::optional<std::uint32_t> registry_;  // Its client index.
     sim::Instant last_time_;
     sim::Instant settle_time_{sim::Instant::never()};
     std::string gap_;

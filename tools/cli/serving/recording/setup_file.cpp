@@ -13,6 +13,7 @@
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/runner/folders/folder.h"
+#include "tools/cli/serving/data/saved_schemas.h"
 #include "tools/cli/serving/data/state_file.h"
 
 namespace odradek::cli {
@@ -83,8 +84,8 @@ void read_recorded_ports(SetupFields const& fields, kafka::Scenario scenario,
     kafka::Cluster const cluster(std::make_shared<kafka::Scenario const>(std::move(scenario)), 0);
     kafka::Situation const layout = cluster.situation();
     for (std::uint32_t client = 0; client < cluster.clients().size(); ++client) {
-        if (!std::holds_alternative<kafka::ExternalWorkload>(
-                layout.workload(layout.roster.plans()[client]).is))
+        kafka::Workload const& workload = layout.workload(layout.roster.plans()[client]);
+        if (!std::holds_alternative<kafka::ExternalWorkload>(workload.is) || workload.is_registry())
             continue;
         for (kafka::NodeId const node : cluster.brokers()) {
             kafka::BrokerId const broker = cluster.broker_id(node);
@@ -105,6 +106,11 @@ void write_setup_file(std::string const& path, kafka::ExternalSetup const& setup
                                 {"maxStoredBytes", setup.max_stored_bytes}};
     if (setup.initial_state)
         json["restored"] = true;
+    if (!setup.restored_schemas.empty()) {
+        json["restoredSchemas"] = true;
+        write_file(std::filesystem::path(path).replace_filename(recording_schemas_file).string(),
+                   setup.restored_schemas);
+    }
     for (auto const& [client, ports] : setup.ports)
         for (auto const& [broker, port] : ports)
             json["ports"][std::to_string(client)][std::to_string(broker.value)] = port;
@@ -125,6 +131,9 @@ kafka::ExternalSetup read_setup_file(std::string const& path, kafka::Scenario co
     setup.max_decompressed_bytes = fields.number<std::uint64_t>("/maxDecompressedBytes");
     setup.max_stored_bytes = fields.number<std::uint64_t>("/maxStoredBytes");
     read_recorded_ports(fields, scenario, setup);
+    if (fields.has("restoredSchemas"))
+        setup.restored_schemas = read_saved_schemas(
+            std::filesystem::path(path).replace_filename(recording_schemas_file).string());
     if (fields.has("restored")) {
         auto const state = std::filesystem::path(path).replace_filename(recording_state_file);
         setup.initial_state = std::make_shared<kafka::restore::RestoredState>(

@@ -4,5 +4,6 @@ sources += files(
   'client_connection.cpp',
   'event_loop.cpp',
   'frame_buffer.cpp',
+  'registry_transport.cpp',
   'tcp_transport.cpp',
 )

@@ -140,7 +140,10 @@ std::string hosts_file(Settings const& settings)
         text += fmt::format("127.{}.{}.{} {}\n", address >> 16 & 0xff, address >> 8 & 0xff,
                             address & 0xff, name);
     }
-    return text + read_host_file("/etc/hosts").value_or("127.0.0.1 localhost\n");
+    text += read_host_file("/etc/hosts").value_or("127.0.0.1 localhost\n");
+    for (std::string const& name : settings.local_names)
+        text += "\n127.0.0.1 " + name + "\n";
+    return text;
 }
 
 // -- Processes and threads

@@ -1,0 +1,60 @@
+// An Avro schema as the library parsed it, with the defaults and logical types that it discards.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <string>
+#include <vector>
+
+#include <avro.h>
+
+#include "model/serving/formats/avro_library.h"
+#include "model/serving/formats/format.h"
+
+namespace odradek::kafka::wire {
+
+struct AvroType {
+    // A field, a union's branch, or the items of an array or map.
+    struct Part {
+        std::string name;
+        AvroType const* type{nullptr};
+        Node const* default_value{nullptr};
+    };
+
+    avro_schema_t schema{nullptr};  // Never a link.
+    avro_type_t kind{};
+    std::string name;  // "long", or the full name of a named type.
+    std::string logical_type;
+    std::int64_t precision{0};  // These two describe a decimal.
+    std::int64_t scale{0};
+    std::size_t fixed_bytes{0};
+    std::vector<Part> parts;
+    std::vector<std::string> symbols;
+};
+
+class AvroSchema {
+public:
+    explicit AvroSchema(std::vector<SchemaFile> const& files);
+    AvroSchema(AvroSchema const&) = delete;
+    AvroSchema& operator=(AvroSchema const&) = delete;
+
+    AvroType const& root() const { return *root_; }
+    std::string const& text() const { return text_; }  // Compact, and without comments.
+    std::string const& identity() const { return identity_; }
+
+private:
+    AvroType const* describe(avro_schema_t schema, Node& json);
+    void describe_parts(AvroType& type, Node& json);
+
+    AvroArena arena_;
+    Node json_;
+    std::deque<AvroType> types_;
+    std::map<std::string, AvroType const*> by_name_;
+    std::deque<Node> defaults_;
+    AvroType const* root_{nullptr};
+    std::string text_;
+    std::string identity_;
+};
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,16 @@
+# Only the complete program links these. Valijson is header-only, and has no pkg-config file.
+format_deps = [dependency('avro-c'), dependency('protobuf')]
+cxx.has_header('valijson/validator.hpp', required: true)
+cxx.has_header('google/protobuf/compiler/parser.h', dependencies: format_deps, required: true)
+sources += files(
+  'avro_datum.cpp',
+  'avro_format.cpp',
+  'avro_library.cpp',
+  'avro_schema.cpp',
+  'avro_values.cpp',
+  'format.cpp',
+  'json_schema_format.cpp',
+  'json_values.cpp',
+  'protobuf_files.cpp',
+  'protobuf_format.cpp',
+)

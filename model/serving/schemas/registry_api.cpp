@@ -1,0 +1,360 @@
+#include "model/serving/schemas/registry_api.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/text/utf8.h"
+#include "model/serving/formats/json_values.h"
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+constexpr char const* no_compatibility_checks =
+    "Odradek's registry does not check compatibility, so its only level is NONE; test "
+    "compatibility with a real registry";
+
+std::string percent_decoded(std::string_view text)
+{
+    std::string decoded;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        unsigned char byte = 0;
+        char const* const digits = text.data() + i + 1;
+        bool const is_escape = text[i] == '%' && i + 2 < text.size() &&
+                               std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2;
+        decoded += is_escape ? static_cast<char>(byte) : text[i];
+        i += is_escape ? 2 : 0;
+    }
+    return decoded;
+}
+
+std::vector<std::string> decoded_url_parts(std::string_view text, char separator)
+{
+    std::vector<std::string> parts;
+    for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end + 1)
+        if (end = std::min(text.find(separator, begin), text.size()); end != begin)
+            parts.push_back(percent_decoded(text.substr(begin, end - begin)));
+    return parts;
+}
+
+// One request. Each handler returns the body of its response, or throws.
+class RegistryCall {
+public:
+    RegistryCall(SchemaRegistry& registry, HttpRequest const& request)
+        : registry_(registry), request_(request)
+    {
+        std::string_view const target = request.target;
+        std::size_t const question = std::min(target.find('?'), target.size());
+        path_ = decoded_url_parts(target.substr(0, question), '/');
+        query_ = decoded_url_parts(target.substr(std::min(question + 1, target.size())), '&');
+    }
+
+    std::string respond()
+    {
+        using Handler = Node (RegistryCall::*)();
+        static constexpr std::array<std::pair<std::string_view, Handler>, 17> routes{{
+            {"GET subjects", &RegistryCall::list_subjects},
+            {"POST subjects *", &RegistryCall::look_up},
+            {"DELETE subjects *", &RegistryCall::delete_subject},
+            {"GET subjects * versions", &RegistryCall::list_versions},
+            {"POST subjects * versions", &RegistryCall::add_version},
+            {"GET subjects * versions *", &RegistryCall::get_version},
+            {"DELETE subjects * versions *", &RegistryCall::delete_version},
+            {"GET subjects * versions * referencedby", &RegistryCall::list_referrers},
+            {"GET schemas", &RegistryCall::list_schemas},
+            {"GET schemas ids *", &RegistryCall::get_schema},
+            {"GET schemas ids * subjects", &RegistryCall::list_uses},
+            {"GET schemas ids * versions", &RegistryCall::list_uses},
+            {"GET config", &RegistryCall::get_config},
+            {"GET config *", &RegistryCall::get_config},
+            {"PUT config", &RegistryCall::put_config},
+            {"PUT config *", &RegistryCall::put_config},
+            {"GET", &RegistryCall::describe},
+        }};
+        for (auto const& [route, handler] : routes)
+            if (matches(route))
+                return to_json_text((this->*handler)());
+        if (matches("GET schemas ids * schema"))
+            return json_member_text(get_schema(), "schema");
+        if (matches("GET subjects * versions * schema"))
+            return json_member_text(get_version(), "schema");
+        if (matches("GET schemas types"))
+            return R"(["AVRO","JSON","PROTOBUF"])";
+        if (matches("GET mode") || matches("GET mode *"))
+            return R"({"mode":"READWRITE"})";
+        if (!path_.empty() && path_.front() == "compatibility")
+            throw RegistryError(42203, no_compatibility_checks);
+        throw RegistryError(404, fmt::format("Odradek's registry does not serve {} {}",
+                                             request_.method, request_.target.substr(0, 200)));
+    }
+
+private:
+    bool matches(std::string_view route) const
+    {
+        std::vector<std::string> const words = decoded_url_parts(route, ' ');
+        return words.front() == request_.method &&
+               std::equal(
+                   words.begin() + 1, words.end(), path_.begin(), path_.end(),
+                   [](auto const& word, auto const& part) { return word == "*" || word == part; });
+    }
+
+    std::string option(std::string const& name) const
+    {
+        for (std::string const& given : query_)
+            if (given.starts_with(name + "="))
+                return given.substr(name.size() + 1);
+        return {};
+    }
+
+    bool flag(std::string const& name) const
+    {
+        return option(name) == "true" || option(name) == "True";
+    }
+
+    bool is_visible(SchemaRegistry::Version const& version) const
+    {
+        if (flag("deletedOnly"))
+            return version.is_deleted;
+        return !version.is_deleted || flag("deleted") || flag("permanent");
+    }
+
+    Node page(Node list) const
+    {
+        std::int64_t const size = std::ssize(list.items);
+        std::int64_t const offset =
+            std::clamp<std::int64_t>(parse_whole_number(option("offset")).value_or(0), 0, size);
+        list.items.erase(list.items.begin(), list.items.begin() + offset);
+        if (auto const limit = parse_whole_number(option("limit"));
+            limit >= 0 && limit < size - offset)
+            list.items.resize(static_cast<std::size_t>(*limit));
+        return list;
+    }
+
+    // -- The subject, version and schema that the request names
+
+    std::string const& subject() const { return path_[1]; }
+
+    std::vector<std::int32_t> versions() const
+    {
+        std::vector<std::int32_t> numbers;
+        if (auto const found = registry_.subjects().find(subject());
+            found != registry_.subjects().end())
+            for (auto const& [number, version] : found->second)
+                if (is_visible(version))
+                    numbers.push_back(number);
+        if (numbers.empty())
+            throw RegistryError(40401, fmt::format("Subject '{}' not found.", subject()));
+        return numbers;
+    }
+
+    std::int32_t version() const
+    {
+        std::optional<std::int64_t> const number = parse_whole_number(path_[3]);
+        if (path_[3] == "latest" || number == -1)
+            return versions().back();
+        if (!number || *number < 1 || *number > INT32_MAX)
+            throw RegistryError(42202, R"(the version must be a positive integer or "latest")");
+        if (std::ranges::count(versions(), *number) == 0)
+            throw RegistryError(40402, fmt::format("Version {} not found.", *number));
+        return static_cast<std::int32_t>(*number);
+    }
+
+    std::int32_t schema_id() const
+    {
+        std::optional<std::int64_t> const id = parse_whole_number(path_[2]);
+        for (auto const& [name, all] : registry_.subjects())
+            for (auto const& [number, version] : all)
+                if (version.id == id)
+                    return version.id;
+        throw RegistryError(40403, fmt::format("Schema {} not found", path_[2]));
+    }
+
+    RegisteredSchemaRef posted_schema() const
+    {
+        Node const body = parse_json_value(request_.body, "the request");
+        // A serializer would rely on the rules, or on the ID that it asked for.
+        for (char const* const name : {"metadata", "ruleSet", "id", "version"})
+            if (Member const* const given = body.member(name);
+                given != nullptr &&
+                (!given->value.members.empty() || parse_whole_number(given->value.text) > 0))
+                throw RegistryError(
+                    42205, fmt::format("Odradek's registry does not support \"{}\"", name));
+        std::string text = json_member_text(body, "schema");
+        if (text.empty())
+            throw FormatError(R"(the request needs "schema", as a string)");
+        return registry_.prepare(read_schema_type(body), {"schema", std::move(text)},
+                                 read_schema_references(body));
+    }
+
+    Node schema_json(std::int32_t id, Node json = object_node()) const
+    {
+        RegisteredSchema const& schema = *registry_.find(id);
+        member_named(json, "schemaType") = text_node(schema_type_name(schema.format));
+        if (!schema.references.empty())
+            member_named(json, "references") = schema_references_json(schema.references);
+        member_named(json, "schema") =
+            text_node(schema.compiled->registry_text(option("format") == "serialized"));
+        return json;
+    }
+
+    Node version_json(std::string const& name, std::int32_t number) const
+    {
+        std::int32_t const id = registry_.subjects().at(name).at(number).id;
+        return schema_json(id, object_node({{"subject", text_node(name)},
+                                            {"version", number_node(number)},
+                                            {"id", number_node(id)}}));
+    }
+
+    static Node numbers_json(std::vector<std::int32_t> const& numbers)
+    {
+        Node list = array_node();
+        for (std::int32_t const number : numbers)
+            list.items.push_back(number_node(number));
+        return list;
+    }
+
+    // -- Handlers
+
+    Node describe() { return object_node({{"note", text_node(no_compatibility_checks)}}); }
+    Node get_config() { return object_node({{"compatibilityLevel", text_node("NONE")}}); }
+    Node list_versions() { return page(numbers_json(versions())); }
+    Node get_version() { return version_json(subject(), version()); }
+    Node get_schema() { return schema_json(schema_id()); }
+    Node list_referrers() { return page(numbers_json(registry_.referrers(subject(), version()))); }
+
+    Node put_config()
+    {
+        Node const body = parse_json_value(request_.body, "the request");
+        for (auto const& [name, place, value] : body.members)
+            if (name != "compatibility" && name != "compatibilityLevel" &&
+                value.kind != Node::Kind::null)
+                throw RegistryError(
+                    42205, fmt::format("Odradek's registry does not support \"{}\"", name));
+        if (json_member_text(body, "compatibility") != "NONE")
+            throw RegistryError(42203, no_compatibility_checks);
+        return object_node({{"compatibility", text_node("NONE")}});
+    }
+
+    Node list_subjects()
+    {
+        Node list = array_node();
+        for (auto const& [name, all] : registry_.subjects())
+            if (name.starts_with(option("subjectPrefix")) &&
+                std::ranges::any_of(all, [&](auto const& one) { return is_visible(one.second); }))
+                list.items.push_back(text_node(name));
+        return page(std::move(list));
+    }
+
+    Node list_schemas()
+    {
+        Node list = array_node();
+        std::size_t bytes = 0;
+        for (auto const& [name, all] : registry_.subjects()) {
+            std::size_t const first = list.items.size();
+            for (auto const& [number, version] : all) {
+                if (!name.starts_with(option("subjectPrefix")) || !is_visible(version))
+                    continue;
+                list.items.resize(flag("latestOnly") ? first : list.items.size());
+                list.items.push_back(version_json(name, number));
+                bytes += list.items.back().members.back().value.text.size();
+                if (bytes > SchemaRegistry::max_bytes)
+                    throw RegistryError(413, "the list exceeds 64 MiB; use subjectPrefix");
+            }
+        }
+        return page(std::move(list));
+    }
+
+    Node list_uses()
+    {
+        std::int32_t const id = schema_id();
+        Node list = array_node();
+        for (auto const& [name, all] : registry_.subjects())
+            for (auto const& [number, version] : all) {
+                if (version.id != id || !is_visible(version))
+                    continue;
+                if (path_.back() == "versions")
+                    list.items.push_back(object_node(
+                        {{"subject", text_node(name)}, {"version", number_node(number)}}));
+                else if (list.items.empty() || list.items.back().text != name)
+                    list.items.push_back(text_node(name));
+            }
+        return page(std::move(list));
+    }
+
+    Node add_version()
+    {
+        constexpr std::size_t max_subject_bytes = 1000;
+        if (subject().size() > max_subject_bytes || utf8_until(subject()) != subject().size() ||
+            std::ranges::any_of(subject(), [](unsigned char c) { return c < ' '; }))
+            throw RegistryError(42208, "a subject must be printable UTF-8 of at most 1000 bytes");
+        return version_json(subject(), registry_.add(subject(), posted_schema()));
+    }
+
+    Node look_up()
+    {
+        versions();
+        auto const found = registry_.find_version(subject(), *posted_schema(), flag("deleted"));
+        if (!found)
+            throw RegistryError(40403, "Schema not found");
+        return version_json(subject(), *found);
+    }
+
+    void remove(std::vector<std::int32_t> const& numbers, std::int32_t code_if_not_deleted)
+    {
+        for (std::int32_t const number : numbers) {
+            if (!registry_.referrers(subject(), number).empty())
+                throw RegistryError(42206, fmt::format("another schema refers to version {} of {}",
+                                                       number, subject()));
+            if (flag("permanent") && !registry_.subjects().at(subject()).at(number).is_deleted)
+                throw RegistryError(code_if_not_deleted,
+                                    "a permanent deletion must follow one without permanent=true");
+        }
+        for (std::int32_t const number : numbers)
+            registry_.remove(subject(), number, flag("permanent"));
+    }
+
+    Node delete_subject()
+    {
+        std::vector<std::int32_t> const numbers = versions();
+        remove(numbers, 40405);
+        return numbers_json(numbers);
+    }
+
+    Node delete_version()
+    {
+        std::int32_t const number = version();
+        remove({number}, 40407);
+        return number_node(number);
+    }
+
+    SchemaRegistry& registry_;
+    HttpRequest const& request_;
+    std::vector<std::string> path_;
+    std::vector<std::string> query_;
+};
+
+}  // namespace
+
+RegistryResponse registry_error_response(RegistryError const& error)
+{
+    return {error.code < 1000 ? error.code : error.code / 100,
+            to_json_text(object_node(
+                {{"error_code", number_node(error.code)}, {"message", text_node(error.what())}}))};
+}
+
+RegistryResponse handle_registry_request(SchemaRegistry& registry, HttpRequest const& request)
+try {
+    if (request.has_origin)
+        throw RegistryError(403, "requests from web pages are not allowed");
+    return {.body = RegistryCall(registry, request).respond()};
+} catch (RegistryError const& error) {
+    return registry_error_response(error);
+} catch (FormatError const& error) {
+    return registry_error_response({42201, fmt::format("Invalid schema: {}", error.what())});
+}
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,93 @@
+// The state of the built-in schema registry: schemas by ID, and their versions by subject.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/serving/formats/format.h"
+
+namespace odradek::kafka::wire {
+
+// The codes are those of Confluent's registry. Their first three digits are the HTTP status.
+struct RegistryError : std::runtime_error {
+    RegistryError(std::int32_t error_code, std::string const& message)
+        : std::runtime_error(message), code(error_code)
+    {
+    }
+
+    std::int32_t code;
+};
+
+struct SchemaReference {
+    std::string name;
+    std::string subject;
+    std::int32_t version{0};
+};
+
+struct RegisteredSchema {
+    SchemaFormat format{};
+    std::vector<SchemaReference> references;
+    std::vector<SchemaFile> files;  // As for compile_schema().
+    RecordSchemaRef compiled;
+    std::string identity;  // Covers the format and the references too.
+};
+
+using RegisteredSchemaRef = std::shared_ptr<RegisteredSchema const>;
+
+class SchemaRegistry {
+public:
+    static constexpr std::size_t max_versions = 10'000;
+    static constexpr std::size_t max_bytes = 64 << 20;
+
+    struct Version {
+        std::int32_t id{0};
+        bool is_deleted{false};  // Softly: it can still be read.
+    };
+    using Versions = std::map<std::int32_t, Version>;
+
+    // Resolves the references, and compiles the schema. Throws a FormatError.
+    RegisteredSchemaRef prepare(SchemaFormat format, SchemaFile file,
+                                std::vector<SchemaReference> references) const;
+    // Returns the version, which is new unless the subject has this schema. Throws a RegistryError.
+    std::int32_t add(std::string const& subject, RegisteredSchemaRef const& schema,
+                     std::optional<std::int32_t> id = {});
+    void remove(std::string const& subject, std::int32_t version, bool is_permanent);
+    void reserve_id(std::int32_t id) { last_id_ = std::max(last_id_, id); }
+
+    RegisteredSchema const* find(std::int32_t id) const;  // Or null.
+    std::optional<std::int32_t> find_version(std::string const& subject,
+                                             RegisteredSchema const& schema,
+                                             bool includes_deleted = false) const;
+    std::map<std::string, Versions> const& subjects() const { return subjects_; }
+    // The IDs of the undeleted schemas that refer to a version.
+    std::vector<std::int32_t> referrers(std::string const& subject, std::int32_t version) const;
+    std::uint64_t changes() const { return changes_; }
+
+    std::string to_json() const;
+    static SchemaRegistry from_json(std::string_view text);  // Throws a FormatError.
+
+private:
+    void store(std::int32_t id, RegisteredSchemaRef const& schema);
+
+    std::map<std::int32_t, RegisteredSchemaRef> schemas_;
+    std::map<std::string_view, std::int32_t> by_identity_;  // The keys are in the shared schemas.
+    std::map<std::string, Versions> subjects_;
+    std::int32_t last_id_{0};
+    std::size_t versions_{0};
+    std::size_t bytes_{0};
+    std::uint64_t changes_{0};
+};
+
+// The JSON forms of the REST API. The parsers throw a FormatError.
+char const* schema_type_name(SchemaFormat format);  // "AVRO"
+SchemaFormat read_schema_type(Node const& object);
+std::vector<SchemaReference> read_schema_references(Node const& object);
+Node schema_references_json(std::vector<SchemaReference> const& references);
+
+}  // namespace odradek::kafka::wire

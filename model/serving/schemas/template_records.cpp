@@ -1,0 +1,240 @@
+#include "model/serving/schemas/template_records.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/serving/formats/json_values.h"
+#include "model/serving/programs/program_text.h"
+#include "sim/random/words.h"
+#include "sim/storage/storage.h"
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+constexpr std::size_t max_sample_file_bytes = 4 << 20;
+constexpr std::size_t max_samples = 10'000;
+
+// A sample may be real data, so a text with an invalid placeholder stays as it is. The scenario's
+// reader has refused those in a template.
+JsonTemplate json_template_of(Node const& node, std::size_t& probes)
+{
+    JsonTemplate pattern{node.kind, node.truth, node.text};
+    if (node.kind == Node::Kind::string)
+        if (auto parsed = TextTemplate::parse(node.text);
+            parsed.problem.empty() && !parsed.value.plain())
+            pattern.text = std::move(parsed.value);
+    probes = std::max(probes, pattern.text.probes());
+    for (Node const& item : node.items)
+        pattern.parts.push_back(json_template_of(item, probes));
+    for (Member const& member : node.members) {
+        pattern.names.push_back(json_template_of(text_node(member.name), probes));
+        pattern.parts.push_back(json_template_of(member.value, probes));
+    }
+    return pattern;
+}
+
+// Each text gets its own seed, so that equal placeholders draw different values.
+Node render_json_template(JsonTemplate const& pattern, TextTemplate::Facts& facts)
+{
+    Node node{.kind = pattern.kind, .truth = pattern.truth};
+    if (TextTemplate const& text = pattern.text; text.empty()) {
+        node.text = pattern.literal;
+    } else {
+        facts.seed = sim::mix64(facts.seed + 1);
+        text.write(facts, node.text);
+        node.kind = text.numeric() ? Node::Kind::number : Node::Kind::string;
+        if (text.places() == 1 && text.plain_size() == 0 &&
+            text.count(TextTemplate::Fill::sender) == 0)
+            mark_as_placeholder(node);
+    }
+    for (std::size_t i = 0; i < pattern.parts.size(); ++i) {
+        Node part = render_json_template(pattern.parts[i], facts);
+        if (pattern.kind == Node::Kind::array)
+            node.items.push_back(std::move(part));
+        else
+            node.members.push_back(
+                {render_json_template(pattern.names[i], facts).text, {}, std::move(part)});
+    }
+    return node;
+}
+
+std::optional<JsonTemplate> nullable_template(Node const& node, std::size_t& probes)
+{
+    if (node.kind == Node::Kind::null)
+        return std::nullopt;
+    return json_template_of(node, probes);
+}
+
+RecordPattern pattern_of_template(RecordTemplate const& record)
+{
+    RecordPattern pattern;
+    auto const convert = [&](std::optional<TextTemplate> const& text, std::string const& json) {
+        return nullable_template(!json.empty() ? parse_json_value(json, "the template")
+                                 : text        ? text_node(text->text())
+                                               : Node{},
+                                 pattern.probes);
+    };
+    pattern.key = convert(record.key, record.key_encoding.json);
+    pattern.value = convert(record.value, record.value_encoding.json);
+    for (auto const& [name, text] : record.headers)
+        pattern.headers.emplace_back(name, convert(text, ""));
+    return pattern;
+}
+
+// The other members are those of the check command's topic files.
+bool is_whole_record(Node const& sample)
+{
+    return sample.member("value") != nullptr &&
+           std::ranges::all_of(sample.members, [](Member const& member) {
+               std::string const& name = member.name;
+               return name == "key" || name == "value" || name == "headers" || name == "topic" ||
+                      name == "partition" || name == "offset" || name == "timestamp";
+           });
+}
+
+RecordPattern pattern_of_sample(RecordPattern pattern, Node const& sample, std::string const& place)
+{
+    if (!is_whole_record(sample)) {
+        pattern.value = nullable_template(sample, pattern.probes);
+        return pattern;
+    }
+    pattern.value = nullable_template(sample.member("value")->value, pattern.probes);
+    if (Member const* const key = sample.member("key");
+        key && key->value.kind != Node::Kind::null) {
+        if (pattern.key)
+            throw FormatError(place + " has a key, and so has the template; remove one of them");
+        pattern.key = json_template_of(key->value, pattern.probes);
+    }
+    if (Member const* const headers = sample.member("headers")) {
+        if (headers->value.kind != Node::Kind::object && headers->value.kind != Node::Kind::null)
+            throw FormatError(place +
+                              R"(: "headers" must be an object, such as {"source": "web"})");
+        for (Member const& header : headers->value.members)
+            pattern.headers.emplace_back(header.name,
+                                         nullable_template(header.value, pattern.probes));
+    }
+    return pattern;
+}
+
+class TemplateRecords final : public RecordSource {
+public:
+    TemplateRecords(std::shared_ptr<std::vector<RecordPattern> const> patterns, PartEncoder key,
+                    PartEncoder value)
+        : patterns_(std::move(patterns)), key_(std::move(key)), value_(std::move(value))
+    {
+    }
+
+    std::string key(TextTemplate::Facts const& facts) const override
+    {
+        return encode(key_, *pattern(facts).key, facts);
+    }
+
+    std::optional<std::string> value(TextTemplate::Facts const& facts) const override
+    {
+        auto const& value = pattern(facts).value;
+        return value ? std::optional{encode(value_, *value, facts)} : std::nullopt;
+    }
+
+    std::vector<RecordHeader> headers(TextTemplate::Facts const& facts) const override
+    {
+        std::vector<RecordHeader> headers;
+        for (auto const& [name, value] : pattern(facts).headers)
+            headers.push_back(
+                {name, value ? std::optional{encode({}, *value, facts)} : std::nullopt});
+        return headers;
+    }
+
+private:
+    RecordPattern const& pattern(TextTemplate::Facts const& facts) const
+    {
+        return (*patterns_)[facts.number % patterns_->size()];
+    }
+
+    // Validation cannot try every {id}.
+    static std::string encode(PartEncoder const& encoder, JsonTemplate const& pattern,
+                              TextTemplate::Facts const& facts)
+    try {
+        return encoder.encode(pattern, facts);
+    } catch (FormatError const& error) {
+        throw sim::StorageError(
+            {}, fmt::format("{}#{} {}", facts.sender, facts.number, encoder.describe(error)),
+            "change the template, or limit the producer's \"records\"");
+    }
+
+    std::shared_ptr<std::vector<RecordPattern> const> patterns_;
+    PartEncoder key_;
+    PartEncoder value_;
+};
+
+}  // namespace
+
+std::vector<RecordPattern> read_record_patterns(RecordTemplate const& record)
+{
+    RecordPattern const common = pattern_of_template(record);
+    std::string const& file = record.samples.file;
+    if (file.empty())
+        return {common};
+    std::string_view text = record.samples.contents.at(file);
+    if (text.size() > max_sample_file_bytes)
+        throw FormatLimitError(fmt::format("{} is larger than the limit of 4 MiB", file));
+    std::vector<RecordPattern> patterns;
+    for (std::size_t number = 1; !text.empty(); ++number) {
+        std::string_view const line = text.substr(0, text.find('\n'));
+        text.remove_prefix(std::min(line.size() + 1, text.size()));
+        if (line.find_first_not_of(" \t\r") == std::string_view::npos)
+            continue;
+        std::string const place = fmt::format("line {} of {}", number, file);
+        if (patterns.size() == max_samples)
+            throw FormatLimitError(fmt::format("{} has more than {} records", file, max_samples));
+        if (std::string const problem = json_syntax_problem(line); !problem.empty())
+            throw FormatError(fmt::format("{} is not valid JSON: {}; put each record on one line",
+                                          place, problem));
+        patterns.push_back(pattern_of_sample(common, parse_json_value(line, place), place));
+        patterns.back().line = number;
+        if (patterns.back().key.has_value() != patterns.front().key.has_value())
+            throw FormatError(place + " differs from the first: all samples or none need a key");
+    }
+    if (patterns.empty())
+        throw FormatError(
+            fmt::format("{} has no records; write one JSON value on each line", file));
+    return patterns;
+}
+
+std::string PartEncoder::encode(JsonTemplate const& pattern, TextTemplate::Facts const& facts) const
+{
+    TextTemplate::Facts own = facts;
+    Node const value = render_json_template(pattern, own);
+    if (!schema)
+        return pattern.kind == Node::Kind::string ? value.text : to_json_text(value);
+    std::string bytes = prefix + schema->encode(value, message);
+    if (bytes.size() > max_encoded_bytes)
+        throw FormatLimitError("it is larger than the limit of 2 MiB");
+    return bytes;
+}
+
+std::string PartEncoder::describe(FormatError const& error) const
+{
+    return fmt::format("does not fit the schema {}: {}{}", printable_line(schema_name, 200),
+                       error.pointer.empty() ? ""
+                                             : "field " + printable_line(error.pointer, 200) + ": ",
+                       error.what());
+}
+
+std::shared_ptr<RecordSource const>
+make_record_source(std::shared_ptr<std::vector<RecordPattern> const> patterns, PartEncoder key,
+                   PartEncoder value)
+{
+    return std::make_shared<TemplateRecords const>(std::move(patterns), std::move(key),
+                                                   std::move(value));
+}
+
+bool uses_placeholder(JsonTemplate const& pattern, TextTemplate::Fill fill)
+{
+    auto const uses = [&](JsonTemplate const& part) { return uses_placeholder(part, fill); };
+    return pattern.text.count(fill) != 0 || std::ranges::any_of(pattern.names, uses) ||
+           std::ranges::any_of(pattern.parts, uses);
+}
+
+}  // namespace odradek::kafka::wire

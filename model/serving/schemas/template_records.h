@@ -1,0 +1,55 @@
+// The records of a producer whose template has a schema or a file of samples.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/base/record/record_source.h"
+#include "model/scenario/scenario.h"
+#include "model/serving/formats/format.h"
+
+namespace odradek::kafka::wire {
+
+// A JSON value whose strings and member names have placeholders.
+struct JsonTemplate {
+    Node::Kind kind{};
+    bool truth{false};
+    std::string literal{};  // Used if `text` is empty.
+    TextTemplate text{};
+    std::vector<JsonTemplate> names{};  // Of an object's parts.
+    std::vector<JsonTemplate> parts{};
+};
+
+struct RecordPattern {
+    std::size_t line{0};  // In the file of samples, or 0.
+    std::optional<JsonTemplate> key;
+    std::optional<JsonTemplate> value;  // Empty for a tombstone.
+    std::vector<std::pair<std::string, std::optional<JsonTemplate>>> headers;
+    std::size_t probes{1};  // As TextTemplate::probes().
+};
+
+// One pattern, or one for each sample. Throws a FormatError.
+std::vector<RecordPattern> read_record_patterns(RecordTemplate const& record);
+
+struct PartEncoder {
+    RecordSchemaRef schema;  // Null: a string is written as it is, and other JSON compactly.
+    MessageIndexes message;
+    std::string prefix;
+    std::string schema_name;
+
+    // Throws a FormatError.
+    std::string encode(JsonTemplate const& pattern, TextTemplate::Facts const& facts) const;
+    // "does not fit the schema orders-value: field /cents: ..."
+    std::string describe(FormatError const& error) const;
+};
+
+std::shared_ptr<RecordSource const>
+make_record_source(std::shared_ptr<std::vector<RecordPattern> const> patterns, PartEncoder key,
+                   PartEncoder value);
+bool uses_placeholder(JsonTemplate const& pattern, TextTemplate::Fill fill);
+
+}  // namespace odradek::kafka::wire
