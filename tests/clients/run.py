@@ -7,6 +7,7 @@ import traceback
 
 import kafka_tools
 import lost_writes
+import schema_registry
 import share_groups
 import upstream_suites
 from programs import PROGRAMS
@@ -17,6 +18,7 @@ CASES = {**{name: (program.toolchain, program.test) for name, program in PROGRAM
          "lost-writes": ("python", lost_writes.test),
          "kafka-tools": ("java", kafka_tools.test),
          "java-share": ("java", share_groups.test),
+         **schema_registry.CASES,
          "franz-go-suite": ("go", upstream_suites.franz_go),
          "franz-go-chaos": ("go", upstream_suites.franz_go_chaos),
          "kafka-go-suite": ("go", upstream_suites.kafka_go)}
