@@ -16,6 +16,9 @@ class Example:
     def needs(self):
         return [one["type"] for one in example_scenario(self.scenario).get("services", {}).values()]
 
+    def command(self, launcher):
+        return launcher.command_of(self.source, self.scenario)
+
     def find_bug(self, launcher, scenario, command, seeds):
         runs = launcher.test("buggy", scenario, command, seeds)
         run = next((run for run in runs if not passed(run)), None)
@@ -41,7 +44,7 @@ class Example:
 
     def test(self, launcher, arguments):
         scenario = example_scenario(self.scenario)
-        command = launcher.command_of(self.source, self.scenario)
+        command = self.command(launcher)
         figures = []
         if "no-faults" not in arguments.skip:
             require_passes(launcher.test("no-faults", {**scenario, "chaos": {"profile": "none"}},

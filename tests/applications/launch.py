@@ -28,6 +28,8 @@ def example_scenario(name):
     for service in scenario.get("services", {}).values():
         if "schema" in service:
             service["schema"] = str(EXAMPLES / service["schema"])
+    for schema in scenario.get("schemas", {}).values():
+        schema["file"] = str(EXAMPLES / schema["file"])
     return scenario
 
 

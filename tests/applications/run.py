@@ -5,6 +5,7 @@ import sys
 import time
 import traceback
 
+import avro_example
 import connect_workers
 import databases
 import determinism
@@ -13,6 +14,7 @@ from client_bugs import releases
 from launch import PROGRAM, ROOT, TOOLCHAINS, Launcher
 
 PARTS = {"examples": examples.CASES, "determinism": determinism.CASES,
+         "schemas": avro_example.CASES,
          "databases": databases.CASES, "connect": connect_workers.CASES,
          "client-bugs": releases.CASES}
 CASES = {name: case for part in PARTS.values() for name, case in part.items()}
