@@ -24,6 +24,7 @@ run   hdr:re2/re2.h              libre2-dev          re2-devel           re2    
 run   hdr:md4c.h                 libmd4c-dev         md4c-devel          md4c            md4c-dev      md4c-devel             md4c
 run   hdr:yaml-cpp/dll.h         libyaml-cpp-dev     yaml-cpp-devel      yaml-cpp        yaml-cpp-dev  yaml-cpp-devel         yaml-cpp
 run   hdr:librdkafka/rdkafka.h   librdkafka-dev      librdkafka-devel    librdkafka      librdkafka-dev librdkafka-devel      librdkafka
+run   hdr:openssl/ssl.h          libssl-dev          openssl-devel       openssl         openssl-dev   libopenssl-devel       openssl
 run   hdr:avro.h                 libavro-dev         -                   avro-c          -             -                      avro-c
 run   hdr:google/protobuf/message.h libprotobuf-dev  protobuf-devel      protobuf        protobuf-dev  protobuf-devel         protobuf
 run   hdr:google/protobuf/compiler/parser.h libprotoc-dev -              -               -             -                      -
@@ -39,6 +40,7 @@ test  py:snappy                  python3-snappy      python3-snappy      python-
 test  py:lz4.frame               python3-lz4         python3-lz4         python-lz4      py3-lz4       python3-lz4            -
 test  py:zstandard               python3-zstandard   python3-zstandard   python-zstandard py3-zstandard python3-zstandard     -
 test  py:yaml                    python3-yaml        python3-pyyaml      python-yaml     py3-yaml      python3-PyYAML         -
+test  cmd:openssl                openssl             openssl             openssl         openssl       openssl                openssl
 test  cmd:parallel               parallel            parallel            parallel        parallel      gnu_parallel           parallel
 dev   cmd:mold                   mold                -                   mold            -             -                      -
 lint  cmd:clang-tidy             clang-tidy          clang-tools-extra   clang           clang-extra-tools clang-tools          llvm

@@ -31,6 +31,7 @@ struct Cluster::Parts {
     // -- Faults.
     LinkFaults links;
     RequestFaults request_faults;
+    SecuritySteps security_steps;
     Swarm swarm;
     Ambushes ambushes;
     ChaosBudget budget;

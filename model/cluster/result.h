@@ -250,6 +250,8 @@ struct ExternalResult {
     std::optional<sim::Instant> programs_finished{};
     std::vector<FlowTotals> flows{};
     ProgramUsage usage{};
+    // With security.printAcls: the options of kafka-acls for each ACL that a client needed.
+    std::optional<std::set<std::vector<std::string>>> required_acls{};
 };
 
 struct RunResult {

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "model/base/versions/version.h"
+#include "model/scenario/security.h"
 #include "model/scenario/terms.h"
 
 namespace odradek::kafka {
@@ -62,6 +63,9 @@ enum class Verb : std::uint8_t {
     drop_response,
     remote_store,
     move_replica,
+    change_password,
+    grant_acl,
+    revoke_acl,
 };
 
 std::string_view to_string(Verb verb);  // As in the file: "power-loss".
@@ -341,7 +345,8 @@ using Details = std::variant<
     DeleteRecordsDetails, AddPartitionsDetails, ConfigDetails, ReassignDetails,
     UpdateFeaturesDetails, UnregisterBrokerDetails, SetWorkloadDetails, NoteDetails, SeekDetails,
     BounceDetails, ResetOffsetsDetails, DeleteOffsetsDetails, DeleteGroupDetails,
-    CleanRestartDetails, MigrateDetails, DropDetails, RemoteStoreDetails, MoveReplicaDetails>;
+    CleanRestartDetails, MigrateDetails, DropDetails, RemoteStoreDetails, MoveReplicaDetails,
+    ChangePasswordDetails, AclSpec>;
 
 // What is done to whom, for how long; shared by timeline steps and chaos faults.
 struct Action {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "model/base/config/keys.h"
@@ -11,8 +12,6 @@
 namespace odradek::kafka {
 
 namespace {
-
-constexpr char const* hidden_password = "********";
 
 std::vector<std::string_view> const& password_keys()
 {
@@ -33,6 +32,13 @@ bool names_password(std::string_view name)
                                [&](std::string_view key) { return name.ends_with(key); });
 }
 
+// Steps on the command line have the empty pointer.
+bool is_user_password(std::string_view pointer)
+{
+    return pointer.ends_with("/password") &&
+           (pointer.starts_with("/security/") || pointer.ends_with("/with/password"));
+}
+
 bool resembles_password(std::string name)
 {
     for (char& c : name)
@@ -41,7 +47,7 @@ bool resembles_password(std::string name)
         else if (c == '_' || c == '-')
             c = '.';
     if (name.find('.') == std::string::npos)
-        return false;
+        return name.starts_with("pa") && edit_distance(name, "password") <= 2;
     if (names_password(name) || name.ends_with(".password") || name.ends_with(".secret"))
         return true;
     return std::ranges::any_of(password_keys(), [&](std::string_view key) {
@@ -61,10 +67,11 @@ bool is_program_input(std::string_view pointer)
 bool hide_passwords_below(Node& node, std::string const& pointer)
 {
     if (node.kind == Node::Kind::string || node.kind == Node::Kind::number) {
-        if (!names_password(pointer) || is_program_input(pointer))
+        bool const is_hashed = is_user_password(pointer) && !node.text.empty();
+        if (!is_hashed && (!names_password(pointer) || is_program_input(pointer)))
             return false;
         node.kind = Node::Kind::string;
-        node.text = hidden_password;
+        node.text = is_hashed ? password_hooks().hash(node.text) : hidden_password;
         return true;
     }
     bool changed = false;
@@ -117,9 +124,67 @@ std::size_t mask_password_value(std::string& text, std::size_t at)
     return at;
 }
 
+// Masks the invalid shorthand `"users": { "alice": "secret" }`, which begins behind `at`.
+void mask_user_shorthands(std::string& text, std::size_t at)
+{
+    int depth = 0;
+    for (; at < text.size() && (depth > 0 || text[at] != ',') && depth >= 0; ++at) {
+        depth += text[at] == '{' ? 1 : text[at] == '}' ? -1 : 0;
+        if (text[at] != ':' || depth != 1)
+            continue;
+        if (std::size_t const value = text.find_first_not_of(" \t\r\n", at + 1);
+            value < text.size() && text[value] == '"')
+            at = mask_password_value(text, value);
+    }
+}
+
+// A program's environment may repeat a user's password.
+void mask_repeated_passwords(std::string_view text, std::string& masked)
+{
+    constexpr std::size_t shortest_searched = 8;
+    std::set<std::string_view> passwords;
+    for (std::size_t at = masked.find('*'); at < text.size(); at = masked.find('*', at)) {
+        std::size_t const begin = at;
+        at = std::min(masked.find_first_not_of('*', at), text.size());
+        if (at - begin >= shortest_searched)
+            passwords.insert(text.substr(begin, at - begin));
+    }
+    for (std::string_view const password : passwords)
+        for (std::size_t at = text.find(password); at < text.size();
+             at = text.find(password, at + password.size()))
+            masked.replace(at, password.size(), password.size(), '*');
+}
+
+void mask_private_keys(std::string& text)
+{
+    constexpr std::string_view header_end = "PRIVATE KEY-----";
+    for (std::size_t at = text.find(header_end); at < text.size(); at = text.find(header_end, at))
+        for (at += header_end.size(); at < text.size() && text[at] != '-' && text[at] != '"'; ++at)
+            text[at] = text[at] == '\n' ? '\n' : '*';
+}
+
+std::optional<Node> parse_quietly(std::string const& text)
+{
+    Diagnostics quiet;
+    std::optional<Node> json = parse_json(text, quiet.add_text("", text), quiet);
+    return quiet.has_errors() ? std::nullopt : json;
+}
+
 }  // namespace
 
+PasswordHooks& password_hooks()
+{
+    static PasswordHooks hooks;
+    return hooks;
+}
+
 void hide_passwords(Node& node) { hide_passwords_below(node, ""); }
+
+std::string hide_step_passwords(std::string const& json)
+{
+    std::optional<Node> steps = parse_quietly(json);
+    return steps && hide_passwords_below(*steps, "") ? to_json_text(*steps) : json;
+}
 
 std::string mask_passwords(std::string_view text)
 {
@@ -130,6 +195,8 @@ std::string mask_passwords(std::string_view text)
          at = text.find_first_of(key_characters, at)) {
         std::size_t const begin = at;
         at = text.find_first_not_of(key_characters, at);
+        if (at < text.size() && text.substr(begin, at - begin + 1) == "users\"")
+            mask_user_shorthands(masked, at);
         if (at >= text.size() || !resembles_password(std::string{text.substr(begin, at - begin)}))
             continue;
         bool const is_quoted = text[at] == '"' || text[at] == '\'';
@@ -145,6 +212,8 @@ std::string mask_passwords(std::string_view text)
                 at = mask_password_value(masked, at);
         }
     }
+    mask_repeated_passwords(text, masked);
+    mask_private_keys(masked);
     return masked;
 }
 
@@ -154,13 +223,17 @@ std::string mask_setting(std::string const& setting)
     std::size_t const start = setting.starts_with('{') ? 0 : setting.find('=') + 1;
     std::string const key = setting.substr(0, start == 0 ? 0 : start - 1);
     std::string const value = setting.substr(start);
+    if (key.starts_with("/security/users") && !is_user_password(key) && value != "null" &&
+        value.find('{') == std::string::npos)
+        return key + "=" + hidden_password;  // It is invalid, and probably a password.
     if (is_program_input(key) || value == "null" || mask_passwords(setting) == setting)
         return setting;
     if (names_password(key))
         return key + "=" + hidden_password;
-    Diagnostics quiet;
-    std::optional<Node> json = parse_json(value, quiet.add_text("", value), quiet);
-    if (!json || quiet.has_errors())
+    std::optional<Node> json = parse_quietly(value);
+    if (is_user_password(key) && !value.empty() && (!json || json->items.empty()))
+        return key + "=" + password_hooks().hash(json && !json->text.empty() ? json->text : value);
+    if (!json)
         return mask_passwords(setting);
     return hide_passwords_below(*json, key) ? setting.substr(0, start) + to_json_text(*json)
                                             : setting;

@@ -1,4 +1,5 @@
-// Keeps the values of Kafka's password keys out of messages and files. No run depends on them.
+// Keeps passwords out of messages and files. No run depends on the values of Kafka's password keys.
+// The passwords of SASL users are replaced with hashes, which verify the same clients.
 #pragma once
 
 #include <string>
@@ -8,12 +9,29 @@ namespace odradek::kafka {
 
 struct Node;
 
-// Replaces the passwords in a scenario with a constant. Programs keep their environment.
+inline constexpr char const* hidden_password = "********";
+
+// The complete program sets these at its start. The base program has no cryptography, and no
+// clients to verify.
+struct PasswordHooks {
+    // Returns a hash unchanged.
+    std::string (*hash)(std::string const& password) = [](std::string const&) -> std::string {
+        return hidden_password;
+    };
+    // Overwrites the passwords that `hash` has seen.
+    std::string (*hide)(std::string text) = [](std::string text) { return text; };
+};
+PasswordHooks& password_hooks();
+
+// Replaces the passwords in a scenario. Programs keep their environment.
 void hide_passwords(Node& node);
 
 // For display: overwrites the value in `"KEY": VALUE` and `KEY=VALUE` with as many asterisks. The
 // text may be invalid JSON, and the key may be misspelt.
 std::string mask_passwords(std::string_view text);
+
+// For JSON with timeline steps. Other text is returned unchanged.
+std::string hide_step_passwords(std::string const& json);
 
 // For an argument of --set and similar options. The result selects the same run.
 std::string mask_setting(std::string const& setting);

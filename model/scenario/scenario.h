@@ -561,6 +561,7 @@ struct Scenario {
     std::map<std::string, ConfigMap> groups;  // Dynamic configurations of single groups.
     std::vector<QuotaSpec> quotas;            // In the file's order.
     std::vector<Workload> workloads;          // Sorted by name. Includes the services.
+    SecuritySpec security;
     std::vector<Step> timeline;               // In the file's order.
     std::optional<Chaos> chaos;
     std::vector<SchemaSpec> schemas;      // In the file's order.

@@ -332,6 +332,7 @@ std::string scenario_schema()
     member_named(definitions, "workload") = schema_of_workload();
     member_named(definitions, "service") = schema_of_service();
     member_named(definitions, "recordSchema") = schema_of_record_schema();
+    member_named(definitions, "user") = schema_of_user();
     member_named(definitions, "action") = schema_of_actions();
     add_names(definitions);
     Node schema = object_node({{"$schema", text_node("http://json-schema.org/draft-07/schema#")},

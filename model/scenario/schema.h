@@ -15,6 +15,7 @@ Node schema_of_actions();   // What each verb wants.
 Node schema_of_workload();  // What each type has.
 Node schema_of_service();
 Node schema_of_record_schema();
+Node schema_of_user();
 
 // Of a map of Kafka keys, made from the table of keys: which exist in these scopes, their values,
 // defaults and documentation. Wide enough for every version; the decoder knows the one that runs.

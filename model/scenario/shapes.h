@@ -24,6 +24,7 @@ extern Shape const disk_shape;
 extern Shape const remote_store_shape;
 extern Shape const topic_shape;
 extern Shape const quota_shape;
+extern Shape const security_shape;
 extern Shape const workload_shape;  // What all types have.
 extern Shape const producer_shape;
 extern Shape const reader_shape;  // Both of a ReaderWorkload.

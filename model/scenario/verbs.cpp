@@ -145,6 +145,10 @@ constexpr std::array rows{
             "makes the remote store of tiered storage fail or slow down"},
     VerbRow{Verb::move_replica, "move-replica", admin, optional_brokers, "admin",
             reconfigures | real, "moves a replica to another log directory of its broker"},
+    VerbRow{Verb::change_password, "change-password", special, no_target, "admin", undoable,
+            "changes the password of a SASL user; open sessions continue until they expire"},
+    VerbRow{Verb::grant_acl, "grant-acl", special, no_target, "admin", undoable, "creates ACLs"},
+    VerbRow{Verb::revoke_acl, "revoke-acl", special, no_target, "admin", undoable, "deletes ACLs"},
 };
 
 constexpr bool is_in_order()

@@ -83,6 +83,7 @@ std::vector<Home> const& homes()
          false,
          web_server_lives},
         {"boost/", {}, false, "of Boost we use the graph library, Asio and the web server only"},
+        {"openssl/", {"tools/cli/serving/security/"}, false, "keep cryptography at the edge"},
         {"seccomp.h", {"tools/cli/host/supervisor/host/call_filter"}, false, "use call_filter.h"},
         {"yaml-cpp/",
          {"tools/cli/importer/yaml/yaml_parser"},

@@ -349,6 +349,14 @@ std::string sentence(Action const& action, Cluster const& cluster)
     case Verb::drop_request:
     case Verb::drop_response:
         return drop_sentence(action, who);
+    case Verb::change_password:
+        return "an operator changes the password of " +
+               sim::one_line(std::get<ChangePasswordDetails>(action.with).user);
+    case Verb::grant_acl:
+    case Verb::revoke_acl:
+        return fmt::format("an operator {} an ACL of {}",
+                           action.verb == Verb::grant_acl ? "creates" : "deletes",
+                           sim::one_line(std::get<AclSpec>(action.with).principal));
     default:
         return fmt::format("an operator calls {}{}{}", to_string(action.verb),
                            who.empty() ? "" : " ", who);

@@ -420,6 +420,11 @@ inline constexpr auto law_table = std::to_array<Law>({
      .sentence = "a program does not keep repeating a request without progress more than "
                  "application.maxRepeatedRequests times per second",
      .judged = Law::Judged::with_programs},
+    {.name = "authentication-failed",
+     .sentence = "real clients use the cluster's security protocol, an enabled mechanism and valid "
+                 "credentials, unless a password has just changed and they recover",
+     .counts = "connection",
+     .judged = Law::Judged::with_security},
     // -- Tiered storage
     {.name = "tiered-durability",
      .sentence = "every retained offset is on the disk of each in-sync replica, or in a completely "

@@ -23,6 +23,7 @@ struct Law {
         with_tiering,
         with_share_groups,
         with_replica_moves,
+        with_security,  // Also if a client uses TLS or SASL although the cluster does not.
     };
 
     std::string_view name;
@@ -37,7 +38,7 @@ struct Law {
     constexpr bool needs_feature() const
     {
         return judged == Judged::with_tiering || judged == Judged::with_share_groups ||
-               judged == Judged::with_replica_moves;
+               judged == Judged::with_replica_moves || judged == Judged::with_security;
     }
     constexpr bool is_judged_in_runs() const { return judged != Judged::in_histories; }
 };

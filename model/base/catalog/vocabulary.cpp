@@ -213,6 +213,13 @@ std::vector<Word> const& known_apis()
         {"DescribeShareGroupOffsets", {}},
         {"AlterShareGroupOffsets", {}},
         {"DeleteShareGroupOffsets", {}},
+        {"SaslHandshake", {}},
+        {"SaslAuthenticate", {}},
+        {"DescribeAcls", {}},
+        {"CreateAcls", {}},
+        {"DeleteAcls", {}},
+        {"DescribeUserScramCredentials", {}},
+        {"AlterUserScramCredentials", {}},
     };
     return words;
 }

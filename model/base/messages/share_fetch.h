@@ -88,11 +88,12 @@ struct ShareFetchRequest {
     bool is_renew_ack{false};
     std::vector<ShareRequestPartition> partitions;  // New to the session, or acknowledged.
     std::vector<TopicPartition> forgotten;
+    Tagged<std::vector<TopicId>> denied_topics{};  // By the authorizer. Ascending.
 
     bool operator==(ShareFetchRequest const&) const = default;
 };
 DESCRIBE(ShareFetchRequest, group, member_id, session_epoch, max_wait, min_bytes, max_bytes,
-         max_records, batch_size, record_limit, is_renew_ack, partitions, forgotten)
+         max_records, batch_size, record_limit, is_renew_ack, partitions, forgotten, denied_topics)
 
 struct ShareAcknowledgePartitionResponse {
     TopicPartition partition;
@@ -121,9 +122,11 @@ struct ShareAcknowledgeRequest {
     std::int32_t session_epoch{0};
     bool is_renew_ack{false};
     std::vector<ShareRequestPartition> partitions;
+    Tagged<std::vector<TopicId>> denied_topics{};  // As in ShareFetchRequest.
 
     bool operator==(ShareAcknowledgeRequest const&) const = default;
 };
-DESCRIBE(ShareAcknowledgeRequest, group, member_id, session_epoch, is_renew_ack, partitions)
+DESCRIBE(ShareAcknowledgeRequest, group, member_id, session_epoch, is_renew_ack, partitions,
+         denied_topics)
 
 }  // namespace odradek::kafka

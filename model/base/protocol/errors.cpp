@@ -132,6 +132,13 @@ constexpr ErrorRow error_rows[] = {
     {Error::invalid_share_session_epoch, "INVALID_SHARE_SESSION_EPOCH", true, false},
     {Error::fenced_state_epoch, "FENCED_STATE_EPOCH", false, false},
     {Error::share_session_limit_reached, "SHARE_SESSION_LIMIT_REACHED", true, false},
+    {Error::group_authorization_failed, "GROUP_AUTHORIZATION_FAILED", false, false},
+    {Error::unsupported_sasl_mechanism, "UNSUPPORTED_SASL_MECHANISM", false, false},
+    {Error::illegal_sasl_state, "ILLEGAL_SASL_STATE", false, false},
+    {Error::security_disabled, "SECURITY_DISABLED", false, false},
+    {Error::sasl_authentication_failed, "SASL_AUTHENTICATION_FAILED", false, false},
+    {Error::duplicate_resource, "DUPLICATE_RESOURCE", false, false},
+    {Error::unacceptable_credential, "UNACCEPTABLE_CREDENTIAL", false, false},
 };
 
 ErrorRow const* find(Error error)

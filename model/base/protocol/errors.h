@@ -124,6 +124,13 @@ enum class Error : std::int16_t {
     invalid_share_session_epoch = 123,
     fenced_state_epoch = 124,
     share_session_limit_reached = 133,
+    group_authorization_failed = 30,
+    unsupported_sasl_mechanism = 33,
+    illegal_sasl_state = 34,
+    security_disabled = 54,
+    sasl_authentication_failed = 58,
+    duplicate_resource = 92,
+    unacceptable_credential = 93,
 };
 
 // Kafka's name: "NOT_LEADER_OR_FOLLOWER".

@@ -8,6 +8,7 @@
 #include "model/cluster/faults/host_faults.h"
 #include "model/cluster/faults/link_faults.h"
 #include "model/cluster/faults/request_faults.h"
+#include "model/cluster/faults/security_steps.h"
 #include "model/cluster/roster.h"
 #include "sim/engine/timeline.h"
 
@@ -42,8 +43,9 @@ struct ProxyFault {
 struct RemoteStoreFault {
     std::uint32_t number{0};
 };
-using Undo = std::variant<StartAgain, Resume, PowerOn, Unset, LinkFaults::Fault, DiskFault,
-                          ClockFault, ProxyFault, DisarmRequestFault, RemoteStoreFault>;
+using Undo =
+    std::variant<StartAgain, Resume, PowerOn, Unset, LinkFaults::Fault, DiskFault, ClockFault,
+                 ProxyFault, DisarmRequestFault, RemoteStoreFault, UndoSecurityStep>;
 
 struct ActiveFault {
     sim::Timeline::Due due;

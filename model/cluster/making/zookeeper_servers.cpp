@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/base/config/reconfiguration.h"
+#include "model/cluster/external/initial_state.h"
 #include "model/cluster/making/kraft_servers.h"
 #include "model/cluster/making/machines.h"
 #include "model/cluster/making/qualities.h"
@@ -51,7 +52,8 @@ Process make_broker(Scenario const& scenario, std::uint64_t seed, BrokerId id,
                     std::vector<NodeId> const& ensemble, BrokerConfigs& configs,
                     Roster const* quorum = nullptr)
 {
-    Broker::Config config = common_broker_config(scenario, id, cluster_id_text(seed), configs);
+    Broker::Config config =
+        common_broker_config(scenario, id, cluster_id_of(scenario, seed), configs);
     zookeeper::Client::Config client = ensemble_client(*config.broker, ensemble);
     std::optional<KRaftRegistration> kraft;
     if (quorum != nullptr)

@@ -191,6 +191,7 @@ public:
     // Topics up to there were looked at for what members subscribe to.
     TopicId seen_topics{};
     Instant resolve_at{Instant::never()};  // Its expressions are matched with topics.
+    std::vector<TopicId> hidden_topics;    // Denied to the client that triggered the matching.
     Instant look_at{Instant::never()};     // Something of it may be due.
 
 private:

@@ -164,7 +164,8 @@ void ConsumerGroups::resolve_regexes(Entry& entry, std::string const& id)
             means[is.wants.topic_regex];
     std::vector<std::string> names;
     for (TopicView const& topic : at_.image.topics())
-        names.push_back(topic.name());
+        if (!std::ranges::binary_search(group.hidden_topics, topic.id()))
+            names.push_back(topic.name());
     std::sort(names.begin(), names.end());
     for (auto& [regex, is] : means) {
         NamePattern const compiled(regex);

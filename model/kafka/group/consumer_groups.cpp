@@ -182,8 +182,10 @@ void ConsumerGroups::beat(RequestId request, Entry& entry,
     expect(now, id, config.consumer_session_timeout);
     if (moved && now.member(id) != nullptr)
         expect_revocation(now, *now.member(id));
-    if (change.wants_regexes_resolved && now.resolve_at == Instant::never())
+    if (change.wants_regexes_resolved && now.resolve_at == Instant::never()) {
+        now.hidden_topics = message.wish ? message.wish->hidden_topics : std::vector<TopicId>{};
         look_at(now, now.resolve_at = at_.env.now);
+    }
 }
 
 // consumerGroupLeave

@@ -363,8 +363,9 @@ Shape const action_shape = shape<Action, check_action>("a step", action_fields)
 
 DetailsRow const* details_of(Verb verb)
 {
-    for (auto const rows : {details_of_faults(), details_of_partitions(), details_of_admin(),
-                            details_of_clients(), details_of_requests(), details_of_storage()})
+    for (auto const rows :
+         {details_of_faults(), details_of_partitions(), details_of_admin(), details_of_clients(),
+          details_of_requests(), details_of_storage(), details_of_security()})
         for (DetailsRow const& row : rows)
             if (row.verb == verb)
                 return &row;

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "model/scenario/decoder.h"
+#include "model/scenario/passwords.h"
 #include "model/scenario/selector.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
@@ -21,6 +22,11 @@ bool read_program_argument(Decoder& decoder, Node const& node, FieldRow const&, 
         decoder.error(node, "a program cannot receive a NUL character", "remove it");
     *static_cast<std::string*>(into) = text.value_or("");
     return text.has_value();
+}
+
+Node write_program_argument(FieldRow const&, void const* from)
+{
+    return text_node(password_hooks().hide(*static_cast<std::string const*>(from)));
 }
 
 using ProgramVariables = decltype(ExternalWorkload::environment);
@@ -43,7 +49,7 @@ Node write_program_variables(FieldRow const&, void const* from)
 {
     Node json;
     for (auto const& [name, value] : *static_cast<ProgramVariables const*>(from))
-        member_named(json, name) = text_node(value);
+        member_named(json, name) = text_node(password_hooks().hide(value));
     return json;
 }
 
@@ -127,7 +133,7 @@ std::vector<Node*> workload_type_nodes(Node& root, std::string_view type)
 }  // namespace
 
 namespace types {
-FieldType const program_argument{read_program_argument, name_node, "#scalar"};
+FieldType const program_argument{read_program_argument, write_program_argument, "#scalar"};
 FieldType const program_variables{read_program_variables, write_program_variables,
                                   R"({"type": "object", "propertyNames": {"pattern": "^[^=]+$"},
     "additionalProperties": {"$ref": "#/definitions/scalar"}})"};

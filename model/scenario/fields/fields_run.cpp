@@ -112,6 +112,9 @@ constexpr std::array scenario_fields{
                                 "Databases and other servers that `odradek test` starts "
                                 "before the programs, keyed by host name.")
         .whole(types::services),
+    field<&Scenario::security>("security", "TLS, SASL users and ACLs, for real clients.")
+        .as(security_shape)
+        .quiet(),
     field<&Scenario::timeline>(
         "timeline", "Steps that inject faults or perform administrative operations. Each step has "
                     "one trigger (`at`, `every`, `when` or `after`) and an action (`do`).")

@@ -19,6 +19,7 @@ sources += files(
   'fields_records.cpp',
   'fields_run.cpp',
   'fields_schemas.cpp',
+  'fields_security.cpp',
   'fields_services.cpp',
   'fields_share.cpp',
   'fields_spec.cpp',

@@ -23,7 +23,8 @@ constexpr std::int32_t max_outstanding_requests = 32;
 Gateway::Gateway(Situation const& cluster)
     : setup_(cluster.scenario.external),
       has_machines_(cluster.scenario.cluster.has_machines()),
-      observer_(cluster.scenario)
+      observer_(cluster.scenario),
+      security_(cluster.scenario)
 {
     if (cluster.scenario.has_program_workload())
         programs_.emplace(cluster);
@@ -32,7 +33,7 @@ Gateway::Gateway(Situation const& cluster)
     for (std::uint32_t i = 0; i < cluster.roster.plans().size(); ++i) {
         Roster::Client const& client = cluster.roster.plans()[i];
         if (std::holds_alternative<ExternalWorkload>(cluster.workload(client).is))
-            endpoints_[i] = {client.node, cluster.workload(client).user};
+            endpoints_[i] = {client.node, cluster.name(client.node), cluster.workload(client).user};
     }
 }
 
@@ -56,6 +57,7 @@ ProgramContext Gateway::program_context(World const& world)
 void Gateway::check_end(check::ClusterEnd const& end, Names const& names,
                         check::Verdicts& verdicts) const
 {
+    security_.check_end(verdicts);
     if (programs_)
         programs_->check_end(observer_, end, names, verdicts);
     else
@@ -64,6 +66,7 @@ void Gateway::check_end(check::ClusterEnd const& end, Names const& names,
 
 void Gateway::describe(ExternalResult& external, std::vector<Notice>& notices) const
 {
+    security_.describe(external, notices);
     observer_.describe(external, notices);
     if (registry_)
         registry_->add_notices(notices);
@@ -75,6 +78,20 @@ Gateway::Connection* Gateway::find(ConnectionId id)
 {
     auto const found = connections_.find(id);
     return found != connections_.end() ? &found->second : nullptr;
+}
+
+SaslSession const* Gateway::sasl_session(ConnectionId id) const
+{
+    auto const found = connections_.find(id);
+    return found != connections_.end() ? &found->second.security.sasl : nullptr;
+}
+
+void Gateway::log_security_warnings(ConnectionId id)
+{
+    for (std::string& warning : security_.take_warnings()) {
+        emit(ExternalOutput::Kind::rejected, id, warning);
+        notes_.emplace_back(std::move(warning));
+    }
 }
 
 void Gateway::emit(ExternalOutput::Kind kind, ConnectionId id, std::string const& bytes)
@@ -118,8 +135,13 @@ void Gateway::apply(World const& world, ExternalInput const& input)
     } else if (Connection* const known = find(input.connection); known && !known->closing) {
         if (input.kind == ExternalInput::Kind::close)
             close(world, *known);
+        else if (input.kind != ExternalInput::Kind::frame)
+            security_.on_transport_input(context(world, known->origin), known->security, input);
         else if (!known->drops_requests)
             receive(world, *known, input.bytes);
+        log_security_warnings(input.connection);
+        if (programs_ && security_.has_definite_failure())
+            programs_->on_authentication_failure(program_context(world));
     }
 }
 
@@ -138,7 +160,8 @@ void Gateway::open(World const& world, ExternalInput const& input)
              .second)
         ++endpoint.next_channel;
     schedule(connections_[input.connection] = {{input.connection, input.client, input.broker},
-                                               {*broker, endpoint.next_channel++}});
+                                               {*broker, endpoint.next_channel++},
+                                               {endpoint.name, endpoint.user}});
 }
 
 void Gateway::receive(World const& world, Connection& connection, std::string_view bytes)
@@ -146,13 +169,20 @@ void Gateway::receive(World const& world, Connection& connection, std::string_vi
     sim::Ref<RequestPayload> payload;
     RequestPayload& request = sim::own(payload);
     request.origin = connection.origin;
-    request.user = endpoints_.at(connection.origin.client).user;
     request.setup = setup_;
     KafkaVersion const release =
         world.engine.process(connection.peer.node).as<Broker>()->config().version;
-    read_request(request, bytes, release, observer_, context(world, request.origin));
+    measure_frame(request, bytes);
+    security_.admit(context(world, request.origin), connection.security, request, bytes, release);
+    if (request.frame.api != nullptr)
+        request.name = request.frame.api->request_name;
+    bool const is_served = request.admission.kind == Admission::Kind::serve;
+    if (is_served && !request.admission.precedes_login)
+        observe_request(request, observer_, context(world, request.origin));
+    if (request.admission.closes || request.admission.kind == Admission::Kind::disconnect)
+        connection.drops_requests = true;
     connection.origin.client_id = request.origin.client_id;
-    if (has_machines_)
+    if (has_machines_ && is_served)
         add_cost_equivalent(request, world.names);
     if (drops(world, Verb::drop_request, connection, request))
         return;
@@ -233,6 +263,9 @@ void Gateway::transmit(Connection& connection, Out& out)
 
 bool Gateway::poll(World const& world)
 {
+    if (world.security_steps.has_pending())
+        for (SecuritySteps::Change const& change : world.security_steps.take_pending())
+            security_.apply(change);
     if (programs_)
         programs_->follow_processes(program_context(world));
     for (auto& [client, endpoint] : endpoints_) {
@@ -338,6 +371,8 @@ void Gateway::deliver(World const& world, Connection& connection, ResponsePayloa
                   [&](auto const& one) { return one->request == response.request; });
     observer_.on_delivered(context(world, request.origin), response);
     emit(ExternalOutput::Kind::frame, request.origin.connection, response.bytes);
+    if (request.admission.closes)
+        disconnect(world, connection);
 }
 
 void Gateway::finish(RequestPayload const& request)
@@ -372,16 +407,31 @@ void Gateway::on_broker_event(World const& world, WireEvent const& event)
         return;
     }
     auto const& response = static_cast<ResponsePayload const&>(*event.payload);
+    Origin const& origin = response.request->origin;
+    if (!response.access_checks.empty() || response.security_change) {
+        security_.on_result(context(world, origin), endpoints_.at(origin.client).name, response);
+        log_security_warnings(origin.connection);
+    }
     if (!response.warning.empty())
-        emit(ExternalOutput::Kind::rejected, response.request->origin.connection, response.warning);
+        emit(ExternalOutput::Kind::rejected, origin.connection, response.warning);
     if (event.kind == WireEvent::Kind::responded) {
         announce(*response.request, true);
     } else if (event.kind == WireEvent::Kind::finished) {
         finish(*response.request);
     } else if (!response.bytes.empty()) {
         notes_.emplace_back("closes the connection of an external client: " + response.bytes);
-        emit(ExternalOutput::Kind::rejected, response.request->origin.connection, response.bytes);
+        emit(ExternalOutput::Kind::rejected, origin.connection, response.bytes);
     }
+}
+
+std::shared_ptr<SecurityState const> const& security_state_of(ExternalGateway const& gateway)
+{
+    return static_cast<Gateway const&>(gateway).security();
+}
+
+SaslSession const* sasl_session_of(ExternalGateway const& gateway, ConnectionId connection)
+{
+    return static_cast<Gateway const&>(gateway).sasl_session(connection);
 }
 
 void use_wire_protocol(ExternalSetup& setup)

@@ -9,4 +9,12 @@ namespace odradek::kafka::wire {
 // A cluster with this setup gets a gateway, and a listener on each broker.
 void use_wire_protocol(ExternalSetup& setup);
 
+// For the transport, which verifies passwords. The gateway must come from such a setup.
+class SaslSession;
+struct SecurityState;
+// A change replaces the object.
+std::shared_ptr<SecurityState const> const& security_state_of(ExternalGateway const& gateway);
+// Null if the connection is closed.
+SaslSession const* sasl_session_of(ExternalGateway const& gateway, ConnectionId connection);
+
 }  // namespace odradek::kafka::wire

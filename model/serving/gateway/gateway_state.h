@@ -9,6 +9,7 @@
 #include "model/serving/gateway/gateway.h"
 #include "model/serving/programs/program_phases.h"
 #include "model/serving/schemas/registry_server.h"
+#include "model/serving/security/security_monitor.h"
 
 namespace odradek::kafka::wire {
 
@@ -43,10 +44,14 @@ public:
                    check::Verdicts& verdicts) const override;
     void describe(ExternalResult& external, std::vector<Notice>& notices) const override;
 
+    std::shared_ptr<SecurityState const> const& security() const { return security_.state(); }
+    SaslSession const* sasl_session(ConnectionId id) const;
+
 private:
     struct Connection {
         Origin origin;
         Peer peer;
+        ConnectionSecurity security;
         enum class State : std::uint8_t { created, connecting, open } state{};
         // The socket is closed. The requests that were read from it are still sent.
         bool closing{false};
@@ -63,6 +68,7 @@ private:
     // One external client's process.
     struct Endpoint {
         NodeId node;
+        std::string name;
         std::string user;
         std::uint32_t incarnation{0};
         std::uint16_t next_channel{0};
@@ -94,6 +100,7 @@ private:
     void on_client_event(World const& world, WireEvent const& event);
     void on_broker_event(World const& world, WireEvent const& event);
     void deliver(World const& world, Connection& connection, ResponsePayload const& response);
+    void log_security_warnings(ConnectionId id);
     void finish(RequestPayload const& request);
     void pass_on_stream_outputs(World const& world);
     std::optional<NodeId> next_to_flush(World const& world) const;
@@ -103,6 +110,7 @@ private:
     std::map<std::uint32_t, Endpoint> endpoints_;
     std::map<ConnectionId, Connection> connections_;
     ClientObserver observer_;
+    SecurityMonitor security_;
     std::optional<ProgramPhases> programs_;
     std::optional<RegistryServer> registry_;
     StreamNetwork streams_;

@@ -19,14 +19,9 @@ static std::string const& requested_topic(std::string const& name, Uuid id, Name
     return name;
 }
 
-void read_request(RequestPayload& request, std::string_view bytes, KafkaVersion release,
-                  ClientObserver& observer, ClientObserver::Context const& context)
+void observe_request(RequestPayload& request, ClientObserver& observer,
+                     ClientObserver::Context const& context)
 {
-    measure_frame(request, bytes);
-    request.frame = decode_request(bytes, release);
-    request.origin.client_id = request.frame.client_id;
-    if (request.frame.api != nullptr)
-        request.name = request.frame.api->request_name;
     observer.on_received(context, request.frame.body);
     auto* const produce = std::any_cast<ProduceRequest>(&request.frame.body);
     if (produce == nullptr)

@@ -10,10 +10,10 @@
 
 namespace odradek::kafka::wire {
 
-// Decodes the frame, validates the record batches and numbers their records. The request's `origin`
-// and `setup` must be set, and `context` must refer to that origin.
-void read_request(RequestPayload& request, std::string_view bytes, KafkaVersion release,
-                  ClientObserver& observer, ClientObserver::Context const& context);
+// Validates the record batches of a decoded request, and numbers their records. The request's
+// `origin` and `setup` must be set, and `context` must refer to that origin.
+void observe_request(RequestPayload& request, ClientObserver& observer,
+                     ClientObserver::Context const& context);
 
 // Sets WirePayload::equivalent for Produce and Fetch.
 void add_cost_equivalent(RequestPayload& request, Names const& names);

@@ -18,9 +18,8 @@ constexpr sim::Duration drain_check_interval{1'000'000'000};
 constexpr std::size_t check_output_bytes = 2000;
 
 // If the failure does not decide the verdict, the run must go on so that the other checks do.
-bool program_failure_decides(Expect const& expect)
+bool program_failure_decides(Expect const& expect, std::string_view name)
 {
-    std::string_view const name = laws[law("program-failed").value].name;
     auto const is_in = [&](std::vector<std::string> const& list) {
         return std::find(list.begin(), list.end(), name) != list.end();
     };
@@ -51,9 +50,7 @@ bool any_simulated_producer_runs(Situation const& cluster)
 
 }  // namespace
 
-ProgramPhases::ProgramPhases(Situation const& cluster)
-    : expect_(&cluster.scenario.expect),
-      failure_ends_run_(program_failure_decides(cluster.scenario.expect))
+ProgramPhases::ProgramPhases(Situation const& cluster) : expect_(&cluster.scenario.expect)
 {
     std::map<std::uint32_t, std::int32_t> counts;  // By workload.
     for (std::uint32_t i = 0; i < cluster.roster.plans().size(); ++i) {
@@ -257,11 +254,22 @@ void ProgramPhases::on_exit(ProgramContext const& context, ProgramInstance& inst
         return context.cluster.settle_early();
     }
     findings_.verdicts.violated(law("program-failed"), *std::move(failure));
-    if (failure_ends_run_) {
-        failed_ = true;
-        finish(context);
-        context.cluster.settle_early();
-    }
+    end_if_decided(context, "program-failed");
+}
+
+void ProgramPhases::on_authentication_failure(ProgramContext const& context)
+{
+    if (phase_ != Phase::finished)
+        end_if_decided(context, "authentication-failed");
+}
+
+void ProgramPhases::end_if_decided(ProgramContext const& context, std::string_view invariant)
+{
+    if (!program_failure_decides(*expect_, invariant))
+        return;
+    failed_ = true;
+    finish(context);
+    context.cluster.settle_early();
 }
 
 void ProgramPhases::on_check_result(ProgramContext const& context, ExternalInput const& input)

@@ -28,6 +28,8 @@ public:
     void on_stream_output(ProgramContext const& context, ExternalOutput const& output);
     // Kills the programs and makes the run inconclusive, unless they have finished.
     void interrupt(ProgramContext const& context, std::string const& reason);
+    // Ends the run, unless the scenario allows that failure: the client would only retry.
+    void on_authentication_failure(ProgramContext const& context);
     bool has_exited(std::uint32_t client) const;
 
     // Includes the observer's final checks.
@@ -46,6 +48,7 @@ private:
     bool all_finished() const;  // Except for the services.
     bool are_services_ready() const;
     void on_exit(ProgramContext const& context, ProgramInstance& instance, std::int32_t status);
+    void end_if_decided(ProgramContext const& context, std::string_view invariant);
     void finish(ProgramContext const& context);
     void on_check_result(ProgramContext const& context, ExternalInput const& input);
     std::string incomplete_reason() const;
@@ -62,8 +65,7 @@ private:
     sim::Instant drain_end_;
     std::optional<sim::Instant> finished_;
     Expect const* expect_;  // In the scenario, which copies of the cluster share.
-    bool failure_ends_run_;
-    bool failed_{false};  // A program's failure has ended the run.
+    bool failed_{false};    // A program's failure has ended the run.
     std::string interruption_;
     bool has_check_result_{false};
     Findings findings_;

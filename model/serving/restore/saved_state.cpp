@@ -5,12 +5,19 @@
 
 #include "model/base/record_bytes/batch_reader.h"
 #include "model/base/record_bytes/big_endian.h"
+#include "model/serving/security/security_state.h"
 
 namespace odradek::kafka::restore {
 
 namespace {
 
-enum class EntryKind : std::int8_t { metadata = 1, range = 2, removal = 3, batch = 4 };
+enum class EntryKind : std::int8_t {
+    metadata = 1,
+    range = 2,
+    removal = 3,
+    batch = 4,
+    security = 5
+};
 
 constexpr Offset max_saved_offset{INT64_MAX / 2};
 constexpr TopicId max_saved_topic{1U << 24};
@@ -104,6 +111,11 @@ std::string metadata_entry(SavedMetadata const& metadata)
     return entry;
 }
 
+std::string security_entry(std::string_view encoded)
+{
+    return static_cast<char>(EntryKind::security) + std::string{encoded};
+}
+
 std::string range_entry(TopicPartition partition, Offset start, Offset end)
 {
     return log_entry(EntryKind::range, partition, {start, end});
@@ -188,6 +200,10 @@ bool SavedState::apply(std::string_view entry, std::uint64_t position)
     EntryKind const kind{in.i8()};
     if (kind == EntryKind::metadata)
         return set_metadata(entry.substr(1));
+    if (kind == EntryKind::security) {
+        security_ = entry.substr(1);
+        return wire::decode_saved_security(security_).has_value();
+    }
     SavedLog& log = logs_[{TopicId{in.u32()}, in.i32()}];
     if (kind == EntryKind::batch)
         return in.good() && in.left() != 0 &&

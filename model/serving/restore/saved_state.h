@@ -62,6 +62,7 @@ public:
     SavedMetadata const& metadata() const { return metadata_; }
     std::map<TopicPartition, SavedLog> const& logs() const { return logs_; }
     SavedLog const& log(TopicPartition partition) const;  // Empty if it has no entries.
+    std::string const& security() const { return security_; }
     std::uint64_t batch_bytes() const { return batch_bytes_; }
 
 private:
@@ -70,12 +71,15 @@ private:
     void remove_batches(SavedLog& log, Offset from, Offset to);
 
     SavedMetadata metadata_;
+    std::string security_;
     std::map<TopicPartition, SavedLog> logs_;
     std::uint64_t batch_bytes_{0};
 };
 
 // Replaces the metadata, and removes the logs of deleted topics.
 std::string metadata_entry(SavedMetadata const& metadata);
+// Replaces the users and ACLs with a result of wire::encode_saved_security().
+std::string security_entry(std::string_view encoded);
 // Sets the offset range of a log, and removes the batches outside of it.
 std::string range_entry(TopicPartition partition, Offset start, Offset end);
 // Removes the batches that end after `from` and not after `to`.

@@ -1,6 +1,7 @@
 // The payloads that the gateway and the brokers' listeners exchange.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -8,6 +9,8 @@
 #include "model/base/external/payload.h"
 #include "model/base/external/setup.h"
 #include "model/base/record_bytes/client_batch.h"
+#include "model/serving/security/authorizer.h"
+#include "model/serving/security/sasl_session.h"
 #include "model/serving/wire/codec/frame.h"
 #include "model/serving/wire/origin.h"
 
@@ -15,7 +18,8 @@ namespace odradek::kafka::wire {
 
 struct RequestPayload : WirePayload {
     Origin origin;
-    std::string user;
+    Admission admission;
+    Authorizer authorizer;
     RequestFrame frame;
     // Produce: the records of each partition, in request order. They are moved out of the frame.
     std::vector<ClientBatch> batches;
@@ -37,6 +41,8 @@ struct ResponsePayload : WirePayload {
 
     sim::Ref<RequestPayload> request;
     std::vector<Exchange> exchanges;
+    std::vector<AccessCheck> access_checks;
+    std::function<void(SecurityState&)> security_change;
     std::string warning;  // For the log of the server.
     std::string bytes;    // If the request was rejected, the reason.
 };

@@ -11,6 +11,7 @@
 #include "model/serving/schemas/scenario_schemas.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/serving/recording/recording.h"
+#include "tools/cli/serving/security/passwords.h"
 
 namespace odradek::cli {
 
@@ -41,7 +42,12 @@ constexpr EntryPoints entry_points{
         is_complete ? kafka::wire::compile_scenario_schemas : compile_schemas_in_complete_program,
 };
 
-void remember_command_line(char** argv) { original_arguments = argv; }
+void initialize_program(char** argv)
+{
+    original_arguments = argv;
+    if constexpr (is_complete)
+        use_password_hashing();
+}
 
 void require_real_support()
 {

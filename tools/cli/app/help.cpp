@@ -50,8 +50,9 @@ std::string options_of(VerbInfo const& verb)
         text += row(label(option), doc);
     }
     if (verb.takes_program)
-        text += row("-- COMMAND...", "Program to test, with its arguments. {bootstrap}, {instance} "
-                                     "and {data} are substituted; nothing else is interpreted.");
+        text += row("-- COMMAND...", "Program to test, with its arguments. {bootstrap}, "
+                                     "{instance}, {data}, {port}, {registry} and {tls} are "
+                                     "substituted; nothing else is interpreted.");
     return text;
 }
 

@@ -128,7 +128,7 @@ ExitCode guarded(int argc, char const* const* argv, Wishes const& wishes)
 int main(int argc, char** argv)
 {
     using namespace odradek::cli;
-    remember_command_line(argv);
+    initialize_program(argv);
     odradek::kafka::schema_compiler = entry_points.compile_schemas;
     odradek::sim::shelving.put = put_on_temporary_shelf;
     Wishes const wishes = wishes_in(argc, argv);

@@ -1,5 +1,6 @@
 #include "tools/cli/programs/program_choice.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <map>
@@ -8,12 +9,14 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/scenario/passwords.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/programs/services/service_setup.h"
 #include "tools/cli/runner/folders/folder.h"
+#include "tools/cli/serving/security/passwords.h"
 
 namespace odradek::cli {
 
@@ -100,15 +103,46 @@ bool add_service_commands(ProgramChoice& choice, kafka::Scenario const& scenario
     return has_code;
 }
 
+// A saved scenario has only hashes, but the programs get the passwords themselves.
+void recognize_program_passwords(ProgramChoice const& choice)
+{
+    for (auto const& [workload, command] : choice.settings.commands) {
+        for (auto const& [name, value] : command.environment)
+            recognize_passwords(value);
+        std::ranges::for_each(command.arguments, recognize_passwords);
+    }
+    for (std::string const& variable : choice.arguments.environment) {
+        char const* const inherited = std::getenv(variable.c_str());
+        recognize_passwords(inherited != nullptr ? inherited : variable);
+    }
+    recognize_passwords(choice.arguments.setup);
+    recognize_passwords(choice.arguments.check);
+}
+
+// Lines are checked as they are recorded, which is without passwords.
+void refuse_passwords_in_lines(kafka::Application const& application)
+{
+    for (kafka::Flow const& flow : application.flows)
+        for (kafka::FlowEndpoint const& end :
+             {flow.input, flow.output, flow.dead_letter.value_or(kafka::FlowEndpoint{})})
+            if (kafka::password_hooks().hide(end.line) != end.line)
+                throw usage_error(
+                    fmt::format("a line of the flow \"{}\" contains a user's password, which is "
+                                "removed from the programs' output",
+                                flow.name),
+                    "choose a password that is not an ordinary word");
+}
+
 // Called before --env is resolved, so that no value from our environment is printed.
 [[noreturn]] void refuse_programs_of_file(ProgramChoice const& choice,
                                           kafka::Scenario const& scenario)
 {
+    auto const hide = kafka::password_hooks().hide;
     std::string text;
     for (auto const& [workload, command] : choice.settings.commands) {
         std::string line;
         for (auto const& [name, value] : command.environment)
-            line += fmt::format(" {}={}", shell_word(name), shell_word(value));
+            line += fmt::format(" {}={}", shell_word(name), shell_word(hide(value)));
         line += shell_arguments(command.arguments);
         text += fmt::format("{}`{}`", text.empty() ? "" : " and ", line.substr(1));
     }
@@ -118,10 +152,11 @@ bool add_service_commands(ProgramChoice& choice, kafka::Scenario const& scenario
         if (!script.empty())
             text += fmt::format(" and `sh -c {}`", shell_word(script));
     if (!choice.arguments.environment.empty())
-        text += " with the variables" + shell_arguments(choice.arguments.environment);
+        text += " with the variables" +
+                shell_arguments(without_passwords(choice.arguments).environment);
     throw usage_error(fmt::format("commands and environment variables from a file need your "
                                   "permission: this would run {} in {}",
-                                  text, shell_word(choice.settings.directory)),
+                                  hide(text), shell_word(choice.settings.directory)),
                       "if you trust the file, add --allow-programs");
 }
 
@@ -144,6 +179,24 @@ std::map<std::string, std::string> read_env_options(std::vector<std::string> con
     return environment;
 }
 
+// A run with the stars instead of the password would report a wrong password.
+void refuse_hidden_passwords(ProgramSettings const& settings)
+{
+    auto const refuse = [](std::string const& text, std::string const& place, char const* remedy) {
+        if (text.find(kafka::hidden_password) != std::string::npos)
+            throw usage_error(place + " has a password that was not saved", remedy);
+    };
+    for (auto const& [workload, command] : settings.commands) {
+        for (auto const& [name, value] : command.environment)
+            refuse(value, "the variable " + name, "export it, and add --env with its name");
+        for (std::string const& word : command.arguments)
+            refuse(word, "the command of " + workload, "give the command again, after `--`");
+    }
+    for (auto const& script : {settings.setup, settings.check})
+        if (script)
+            refuse(script->arguments.back(), "--setup or --check", "give the option again");
+}
+
 }  // namespace
 
 bool has_virtual_time()
@@ -164,6 +217,10 @@ ProgramChoice choose_programs(ProgramArguments const& given, kafka::Scenario con
     bool const uses_folder = !folder.empty() && add_saved_programs(choice, folder);
     bool uses_scenario = add_workload_commands(choice, scenario);
     uses_scenario = add_service_commands(choice, scenario) || uses_scenario;
+    if (scenario.security.has_sasl()) {
+        recognize_program_passwords(choice);
+        refuse_passwords_in_lines(scenario.application);
+    }
     if ((uses_folder || uses_scenario) && !given.allow_programs)
         refuse_programs_of_file(choice, scenario);
     if (arguments.real_time && !given.real_time && !given.allow_programs && scenario.has_services())
@@ -178,6 +235,8 @@ ProgramChoice choose_programs(ProgramArguments const& given, kafka::Scenario con
         settings.check = ProgramSettings::Command{{"/bin/sh", "-c", arguments.check}, environment};
     if (!arguments.setup.empty())
         settings.setup = ProgramSettings::Command{{"/bin/sh", "-c", arguments.setup}, environment};
+    if (scenario.security.has_sasl())
+        refuse_hidden_passwords(settings);
     settings.real_time = arguments.real_time = arguments.real_time || !has_virtual_time();
     if (!arguments.spin_limit.empty())
         settings.spin_limit = read_time("--spin-limit", arguments.spin_limit) - sim::Instant{};
@@ -188,15 +247,16 @@ ProgramChoice choose_programs(ProgramArguments const& given, kafka::Scenario con
 
 void save_programs(ProgramChoice const& choice, std::string const& folder)
 {
+    ProgramArguments const arguments = without_passwords(choice.arguments);
     write_file((std::filesystem::path(folder) / program_settings_file).string(),
                dump({{"schema", saved_programs_schema},
-                     {"command", choice.arguments.command},
-                     {"env", choice.arguments.environment},
-                     {"check", choice.arguments.check},
-                     {"setup", choice.arguments.setup},
+                     {"command", arguments.command},
+                     {"env", arguments.environment},
+                     {"check", arguments.check},
+                     {"setup", arguments.setup},
                      {"directory", choice.settings.directory},
-                     {"realTime", choice.arguments.real_time},
-                     {"spinLimit", choice.arguments.spin_limit}}));
+                     {"realTime", arguments.real_time},
+                     {"spinLimit", arguments.spin_limit}}));
 }
 
 std::string test_command(ProgramChoice const& choice, std::string const& file, std::uint64_t seed)

@@ -6,6 +6,7 @@
 #include <sys/resource.h>
 
 #include "model/base/text/datetime.h"
+#include "model/scenario/passwords.h"
 #include "model/serving/gateway/gateway.h"
 #include "model/serving/programs/program_text.h"
 #include "tools/cli/host/scratch_directory.h"
@@ -52,14 +53,18 @@ public:
           folder_(folder.empty() ? scratch_.path() : folder),
           log_directory_(create_empty_directory(folder_ + "/programs")),
           launches_(settings, request.seed, scratch_.path(), log_directory_),
-          driver_(settings.real_time
-                      ? make_real_time_driver(watch)
-                      : make_virtual_time_driver(request.seed, settings.spin_limit, watch)),
+          tls_(make_broker_tls(request.scenario->security, program_broker_host,
+                               secret_seed(ports(), request.seed))),
+          driver_(settings.real_time ? make_real_time_driver(tls_.get(), watch)
+                                     : make_virtual_time_driver(request.seed, settings.spin_limit,
+                                                                tls_.get(), watch)),
           request_(prepare(request)),
           // InputBudget limits its size, and run() reports a write error.
           recorder_(folder_, request_.scenario, UINT64_MAX, [](std::string const&) {}),
-          cluster_(request_, recorder_, log_directory_, watch)
+          cluster_(request_, recorder_, log_directory_, ports(), watch)
     {
+        if (tls_)
+            tls_->write_client_files(launches_.enable_tls());
     }
 
     void run(ProgramRun& result)
@@ -84,6 +89,8 @@ public:
     }
 
 private:
+    Ports ports() const { return settings_.real_time ? Ports::real : Ports::simulated; }
+
     void run_to_verdict(RunRecord& record)
     {
         driver_->run(cluster_, launches_, [this](CommandRunner const& run) {
@@ -124,7 +131,7 @@ private:
         bool const is_supervised = !settings_.real_time && request_.scenario->has_services();
         CommandOutput const output = run(launches_.check(is_supervised), is_supervised);
         write_file(log_directory_ + "/check.log",
-                   watch_.interrupted ? output.merged : output.log());
+                   watch_.interrupted ? kafka::password_hooks().hide(output.merged) : output.log());
         results_.push_back({.kind = kafka::ExternalInput::Kind::check_result,
                             .bytes = output.tail(),
                             .status = output.status.value_or(-SIGKILL)});
@@ -143,6 +150,7 @@ private:
     std::string folder_;
     std::string log_directory_;
     LaunchBuilder launches_;
+    std::unique_ptr<BrokerTls> tls_;
     std::unique_ptr<ProgramDriver> driver_;
     RunRequest request_;
     InputRecorder recorder_;

@@ -42,6 +42,8 @@ struct MembershipWish : sim::Shared {
     std::optional<std::vector<std::string>> topics;  // Ascending.
     std::optional<std::string> topic_regex;          // Empty: none any more.
     std::optional<std::string> assignor;
+    // The authorizer hides them from this client, so no expression matches them. Ascending.
+    std::vector<TopicId> hidden_topics;
 };
 template <class Visit>
 constexpr void describe_fields(MembershipWish const& wish, Visit&& visit)

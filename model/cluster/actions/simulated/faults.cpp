@@ -91,6 +91,8 @@ void SimulatedFaults::revert(Undo const& change)
         engine.remove_disk_fault(engine.host_of(disk->node), disk->number);
     else if (auto const* armed = std::get_if<DisarmRequestFault>(&change))
         requests.disarm(*armed);
+    else if (auto const* step = std::get_if<UndoSecurityStep>(&change))
+        security.undo(*step);
     else if (auto const* store = std::get_if<RemoteStoreFault>(&change))
         remote_store_of(context).end_fault(store->number);
     else

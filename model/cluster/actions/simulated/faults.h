@@ -10,6 +10,7 @@ struct SimulatedFaults {
     ActionContext const& context;
     LinkFaults& links;
     RequestFaults& requests;
+    SecuritySteps& security;
     SimulatedProcesses& processes;
     ProcessLifecycle& lifecycle;
 

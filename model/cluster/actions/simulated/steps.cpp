@@ -91,6 +91,13 @@ void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
     case Verb::drop_response:
         step.fault.undo.emplace_back(faults_.requests.arm(step.number(), action, step.targets));
         return;
+    case Verb::change_password:
+    case Verb::grant_acl:
+    case Verb::revoke_acl:
+        // Without `for`, the change is permanent, like that of a setting.
+        if (UndoSecurityStep const undo = faults_.security.apply(action); action.lasts)
+            step.fault.undo.emplace_back(undo);
+        return;
     case Verb::reset_offsets:
         return clients_.reset_offsets(std::get<ResetOffsetsDetails>(action.with));
     case Verb::note:

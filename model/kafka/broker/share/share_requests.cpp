@@ -21,6 +21,13 @@ Error existence_error(MetadataImage const& image, TopicPartition partition)
     return image.partition(partition) != nullptr ? Error::none : Error::unknown_topic_or_partition;
 }
 
+Error access_error(MetadataImage const& image, std::vector<TopicId> const& denied,
+                   TopicPartition partition)
+{
+    return std::ranges::binary_search(denied, partition.topic) ? Error::topic_authorization_failed
+                                                               : existence_error(image, partition);
+}
+
 std::optional<LeaderHint> leader_hint_for(MetadataImage const& image, TopicPartition partition,
                                           Error error)
 {
@@ -82,7 +89,7 @@ void ShareRequests::on_fetch(ServiceContext const& at, RequestId request,
         pending.delayed_until = at.env.now + std::max(fetch.max_wait, Duration{});
     if (pending.error != Error::none)
         return;
-    acknowledge(at, pending, fetch.partitions, fetch.is_renew_ack);
+    acknowledge(at, pending, fetch.partitions, fetch.denied_topics.value, fetch.is_renew_ack);
     if (!fetch.is_renew_ack && fetch.session_epoch != final_session_epoch)
         start_fetch(at, pending, fetch);
 }
@@ -95,19 +102,20 @@ void ShareRequests::on_acknowledge(ServiceContext const& at, RequestId request,
     if (pending.error == Error::none)
         pending.error = sessions_.advance(pending.session, message.session_epoch);
     if (pending.error == Error::none)
-        acknowledge(at, pending, message.partitions, message.is_renew_ack);
+        acknowledge(at, pending, message.partitions, message.denied_topics.value,
+                    message.is_renew_ack);
 }
 
 void ShareRequests::acknowledge(ServiceContext const& at, Pending& pending,
                                 std::vector<ShareRequestPartition> const& partitions,
-                                bool may_renew)
+                                std::vector<TopicId> const& denied, bool may_renew)
 {
     if (std::all_of(partitions.begin(), partitions.end(),
                     [](auto const& one) { return one.acknowledgements.empty(); }))
         return;
     auto const& [group, member] = pending.session;
     for (ShareRequestPartition const& one : partitions) {
-        std::optional<Error> error = existence_error(at.image, one.partition);
+        std::optional<Error> error = access_error(at.image, denied, one.partition);
         if (error != Error::unknown_topic_id && !are_well_formed(one.acknowledgements, may_renew))
             error = Error::invalid_request;
         if (error == Error::none && !one.acknowledgements.empty())
@@ -130,7 +138,7 @@ void ShareRequests::start_fetch(ServiceContext const& at, Pending& pending, Shar
     bool const wants_records = fetch.max_records != 0 && fetch.max_bytes > 0;
     std::vector<DelayedShareFetch::Target> targets;
     for (TopicPartition const id : sessions_.fetch_order(pending.session, fetch.session_epoch)) {
-        Error error = existence_error(at.image, id);
+        Error error = access_error(at.image, fetch.denied_topics.value, id);
         if (error == Error::none && wants_records)
             error = leadership_error(at, id);
         if (error != Error::none)

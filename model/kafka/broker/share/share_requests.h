@@ -50,7 +50,8 @@ private:
     Pending& begin(ServiceContext const& at, RequestId request, ShareSessions::Key session,
                    std::int32_t epoch);
     void acknowledge(ServiceContext const& at, Pending& pending,
-                     std::vector<ShareRequestPartition> const& partitions, bool may_renew);
+                     std::vector<ShareRequestPartition> const& partitions,
+                     std::vector<TopicId> const& denied, bool may_renew);
     void start_fetch(ServiceContext const& at, Pending& pending, ShareFetchRequest fetch);
     void respond(ServiceContext const& at, Pending& pending);
 

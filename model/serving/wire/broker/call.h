@@ -60,9 +60,28 @@ public:
     MetadataImage const& image() const;
     std::optional<TopicId> topic_id(std::string const& name) const;
     std::optional<TopicId> topic_id(Uuid id) const;
+    std::optional<std::string> topic_name(Uuid id) const;
     // The address of a broker for the client that sent the request; port -1 if it has none.
     std::string const& host() const { return payload().setup->advertised_host; }
     std::int32_t port(BrokerId broker) const;
+
+    // -- Authorization. These return Error::none, or the denial for that type of resource.
+    // The ACL counts as one that the client needs.
+    Error authorize(AclOperation operation, AclResource resource, std::string_view name) const;
+    Error authorize_topic(AclOperation operation, std::string_view name) const;
+    Error authorize_cluster(AclOperation operation) const;
+    Error authorize_idempotence() const;
+    // A filter: it reports nothing.
+    bool permits(AclOperation operation, AclResource resource, std::string_view name) const;
+    std::vector<TopicId> denied_topics(AclOperation operation) const;  // The same. Ascending.
+    // For an ACL on the cluster that replaces those on single resources. It is false for clients
+    // that may do everything, so that the narrower ACLs are reported.
+    bool is_granted_on_cluster(AclOperation operation) const;
+    // Bit n stands for AclOperation n (KIP-430).
+    std::int32_t authorized_operations(AclResource resource, std::string_view name) const;
+    SecurityState const& security() const { return *payload().authorizer.state; }
+    // It takes effect with the response.
+    void change_security(std::function<void(SecurityState&)> change);
 
     template <class Response>
     void respond(Response response)
@@ -73,6 +92,7 @@ public:
         Codec codec = begin_response(Response::key_of_api);
         transfer(codec, response);
     }
+    void respond_without_header(std::string bytes);
     // No response: Produce with acks=0.
     void finish() { decide(CallState::Next::finish); }
     // Closes the connection. A reason that is not empty is shown to the user.

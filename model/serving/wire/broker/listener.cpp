@@ -7,6 +7,8 @@
 #include "model/cluster/process.h"
 #include "model/serving/wire/broker/call.h"
 #include "model/serving/wire/broker/forwarder.h"
+#include "model/serving/wire/handlers/security/error_responses.h"
+#include "model/serving/wire/handlers/security/request_access.h"
 
 namespace odradek::kafka::wire {
 
@@ -62,8 +64,13 @@ void Listener::on_request(Process& server, Env const& env, RequestId id, WireFra
     if (auto const* const raft = server.as<RaftClient>())
         state.kraft_version = raft->kraft_version();
     Call call(state, broker, env);
-    if (!request.frame.problem.empty()) {
+    Admission const& admission = request.admission;
+    if (!request.frame.problem.empty() || admission.kind == Admission::Kind::disconnect) {
         call.reject(request.frame.problem);
+    } else if (admission.kind == Admission::Kind::raw_token) {
+        call.respond_without_header(admission.token);
+    } else if (admission.kind == Admission::Kind::refuse) {
+        respond_with_error(call, admission.error, admission.message);
     } else if (!request.frame.body.has_value()) {
         VersionRange const& range = *request.frame.api->versions(call.release());
         auto const key = static_cast<std::int16_t>(ApiKey::api_versions);
@@ -71,7 +78,8 @@ void Listener::on_request(Process& server, Env const& env, RequestId id, WireFra
             ApiVersionsResponse{Error::unsupported_version, {{key, range.min, range.max}}});
     } else {
         out.observe(WireEvent{WireEvent::Kind::received, 0, frame.payload});
-        request.frame.api->dispatch(call, request.frame.body);
+        if (authorize_request(call))
+            request.frame.api->dispatch(call, request.frame.body);
     }
     Turn turn{server, env, out};
     advance(turn, id);
@@ -161,7 +169,7 @@ void Listener::dispatch(Turn& turn, RequestId id)
     if (state.next == Next::forward &&
         (!broker.config().zookeeper || broker.has_kraft_controller()))
         return forwarder_.enqueue(turn.env, id, dispatched.message);
-    broker.identify_client(id, request.user, request.frame.client_id);
+    broker.identify_client(id, request.authorizer.user, request.frame.client_id);
     turn.server.dispatch(turn.env, id, dispatched.message, turn.out);
 }
 

@@ -45,6 +45,10 @@ struct Api {
 
 std::span<Api const> served_apis();
 
+template <class... Request>
+struct RequestList {
+};
+
 template <class Body>
 constexpr Api make_api(std::string_view name, char const* request_name, char const* response_name,
                        std::int16_t first_flexible, VersionRanges ranges)

@@ -1,5 +1,7 @@
 #include "model/serving/wire/codec/frame.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "model/base/record_bytes/big_endian.h"
@@ -31,10 +33,7 @@ RequestFrame decode_request(std::string_view bytes, KafkaVersion release)
         if (api.key == ApiKey{key} && api.versions(release) != nullptr)
             frame.api = &api;
     if (frame.api == nullptr) {
-        constexpr std::int16_t sasl_handshake = 17;
-        frame.problem = key == sasl_handshake
-                            ? "SASL is not simulated; set security.protocol=PLAINTEXT"
-                            : fmt::format("API key {} is not served", key);
+        frame.problem = fmt::format("API key {} is not served", key);
         return frame;
     }
     VersionRange const& range = *frame.api->versions(release);
@@ -55,6 +54,36 @@ RequestFrame decode_request(std::string_view bytes, KafkaVersion release)
         frame.body.reset();
     }
     return frame;
+}
+
+static bool is_software_identifier(std::string_view text)
+{
+    auto const is_alphanumeric = [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+    };
+    return !text.empty() && is_alphanumeric(text.front()) && is_alphanumeric(text.back()) &&
+           std::all_of(text.begin(), text.end(),
+                       [&](char c) { return is_alphanumeric(c) || c == '-' || c == '.'; });
+}
+
+bool is_valid(ApiVersionsRequest const& request, std::int16_t version)
+{
+    // Since v5, a client can name the cluster and the broker that it expects: both or neither.
+    return (version < 3 || (is_software_identifier(request.client_software_name) &&
+                            is_software_identifier(request.client_software_version))) &&
+           request.cluster_id.has_value() == (request.node_id != -1);
+}
+
+Codec begin_request(RequestFrame const& request, std::string& bytes)
+{
+    put_i16(bytes, static_cast<std::int16_t>(request.api->key));
+    put_i16(bytes, request.version);
+    put_i32(bytes, request.correlation_id);
+    put_i16(bytes, static_cast<std::int16_t>(request.client_id.size()));
+    bytes += request.client_id;
+    Codec codec(bytes, body_format(request));
+    codec.tagged_fields({});
+    return codec;
 }
 
 Codec begin_response(RequestFrame const& request, std::string& bytes)

@@ -23,7 +23,11 @@ struct RequestFrame {
 // Accepts any bytes.
 RequestFrame decode_request(std::string_view bytes, KafkaVersion release);
 
-// Writes the response header and returns the encoder for the body.
+struct ApiVersionsRequest;
+bool is_valid(ApiVersionsRequest const& request, std::int16_t version);
+
+// These write a header and return the encoder for the body.
+Codec begin_request(RequestFrame const& request, std::string& bytes);
 Codec begin_response(RequestFrame const& request, std::string& bytes);
 
 }  // namespace odradek::kafka::wire

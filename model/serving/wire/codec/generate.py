@@ -52,6 +52,8 @@ def declaration(name: str, api: Api, fields: list[Field]) -> Iterator[str]:
         yield from (f"struct {struct} {{", *members(nested), "};")
     yield from ("}", f"struct {name} {{")
     yield f"    static constexpr ApiKey key_of_api = ApiKey::{snake_case(api.name)};"
+    if name.endswith("Request"):
+        yield f"    using Response = {api.name}Response;"
     yield from (f"    using {one} = {snake_case(name)}_types::{one};" for one in structs)
     yield from (*members(fields), "};", f"void transfer(Codec& codec, {name}& value);")
 
@@ -103,9 +105,10 @@ def header(apis: list[Api]) -> Iterator[str]:
     yield from ("namespace odradek::kafka::wire {", "enum class ApiKey : std::int16_t {")
     yield from (*(f"    {snake_case(api.name)} = {api.key}," for api in apis), "};")
     for api in apis:
-        yield from declaration(api.name + "Request", api, api.request)
         yield from declaration(api.name + "Response", api, api.response)
+        yield from declaration(api.name + "Request", api, api.request)
         yield f"void handle(Call& call, {api.name}Request const& request);"
+    yield f"using ServedRequests = RequestList<{', '.join(f'{api.name}Request' for api in apis)}>;"
     yield "}"
 
 

@@ -36,6 +36,7 @@ constexpr CheckMode check_modes[] = {
     {kafka::Law::Judged::with_tiering, "tiered-storage", "in runs with tiered storage"},
     {kafka::Law::Judged::with_share_groups, "share-groups", "in runs with share groups"},
     {kafka::Law::Judged::with_replica_moves, "replica-moves", "in runs with replica moves"},
+    {kafka::Law::Judged::with_security, "security", "in runs with TLS or SASL"},
     {kafka::Law::Judged::in_histories, "histories", "only in client histories (`odradek check`)"},
 };
 

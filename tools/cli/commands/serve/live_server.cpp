@@ -31,14 +31,17 @@ LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,
       settings_(settings),
       fixture_(fixture),
       log_(arguments.quiet),
+      tls_(sweep.variants.front().scenario->security, settings.setup.advertised_host,
+           arguments.tls_directory),
       data_(arguments, sweep, log_),
-      boot_(rehearse_boot(sweep.variants.front(), settings.setup)),
-      transport_(loop_, settings.transport, boot_.ports, log_),
+      boot_(rehearse_boot(sweep.variants.front(), data_.complete(settings.setup))),
+      transport_(loop_, settings.transport, boot_.ports, tls_.get(), log_),
       registry_(open_registry(*sweep.variants.front().scenario)),
       http_(loop_.context(), http_options()),
       run_(with_addresses(sweep), arguments, settings.max_recorded_bytes, data_, log_),
       control_(run_, loop_, *this, fixture)
 {
+    tls_.write_files();
     transport_.attach(run_.cluster(), [this] { before_input(); });
     if (registry_)
         registry_->attach(kafka::wire::registry_client(run_.cluster().cluster().situation()),
@@ -61,8 +64,6 @@ LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,
 // The boot takes no real time, so the cluster must start in the past for its clocks to be correct.
 LiveServer::Boot LiveServer::rehearse_boot(Variant const& run, kafka::ExternalSetup setup) const
 {
-    setup.initial_state = data_.initial_state();
-    setup.restored_schemas = data_.restored_schemas();
     setup.start_date = current_system_date();
     kafka::Cluster cluster(with_external_setup(*run.scenario, std::move(setup)), run.first_seed);
     sim::Instant const ready_at = measure_boot(cluster);
@@ -73,9 +74,7 @@ LiveServer::Boot LiveServer::rehearse_boot(Variant const& run, kafka::ExternalSe
 
 Sweep LiveServer::with_addresses(Sweep sweep) const
 {
-    kafka::ExternalSetup setup = settings_.setup;
-    setup.initial_state = data_.initial_state();
-    setup.restored_schemas = data_.restored_schemas();
+    kafka::ExternalSetup setup = data_.complete(settings_.setup);
     setup.start_date = boot_.start_date;
     for (BrokerPort const& port : transport_.ports())
         setup.ports[port.client][port.broker] = port.port;
@@ -138,6 +137,7 @@ ControlJson LiveServer::addresses() const
         {"bootstrapServers", clients.at(first_client)},
         {"brokers", brokers},
         {"clients", clients},
+        {"security", tls_.describe(run_.scenario()->security)},
         {"controlUrl",
          "http://" + host_and_port(reachable_address(settings_.control_address), http_.port())},
         {"seed", std::to_string(run_.seed())},
@@ -233,6 +233,7 @@ Report LiveServer::run(std::function<void(ControlJson const&)> const& announce)
         update();
     });
     transport_.close();
+    tls_.remove_temporary_files();  // A fixture kills the server as soon as it has the result.
     if (registry_)
         registry_->close();
     http_.stop_listening();

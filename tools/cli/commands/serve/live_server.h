@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "tools/cli/commands/serve/serve_settings.h"
+#include "tools/cli/commands/serve/served_tls.h"
 #include "tools/cli/host/http/http_server.h"
 #include "tools/cli/serving/cluster/activity_feed.h"
 #include "tools/cli/serving/control/control_api.h"
@@ -53,6 +54,7 @@ private:
     TestFixture* fixture_;  // Null without --fixture.
     ServerLog log_;
     EventLoop loop_;
+    ServedTls tls_;
     ServedData data_;
     Boot boot_;
     // The ports come first: a server that cannot listen must not replace an earlier run folder.

@@ -36,7 +36,7 @@ kafka::ReadResult read_served_scenario(ScenarioText const& text, ServeArguments 
     kafka::ReadOptions options;
     options.served = true;
     options.lenient_config = arguments.lenient_config;
-    options.set = arguments.set;
+    options.set = with_security_settings(arguments.set, arguments.security);
     if (!arguments.duration.empty())
         options.set.push_back(
             "/run/duration=" +
@@ -98,6 +98,14 @@ std::string server_ready_text(ControlJson const& ready)
         for (auto const& client : ready["clients"].items())
             text += fmt::format("    {:<15}  {}\n", sim::one_line(client.key()),
                                 client.value().get<std::string>());
+    ControlJson const& security = ready["security"];
+    if (security["protocol"] != "PLAINTEXT")
+        for (auto const& [key, label] :
+             {std::pair{"protocol", "security.protocol"}, std::pair{"caFile", "CA certificate"},
+              std::pair{"trustStore", "Java trust store"},
+              std::pair{"clientCertificate", "client certificate"}})
+            if (security.contains(key))
+                text += fmt::format("  {:<18} {}\n", label, sim::one_line(security[key]));
     if (ready.contains("schemaRegistry"))
         text += fmt::format("  schema registry    {}\n", field("schemaRegistry"));
     if (ready.contains("schemaRegistry") && ready["clients"].size() > 1)
@@ -132,6 +140,8 @@ ExitCode serve_cluster(ServeArguments const& arguments)
 {
     ServeSettings const settings = read_serve_settings(arguments);
     catch_crashes(number(ExitCode::internal, read_exit_code_style(arguments.exit_code_style)));
+    // After `--user NAME PASSWORD`, the next error would quote the password as a file name.
+    with_security_settings({}, arguments.security);
     ScenarioText const text = arguments.files.empty() ? default_served_scenario()
                                                       : find_scenario(arguments.files.front());
     kafka::ReadResult const read = read_served_scenario(text, arguments);

@@ -99,6 +99,9 @@ void serve_options(Options& options, ServeArguments& a)
     options.value("FILE", a.files, "[FILE]",
                   "Scenario to serve (default: three brokers of the newest Kafka version).");
     serve_network_options(options, a);
+    add_security_options(options, a.security);
+    options.value("--tls-dir", a.tls_directory, "DIR",
+                  "Write the clients' TLS files to DIR (default: a temporary directory).");
     options.flag(
         "--schema-registry", a.schema_registry,
         "Serve a schema registry on a free port. A scenario with `schemas` has one anyway.");

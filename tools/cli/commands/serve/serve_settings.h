@@ -10,6 +10,7 @@
 #include "tools/cli/runner/options/report_files.h"
 #include "tools/cli/runner/runs/arguments.h"
 #include "tools/cli/serving/control/control_address.h"
+#include "tools/cli/serving/security/security_options.h"
 #include "tools/cli/serving/transport/tcp_transport.h"
 
 namespace odradek::cli {
@@ -26,6 +27,8 @@ struct ServeArguments : RunArguments {
     std::string max_decompressed_bytes{"128MiB"};
     std::string max_stored_bytes{"4GiB"};
     std::string max_recorded_bytes{"1GiB"};
+    SecurityArguments security;
+    std::string tls_directory;
     std::string fixture;
     std::vector<std::string> allow;
     bool stop_on_stdin_close{false};

@@ -18,6 +18,7 @@
 #include "tools/cli/runner/campaign/simulation_executor.h"
 #include "tools/cli/runner/campaign/test_details.h"
 #include "tools/cli/runner/results/failure_kinds.h"
+#include "tools/cli/runner/results/required_acls.h"
 #include "tools/cli/runner/results/result_json.h"
 #include "tools/cli/runner/results/violation_causes.h"
 #include "tools/cli/runner/results/words.h"
@@ -58,6 +59,7 @@ TestDetails describe_program_run(ProgramRun const& run, ProgramSettings const& s
     details.unknown_ports = run.unknown_ports;
     details.has_check = settings.check.has_value();
     details.programs_finished = result.end;
+    details.required_acls = required_acl_commands(result);
     if (result.external) {
         details.programs_finished = result.external->programs_finished.value_or(result.end);
         for (auto const& flow : result.external->flows)

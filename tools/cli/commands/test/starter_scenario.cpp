@@ -62,7 +62,8 @@ ObservedProgram observe_program(ProgramRun const& run)
     });
     std::erase_if(seen.open_ports, [](std::uint16_t port) { return port >= first_ephemeral_port; });
     for (kafka::check::Violation const& violation : run.record.result.violations)
-        if (violation.name == "program-failed")
+        if (violation.name == "authentication-failed" ||
+            (violation.name == "program-failed" && seen.failure.empty()))
             seen.failure = violation.what;
     return seen;
 }
@@ -182,7 +183,8 @@ void print_starter_summary(ObservedProgram const& seen)
 
 }  // namespace
 
-ExitCode write_starter_scenario(SweepArguments const& arguments, bool with_registry)
+ExitCode write_starter_scenario(SweepArguments const& arguments, bool with_registry,
+                                std::vector<std::string> const& security_settings)
 {
     if (!arguments.seed.empty() || !arguments.seeds.empty() || !arguments.set.empty() ||
         !arguments.instances.empty() || !arguments.out.empty() || !arguments.reports.empty() ||
@@ -192,10 +194,14 @@ ExitCode write_starter_scenario(SweepArguments const& arguments, bool with_regis
                           "use `odradek test FILE -- COMMAND`, or omit them to write a scenario");
     kafka::ReadOptions options;
     options.with_programs = true;
+    options.set = security_settings;
     if (with_registry)
         options.set.emplace_back(schema_registry_setting);
     kafka::ReadResult read = kafka::read_scenario(observation_scenario, "", options);
-    ENSURE(read.variants.size() == 1, "the observation scenario is valid");
+    if (read.has_errors()) {
+        print_diagnostics(read.diagnostics, true, arguments);
+        return ExitCode::invalid;
+    }
     auto const scenario = std::make_shared<kafka::Scenario const>(std::move(read.variants.front()));
     ProgramChoice choice = choose_programs(arguments.programs, *scenario, {});
     Watch watch{interrupted_flag()};
@@ -207,6 +213,8 @@ ExitCode write_starter_scenario(SweepArguments const& arguments, bool with_regis
 
     ObservedProgram const seen = observe_program(run);
     StarterJson json = starter_json(seen);
+    if (!security_settings.empty())
+        json["security"] = StarterJson::parse(kafka::resolved_json(*scenario))["security"];
     choice.arguments.allow_programs = json.contains("services");
     if (with_registry)
         json["services"][kafka::registry_service_name] = {

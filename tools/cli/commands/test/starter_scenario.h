@@ -7,6 +7,7 @@
 namespace odradek::cli {
 
 // Overwrites nothing. It has tested nothing either, so it never returns ExitCode::held.
-ExitCode write_starter_scenario(SweepArguments const& arguments, bool with_registry);
+ExitCode write_starter_scenario(SweepArguments const& arguments, bool with_registry,
+                                std::vector<std::string> const& security_settings);
 
 }  // namespace odradek::cli

@@ -1,4 +1,5 @@
 // `odradek test FILE -- COMMAND`: a sweep whose runs include the user's programs.
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 #include <optional>
@@ -6,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/scenario/passwords.h"
 #include "tools/cli/commands/test/program_executor.h"
 #include "tools/cli/commands/test/starter_scenario.h"
 #include "tools/cli/host/signals.h"
@@ -21,12 +23,16 @@
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/options/verb.h"
 #include "tools/cli/runner/runs/determinism.h"
+#include "tools/cli/serving/security/broker_tls.h"
+#include "tools/cli/serving/security/passwords.h"
+#include "tools/cli/serving/security/security_options.h"
 
 namespace odradek::cli {
 
 namespace {
 
 struct TestArguments : SweepArguments {
+    SecurityArguments security;
     bool schema_registry{false};
 };
 
@@ -80,6 +86,7 @@ SweepArguments complete_test_arguments(SweepArguments arguments)
 ProgramChoice prepare_programs(SweepArguments const& arguments, kafka::Scenario const& scenario)
 {
     ProgramChoice choice = choose_programs(arguments.programs, scenario, {});
+    make_broker_tls(scenario.security, "localhost", std::nullopt);  // It reports a bad file.
     if (arguments.plan_only)
         return choice;
     if (choice.settings.real_time && scenario.has_services()) {
@@ -94,19 +101,36 @@ ProgramChoice prepare_programs(SweepArguments const& arguments, kafka::Scenario 
     return choice;
 }
 
-ExitCode test_programs(TestArguments const& given)
+// Settings are part of every repeat command.
+void refuse_password_in_setting(std::string const& setting)
 {
+    std::string const key = setting.substr(0, setting.find('='));
+    if (key == setting || (key.find("/env") == key.npos && key.find("/command") == key.npos))
+        return;
+    std::string const value = setting.substr(key.size() + 1);
+    recognize_passwords(value);
+    if (kafka::password_hooks().hide(value) != value)
+        throw usage_error(fmt::format("--set {} has a user's password, which would be saved", key),
+                          "export it, and pass it with --env NAME");
+}
+
+ExitCode test_programs(TestArguments const& typed)
+{
+    SweepArguments given = typed;
     read_output_options(given);
     catch_interrupts();
     if (given.files.empty() && given.check_determinism.empty() && !given.programs.command.empty())
-        return write_starter_scenario(given, given.schema_registry);
-    SweepArguments arguments = complete_test_arguments(given);
-    if (given.schema_registry)
-        arguments.set.emplace_back(schema_registry_setting);
+        return write_starter_scenario(given, typed.schema_registry,
+                                      with_security_settings({}, typed.security));
+    given.set = with_security_settings(given.set, typed.security);
+    if (typed.schema_registry)
+        given.set.emplace_back(schema_registry_setting);
+    SweepArguments const arguments = complete_test_arguments(given);
     SweepOptions const options = read_sweep_options(arguments);
     std::unique_ptr<Campaign> const campaign = read_or_refuse(arguments);
     if (campaign == nullptr)
         return ExitCode::invalid;
+    std::ranges::for_each(arguments.set, refuse_password_in_setting);
     std::vector<ProgramChoice> choices;
     try {
         for (Campaign::Part const& part : campaign->parts())
@@ -127,6 +151,7 @@ void test_options(Options& options, TestArguments& a)
                   "Without one, run the command once and write a starter scenario.");
     add_run_selection(options, a);
     add_program_options(options, a.programs, a);
+    add_security_options(options, a.security);
     options.flag("--schema-registry", a.schema_registry,
                  "Give the programs a schema registry in SCHEMA_REGISTRY_URL. A scenario with "
                  "`schemas` has one anyway.");

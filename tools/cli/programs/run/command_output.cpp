@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "model/scenario/passwords.h"
+
 namespace odradek::cli {
 
 void CommandOutput::add(OutputStream stream, std::string_view bytes)
@@ -29,7 +31,7 @@ void CommandOutput::read_from(GuardedProcess& process)
 
 std::string CommandOutput::log() const
 {
-    std::string text = merged;
+    std::string text = kafka::password_hooks().hide(merged);
     if (omitted_bytes != 0)
         text.insert(0, fmt::format("odradek: the first {} bytes are omitted\n", omitted_bytes));
     if (!status)

@@ -11,6 +11,7 @@
 
 #include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/serving/security/broker_tls.h"
 
 extern char** environ;  // NOLINT(readability-redundant-declaration): only glibc declares it.
 
@@ -106,6 +107,19 @@ supervisor::Launch assemble_launch(ProgramSettings::Command const& command,
     return launch;
 }
 
+LaunchVariables tls_variables(std::string const& directory, ProgramSettings const& settings)
+{
+    std::string const ca = directory + "/" + tls_ca_file;
+    LaunchVariables variables{
+        {"KAFKA_SSL_CA_LOCATION", ca},
+        {"KAFKA_SSL_TRUSTSTORE_LOCATION", directory + "/" + tls_trust_store_file},
+        {"ODRADEK_TLS", directory}};
+    // For programs that rely on the system's CAs. In real time, other servers may need those.
+    if (!settings.real_time)
+        variables.insert({{"NODE_EXTRA_CA_CERTS", ca}, {"SSL_CERT_FILE", ca}});
+    return variables;
+}
+
 // The user's options come last, so they take precedence.
 void add_default_java_options(LaunchVariables& chosen, LaunchVariables defaults,
                               ProgramSettings const& settings)
@@ -122,6 +136,8 @@ void add_default_java_options(LaunchVariables& chosen, LaunchVariables defaults,
     if (!settings.real_time)
         options += " -XX:-UsePerfData -XX:-UseDynamicNumberOfCompilerThreads"
                    " -XX:TieredStopAtLevel=1";
+    if (!settings.real_time && defaults.contains("ODRADEK_TLS"))
+        options += " -Djavax.net.ssl.trustStore=" + defaults["KAFKA_SSL_TRUSTSTORE_LOCATION"];
     if (std::string const own = value("JAVA_TOOL_OPTIONS"); !own.empty())
         options += " " + own;
     chosen["JAVA_TOOL_OPTIONS"] = options;
@@ -147,6 +163,12 @@ LaunchBuilder::LaunchBuilder(ProgramSettings const& settings, std::uint64_t seed
 std::string LaunchBuilder::service_files(ProgramInstance const& instance) const
 {
     return private_directory_ + "/services/" + instance.file_name();
+}
+
+std::string LaunchBuilder::enable_tls()
+{
+    has_tls_ = true;
+    return private_directory_ + "/tls";
 }
 
 int LaunchBuilder::stop_signal(ProgramInstance const& instance) const
@@ -176,6 +198,10 @@ supervisor::Launch LaunchBuilder::next_incarnation(ProgramInstance const& instan
                                  {"{instance}", variables.at("ODRADEK_INSTANCE")}};
     if (instance.port)
         placeholders["{port}"] = variables["PORT"] = std::to_string(*instance.port);
+    if (has_tls_) {
+        placeholders["{tls}"] = root + "/tls";
+        variables.merge(tls_variables(root + "/tls", settings_));
+    }
     if (!instance.registry_url.empty())
         placeholders["{registry}"] = variables["SCHEMA_REGISTRY_URL"] = instance.registry_url;
     // Databases refuse to run as root. In real time they really change their user.

@@ -18,6 +18,8 @@ public:
     LaunchBuilder(ProgramSettings const& settings, std::uint64_t seed, std::string scratch,
                   std::string log_directory);
 
+    // Programs then get the paths of the TLS files. Returns the directory for them.
+    std::string enable_tls();
     // The first one of a service gets a fresh copy of its files.
     supervisor::Launch next_incarnation(ProgramInstance const& instance);
     int stop_signal(ProgramInstance const& instance) const;
@@ -43,6 +45,7 @@ private:
     std::string scratch_;
     std::string private_directory_;
     std::string log_directory_;
+    bool has_tls_{false};
     std::map<std::string, int> starts_;  // By instance name.
 };
 

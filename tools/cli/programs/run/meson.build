@@ -9,6 +9,7 @@ sources += files(
   'program_log.cpp',
   'query_schedule.cpp',
   'real_time_driver.cpp',
+  'supervised_connections.cpp',
   'supervised_streams.cpp',
   'topic_files.cpp',
   'virtual_time_driver.cpp',

@@ -38,8 +38,8 @@ static ProgramInstances list_program_instances(kafka::Cluster const& cluster)
 }
 
 ProgramCluster::ProgramCluster(RunRequest const& request, InputRecorder& recorder,
-                               std::string const& log_directory, Watch& watch)
-    : RecordedCluster(request.scenario, request.seed, request.storage, recorder),
+                               std::string const& log_directory, Ports ports, Watch& watch)
+    : RecordedCluster(request.scenario, request.seed, request.storage, recorder, ports),
       request_(request),
       watch_(watch),
       instances_(list_program_instances(cluster_)),

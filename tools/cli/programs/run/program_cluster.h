@@ -23,7 +23,7 @@ class ProgramCluster final : public RecordedCluster {
 public:
     // The request's scenario must have a complete ExternalSetup.
     ProgramCluster(RunRequest const& request, InputRecorder& recorder,
-                   std::string const& log_directory, Watch& watch);
+                   std::string const& log_directory, Ports ports, Watch& watch);
 
     ProgramInstance const& instance(std::uint32_t client) const { return instances_.at(client); }
     ProgramInstances const& instances() const { return instances_; }

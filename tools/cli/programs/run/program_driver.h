@@ -8,6 +8,7 @@
 #include "tools/cli/programs/run/command_output.h"
 #include "tools/cli/programs/run/launch_builder.h"
 #include "tools/cli/programs/run/program_cluster.h"
+#include "tools/cli/serving/security/broker_tls.h"
 
 namespace odradek::cli {
 
@@ -29,9 +30,10 @@ public:
                      Inspection const& inspect) = 0;
 };
 
-std::unique_ptr<ProgramDriver> make_real_time_driver(Watch const& watch);
+std::unique_ptr<ProgramDriver> make_real_time_driver(BrokerTls const* tls, Watch const& watch);
 // Throws a UserError (64) if this build has no supervisor.
-std::unique_ptr<ProgramDriver>
-make_virtual_time_driver(std::uint64_t seed, sim::Duration spin_limit, Watch const& watch);
+std::unique_ptr<ProgramDriver> make_virtual_time_driver(std::uint64_t seed,
+                                                        sim::Duration spin_limit,
+                                                        BrokerTls const* tls, Watch const& watch);
 
 }  // namespace odradek::cli

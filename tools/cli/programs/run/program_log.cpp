@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <utility>
 
+#include "model/scenario/passwords.h"
 #include "sim/storage/posix_directory.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/host/user_error.h"
@@ -45,7 +46,8 @@ std::optional<std::string> ProgramLog::end_stream(sim::Instant now, OutputStream
 
 std::string ProgramLog::take_line(sim::Instant now, OutputStream stream)
 {
-    std::string line = std::exchange(partial_[static_cast<std::size_t>(stream)], {});
+    std::string line =
+        kafka::password_hooks().hide(std::exchange(partial_[static_cast<std::size_t>(stream)], {}));
     write(now, stream == OutputStream::standard_output ? "stdout" : "stderr", line);
     return line;
 }

@@ -162,7 +162,7 @@ private:
 
 class RealTimeDriver final : public ProgramDriver {
 public:
-    explicit RealTimeDriver(Watch const& watch) : watch_(watch) {}
+    RealTimeDriver(BrokerTls const* tls, Watch const& watch) : tls_(tls), watch_(watch) {}
 
     // The boot takes no real time, so the cluster must start in the past for its clocks to be
     // right.
@@ -172,7 +172,7 @@ public:
         transport_.emplace(
             loop_,
             TransportSettings{program_broker_host, 0, max_program_frame_bytes, max_connections},
-            external_ports(rehearsal), log_);
+            external_ports(rehearsal), tls_, log_);
         for (BrokerPort const& port : transport_->ports())
             setup.ports[port.client][port.broker] = port.port;
         if (kafka::Workload const* const registry = rehearsal.scenario().registry()) {
@@ -263,6 +263,7 @@ private:
                            now + output_poll_interval));
     }
 
+    BrokerTls const* tls_;
     Watch const& watch_;
     ServerLog log_{true};
     EventLoop loop_{EventLoop::Signals::unchanged};
@@ -274,9 +275,9 @@ private:
 
 }  // namespace
 
-std::unique_ptr<ProgramDriver> make_real_time_driver(Watch const& watch)
+std::unique_ptr<ProgramDriver> make_real_time_driver(BrokerTls const* tls, Watch const& watch)
 {
-    return std::make_unique<RealTimeDriver>(watch);
+    return std::make_unique<RealTimeDriver>(tls, watch);
 }
 
 }  // namespace odradek::cli

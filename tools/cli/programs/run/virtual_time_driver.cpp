@@ -14,8 +14,8 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/programs/run/program_driver.h"
 #include "tools/cli/programs/run/query_schedule.h"
+#include "tools/cli/programs/run/supervised_connections.h"
 #include "tools/cli/programs/run/supervised_streams.h"
-#include "tools/cli/serving/transport/frame_buffer.h"
 
 namespace odradek::cli {
 
@@ -25,112 +25,16 @@ namespace {
 
 using BrokersByPort = std::map<std::uint16_t, kafka::BrokerId>;
 
-// Connects the supervisor's byte streams to the cluster, with back-pressure on requests.
-class SupervisedConnections {
-public:
-    SupervisedConnections(supervisor::Supervisor& programs, ProgramCluster& cluster)
-        : supervisor_(programs), cluster_(cluster)
-    {
-    }
-
-    void open(supervisor::ConnectionId socket, BrokerPort const& port)
-    {
-        kafka::ConnectionId const id = cluster_.open(port);
-        connections_.emplace(socket, Connection{id});
-        sockets_.emplace(id, socket);
-    }
-
-    void receive(supervisor::ConnectionId socket, std::string_view bytes)
-    {
-        if (auto const found = connections_.find(socket); found != connections_.end()) {
-            found->second.requests.append(bytes);
-            forward_requests(socket);
-        }
-    }
-
-    // As with TCP, the requests that were written before the close still arrive.
-    void close(supervisor::ConnectionId socket)
-    {
-        auto const found = connections_.find(socket);
-        if (found == connections_.end())
-            return;
-        Connection& connection = found->second;
-        while (connection.requests.has_frame())
-            cluster_.send(connection.id, connection.requests.take_frame());
-        cluster_.close(connection.id);
-        erase(socket);
-    }
-
-    bool any_blocked() const { return !blocked_.empty(); }
-
-    void resume_blocked()
-    {
-        for (auto next = blocked_.begin(); next != blocked_.end();)
-            forward_requests(*next++);
-    }
-
-    void deliver_outputs()
-    {
-        for (kafka::ExternalOutput const& output : cluster_.take_outputs()) {
-            auto const found = sockets_.find(output.connection);
-            if (found == sockets_.end())
-                continue;
-            if (output.kind == kafka::ExternalOutput::Kind::closed) {
-                erase(found->second);
-            } else {
-                response_.clear();
-                append_frame(response_, output.bytes);
-                supervisor_.send(found->second, response_);
-            }
-        }
-    }
-
-private:
-    struct Connection {
-        kafka::ConnectionId id{0};
-        FrameBuffer requests{max_program_frame_bytes};
-    };
-
-    void forward_requests(supervisor::ConnectionId socket)
-    {
-        auto& [id, requests] = connections_.at(socket);
-        while (requests.has_frame() && cluster_.has_room(id))
-            cluster_.send(id, requests.take_frame());
-        bool const is_blocked = requests.has_frame();
-        if (is_blocked ? blocked_.insert(socket).second : blocked_.erase(socket) != 0)
-            supervisor_.set_receiving(socket, !is_blocked);
-        if (std::string const problem = requests.problem(); !problem.empty()) {
-            cluster_.log_rejection(id, problem);
-            close(socket);
-        }
-    }
-
-    void erase(supervisor::ConnectionId socket)
-    {
-        supervisor_.close(socket);
-        sockets_.erase(connections_.at(socket).id);
-        connections_.erase(socket);
-        blocked_.erase(socket);
-    }
-
-    supervisor::Supervisor& supervisor_;
-    ProgramCluster& cluster_;
-    std::map<supervisor::ConnectionId, Connection> connections_;
-    std::map<kafka::ConnectionId, supervisor::ConnectionId> sockets_;
-    std::set<supervisor::ConnectionId> blocked_;  // They hold a request until there is room.
-    std::string response_;                        // Reused, to save an allocation.
-};
-
 // A program's ID is its index into Cluster::clients().
 class SupervisedPrograms {
 public:
     SupervisedPrograms(supervisor::Settings settings, BrokersByPort const& brokers,
-                       ProgramCluster& cluster, LaunchBuilder& launches)
+                       ProgramCluster& cluster, LaunchBuilder& launches, BrokerTls const* tls)
         : supervisor_(std::move(settings)),
           brokers_(brokers),
           cluster_(cluster),
           launches_(launches),
-          connections_(supervisor_, cluster),
+          connections_(supervisor_, cluster, tls),
           streams_(supervisor_, cluster),
           queries_(cluster, launches)
     {
@@ -325,15 +229,16 @@ std::uint16_t virtual_registry_port(kafka::Scenario const& scenario)
 
 class VirtualTimeDriver final : public ProgramDriver {
 public:
-    VirtualTimeDriver(supervisor::Settings settings, Watch const& watch)
-        : settings_(std::move(settings)), watch_(watch)
+    VirtualTimeDriver(supervisor::Settings settings, BrokerTls const* tls, Watch const& watch)
+        : settings_(std::move(settings)), tls_(tls), watch_(watch)
     {
     }
 
     void prepare(kafka::Cluster& rehearsal, kafka::ExternalSetup& setup) override
     {
         constexpr std::size_t first_port = 9092;
-        setup.start_date = kafka::run_begins;
+        setup.start_date =
+            tls_ != nullptr ? tls_->valid_date(kafka::run_begins) : kafka::run_begins;
         settings_.start_date = std::chrono::nanoseconds{setup.start_date.ns};
         for (BrokerPort const& port : external_ports(rehearsal)) {
             auto& ports = setup.ports[port.client];
@@ -370,7 +275,7 @@ public:
                                          program);
         }
         try {
-            SupervisedPrograms programs(settings_, brokers_, cluster, launches);
+            SupervisedPrograms programs(settings_, brokers_, cluster, launches, tls_);
             programs.run();
             if (cluster.have_programs_finished())
                 inspect([&](supervisor::Launch const& launch, bool is_supervised) {
@@ -385,6 +290,7 @@ public:
 
 private:
     supervisor::Settings settings_;
+    BrokerTls const* tls_;
     Watch const& watch_;
     BrokersByPort brokers_;
     std::optional<std::uint16_t> registry_port_;
@@ -392,20 +298,22 @@ private:
 
 }  // namespace
 
-std::unique_ptr<ProgramDriver>
-make_virtual_time_driver(std::uint64_t seed, sim::Duration spin_limit, Watch const& watch)
+std::unique_ptr<ProgramDriver> make_virtual_time_driver(std::uint64_t seed,
+                                                        sim::Duration spin_limit,
+                                                        BrokerTls const* tls, Watch const& watch)
 {
     supervisor::Settings settings;
     settings.seed = seed;
     settings.spin_limit =
         std::chrono::ceil<std::chrono::milliseconds>(std::chrono::nanoseconds{spin_limit.ns});
     settings.is_cancelled = [&watch] { return watch.interrupted.load(); };
-    return std::make_unique<VirtualTimeDriver>(std::move(settings), watch);
+    return std::make_unique<VirtualTimeDriver>(std::move(settings), tls, watch);
 }
 
 #else
 
-std::unique_ptr<ProgramDriver> make_virtual_time_driver(std::uint64_t, sim::Duration, Watch const&)
+std::unique_ptr<ProgramDriver> make_virtual_time_driver(std::uint64_t, sim::Duration,
+                                                        BrokerTls const*, Watch const&)
 {
     throw usage_error("this build has no virtual time, which needs Linux x86-64 and libseccomp",
                       "use --real-time");

@@ -13,6 +13,7 @@
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/campaign/test_details.h"
 #include "tools/cli/runner/results/notice_text.h"
+#include "tools/cli/runner/results/required_acls.h"
 #include "tools/cli/runner/results/violation_causes.h"
 #include "tools/cli/runner/results/words.h"
 
@@ -199,6 +200,19 @@ std::string test_notice_lines(std::vector<RunRecord const*> const& runs, std::st
     return text;
 }
 
+std::string required_acl_lines(CampaignResult const& result)
+{
+    Campaign const& campaign = *result.campaign;
+    std::set<std::string> commands;
+    bool is_wanted = false;
+    for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
+        is_wanted |= campaign.variant_of(campaign.parts()[part]).scenario->security.print_acls;
+        for (RunRecord const* run : result.of_part(part))
+            commands.merge(std::set{test_details(*run).required_acls});
+    }
+    return is_wanted ? required_acls_text(commands) : "";
+}
+
 }  // namespace
 
 std::string test_headline(RunRecord const& run)
@@ -293,7 +307,7 @@ std::string test_coverage(CampaignResult const& result, bool verbose)
             fmt::format("  digest:  {}{}\n", sim::one_line(first.result.digest),
                         first.test->real_time ? " (in real time, only `replay` repeats it)" : "");
     }
-    return text;
+    return text + required_acl_lines(result);
 }
 
 std::string failed_run_headline(RunRecord const& run)

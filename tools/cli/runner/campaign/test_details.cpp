@@ -66,6 +66,7 @@ Json test_details_json(TestDetails const& details)
             {"unknownPorts", details.unknown_ports},
             {"finishedNs", details.programs_finished.ns},
             {"flows", flow_counts_json(details)},
+            {"requiredAcls", details.required_acls},
             {"causes", details.causes}};
 }
 
@@ -87,6 +88,7 @@ TestDetails read_test_details(Json const& json)
     for (Json const& flow : json.at("flows"))
         details.flows.push_back({flow.at("name"), flow.at("inputs"), flow.at("outputs"),
                                  flow.at("missing"), flow.at("duplicated")});
+    details.required_acls = json.value("requiredAcls", details.required_acls);
     json.at("causes").get_to(details.causes);
     return details;
 }
@@ -112,6 +114,7 @@ Json test_result_json(kafka::Scenario const& scenario, RunRecord const& record)
             {"inconclusiveBecause", or_null(record.result.inconclusive_because)},
             {"flows", flow_counts_json(details)},
             {"unknownPorts", details.unknown_ports},
+            {"requiredAcls", scenario.security.print_acls ? Json(details.required_acls) : Json()},
             {"repeat", or_null(repeat_name(details.repeat))},
             {"firstDifference", or_null(details.first_difference)},
             {"folder", or_null(details.folder)},

@@ -35,7 +35,8 @@ struct TestDetails {
     std::set<std::uint16_t> unknown_ports;  // As in ProgramRun.
     sim::Instant programs_finished;
     std::vector<FlowCount> flows;
-    std::vector<std::string> causes;  // Kafka bugs or design limits that explain a violation.
+    std::vector<std::string> causes;      // Kafka bugs or design limits that explain a violation.
+    std::set<std::string> required_acls;  // As kafka-acls commands.
 
     bool can_replay() const { return is_recorded && !folder.empty(); }
 };

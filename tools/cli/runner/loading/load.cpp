@@ -58,6 +58,16 @@ ScenarioText find_scenario(std::string const& file)
     }
 }
 
+// Makes the paths absolute, so that a saved copy finds the files too.
+static void locate_tls_files(kafka::TlsSpec& tls, std::string const& scenario_file)
+{
+    std::error_code ignored;
+    for (std::string* const path : {&tls.certificate, &tls.key, &tls.ca})
+        if (auto const beside = std::filesystem::path(scenario_file).parent_path() / *path;
+            !path->empty())
+            *path = std::filesystem::absolute(exists(beside, ignored) ? beside.string() : *path);
+}
+
 kafka::ReadResult read_text(ScenarioText const& scenario, kafka::ReadOptions options)
 {
     options.read_file = [](std::string const& path) -> std::optional<std::string> {
@@ -69,7 +79,11 @@ kafka::ReadResult read_text(ScenarioText const& scenario, kafka::ReadOptions opt
             return found == nullptr ? std::nullopt : std::optional{std::string{found->text}};
         }
     };
-    return kafka::read_scenario(scenario.text, scenario.name, options);
+    kafka::ReadResult read = kafka::read_scenario(scenario.text, scenario.name, options);
+    for (kafka::Scenario& variant : read.variants)
+        if (variant.security.tls)
+            locate_tls_files(*variant.security.tls, scenario.name);
+    return read;
 }
 
 static bool needs_external_clients(kafka::ReadResult const& read)

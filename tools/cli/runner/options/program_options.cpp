@@ -1,5 +1,6 @@
 #include "tools/cli/runner/options/program_options.h"
 
+#include "model/scenario/passwords.h"
 #include "tools/cli/output/values.h"
 
 namespace odradek::cli {
@@ -37,8 +38,24 @@ std::string shell_arguments(std::vector<std::string> const& words)
     return text;
 }
 
-std::string program_options_text(ProgramArguments const& programs)
+ProgramArguments without_passwords(ProgramArguments programs)
 {
+    auto const hide = kafka::password_hooks().hide;
+    for (std::string& variable : programs.environment)
+        if (std::size_t const equals = variable.find('=');
+            equals != std::string::npos &&
+            hide(variable.substr(equals + 1)) != variable.substr(equals + 1))
+            variable.resize(equals);
+    for (std::string& word : programs.command)
+        word = hide(word);
+    programs.setup = hide(programs.setup);
+    programs.check = hide(programs.check);
+    return programs;
+}
+
+std::string program_options_text(ProgramArguments const& given)
+{
+    ProgramArguments const programs = without_passwords(given);
     std::string text = programs.real_time ? " --real-time" : "";
     for (std::string const& variable : programs.environment)
         text += " --env " + shell_word(variable);

@@ -26,9 +26,12 @@ struct ProgramArguments {
 void add_program_options(Options& options, ProgramArguments& programs, ScenarioArguments& scenario);
 
 // The end of a shell command line with these options: " --real-time -- python3 billing.py".
-std::string program_options_text(ProgramArguments const& programs);
+std::string program_options_text(ProgramArguments const& given);
 
 // " python3 'my app.py'"
 std::string shell_arguments(std::vector<std::string> const& words);
+// For printing and saving. A variable with the password of a SASL user loses its value, so that it
+// comes from the environment next time. Elsewhere, the password is overwritten.
+ProgramArguments without_passwords(ProgramArguments programs);
 
 }  // namespace odradek::cli

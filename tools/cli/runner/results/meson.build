@@ -11,6 +11,7 @@ sources += files(
   'outage_numbers.cpp',
   'outcome_figures.cpp',
   'record_numbers.cpp',
+  'required_acls.cpp',
   'result_json.cpp',
   'result_numbers.cpp',
   'result_text.cpp',

@@ -11,6 +11,7 @@
 #include "tools/cli/runner/results/counts.h"
 #include "tools/cli/runner/results/outage_numbers.h"
 #include "tools/cli/runner/results/record_numbers.h"
+#include "tools/cli/runner/results/required_acls.h"
 #include "tools/cli/runner/results/section_output.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
@@ -364,6 +365,8 @@ Json run_json(RunRecord const& run, std::string const& command)
         json[section.key] = section_json(section);
     if (result.external)
         add_external_json(*result.external, json);
+    if (result.external && result.external->required_acls)
+        json["external"]["requiredAcls"] = required_acl_commands(result);
     json["repeat"] = command;
     return json;
 }

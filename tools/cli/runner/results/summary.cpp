@@ -15,6 +15,7 @@
 #include "tools/cli/runner/results/failure_kinds.h"
 #include "tools/cli/runner/results/headline.h"
 #include "tools/cli/runner/results/notice_text.h"
+#include "tools/cli/runner/results/required_acls.h"
 #include "tools/cli/runner/results/result_json.h"
 #include "tools/cli/runner/results/result_numbers.h"
 #include "tools/cli/runner/results/result_text.h"
@@ -360,6 +361,9 @@ void print_run_result(Report const& report, OutputArguments const& arguments, bo
         fmt::print("{}", report_text(report, true, paint));
     else
         fmt::print("{}", run_summary(report, suggested_command(report, traced), paint));
+    for (RunRecord const& run : report.runs)
+        if (run.result.external && run.result.external->required_acls && arguments.format != "json")
+            fmt::print("{}", required_acls_text(required_acl_commands(run.result)));
     std::fflush(stdout);
     for (RunRecord const& run : report.runs)
         if (!run.storage_failure.empty())

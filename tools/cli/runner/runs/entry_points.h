@@ -42,8 +42,8 @@ struct EntryPoints {
 };
 extern EntryPoints const entry_points;
 
-// Stores main()'s arguments for require_complete_program().
-void remember_command_line(char** argv);
+// Stores main()'s arguments for require_complete_program(), and sets the complete program's hooks.
+void initialize_program(char** argv);
 
 // In the base program, the launcher replaces this process, builds the complete program and repeats
 // the command. So call this before reading stdin or writing anything.

@@ -17,6 +17,9 @@ struct BrokerPort {
     std::uint16_t port{0};
 };
 
+// Kafka's sasl.server.max.receive.size.
+inline constexpr std::uint32_t max_login_frame_bytes = 512 << 10;
+
 class ClientEndpoint {
 public:
     virtual ~ClientEndpoint() = default;
@@ -27,6 +30,10 @@ public:
     virtual bool has_room(kafka::ConnectionId connection) = 0;
     // `frame` is a request without its size prefix.
     virtual void send(kafka::ConnectionId connection, std::string frame) = 0;
+    // Submits one of the transport's findings about the connection.
+    virtual void report(kafka::ConnectionId connection, kafka::ExternalInput::Kind kind,
+                        std::string text) = 0;
+    virtual bool needs_login(kafka::ConnectionId connection) = 0;
     virtual void close(kafka::ConnectionId connection) = 0;
     virtual std::vector<kafka::ExternalOutput> take_outputs() = 0;
 };

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/situation.h"
+#include "model/serving/gateway/gateway.h"
 
 namespace odradek::cli {
 
@@ -72,8 +73,25 @@ bool RecordedCluster::has_room(kafka::ConnectionId connection)
 
 void RecordedCluster::send(kafka::ConnectionId connection, std::string frame)
 {
+    sasl_.replace_secrets(cluster_.gateway(), connection, frame);
     submit(
         {.kind = ExternalInput::Kind::frame, .connection = connection, .bytes = std::move(frame)});
+}
+
+void RecordedCluster::report(kafka::ConnectionId connection, ExternalInput::Kind kind,
+                             std::string text)
+{
+    // Only ACLs depend on the address.
+    if (kind != ExternalInput::Kind::peer_address || cluster_.scenario().security.has_authorizer)
+        submit({.kind = kind, .connection = connection, .bytes = std::move(text)});
+}
+
+bool RecordedCluster::needs_login(kafka::ConnectionId connection)
+{
+    if (!cluster_.scenario().security.has_sasl())
+        return false;
+    auto const* const session = kafka::wire::sasl_session_of(cluster_.gateway(), connection);
+    return session != nullptr && !session->is_authenticated();
 }
 
 void RecordedCluster::close(kafka::ConnectionId connection)

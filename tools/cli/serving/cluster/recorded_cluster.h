@@ -10,6 +10,7 @@
 #include "model/cluster/cluster.h"
 #include "tools/cli/serving/cluster/client_endpoint.h"
 #include "tools/cli/serving/cluster/input_recorder.h"
+#include "tools/cli/serving/security/sasl_verifier.h"
 
 namespace odradek::cli {
 
@@ -22,6 +23,14 @@ std::shared_ptr<kafka::Scenario const> with_external_setup(kafka::Scenario scena
 // For ExternalSetup::start_date.
 sim::Instant current_system_date();
 
+enum class Ports : std::uint8_t { real, simulated };
+
+// Keys and nonces come from the seed only where nothing outside the run can connect.
+inline std::optional<std::uint64_t> secret_seed(Ports ports, std::uint64_t seed)
+{
+    return ports == Ports::simulated ? std::optional{seed} : std::nullopt;
+}
+
 class RecordedCluster : public ClientEndpoint {
 public:
     kafka::Cluster const& cluster() const { return cluster_; }
@@ -33,12 +42,17 @@ public:
     kafka::ConnectionId open(BrokerPort const& port) override;
     bool has_room(kafka::ConnectionId connection) override;
     void send(kafka::ConnectionId connection, std::string frame) override;
+    void report(kafka::ConnectionId connection, kafka::ExternalInput::Kind kind,
+                std::string text) override;
+    bool needs_login(kafka::ConnectionId connection) override;
     void close(kafka::ConnectionId connection) override;
 
 protected:
     RecordedCluster(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed,
-                    sim::Storage* storage, InputRecorder& recorder)
-        : recorder_(recorder), cluster_(scenario, seed, storage)
+                    sim::Storage* storage, InputRecorder& recorder, Ports ports)
+        : recorder_(recorder),
+          cluster_(scenario, seed, storage),
+          sasl_(*scenario, secret_seed(ports, seed))
     {
     }
 
@@ -48,6 +62,7 @@ protected:
     kafka::Cluster cluster_;
 
 private:
+    SaslVerifier sasl_;
     kafka::ConnectionId last_connection_{0};
 };
 

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/scenario/passwords.h"
 #include "sim/ensure.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/runner/loading/more_steps.h"
@@ -31,7 +32,7 @@ static void refuse_new_processes(kafka::Scenario const& before, kafka::Scenario 
 ServedCluster::ServedCluster(std::shared_ptr<kafka::Scenario const> const& scenario,
                              std::uint64_t seed, sim::Storage* storage, ServedData& data,
                              InputRecorder& recorder)
-    : RecordedCluster(scenario, seed, storage, recorder),
+    : RecordedCluster(scenario, seed, storage, recorder, Ports::real),
       scenario_(scenario),
       storage_(storage),
       data_(data)
@@ -69,8 +70,9 @@ std::vector<kafka::ExternalOutput> ServedCluster::take_outputs()
     return outputs;
 }
 
-std::vector<std::string> ServedCluster::add_steps(std::string const& json_array)
+std::vector<std::string> ServedCluster::add_steps(std::string const& given)
 {
+    std::string const json_array = kafka::hide_step_passwords(given);
     ENSURE(json_array.starts_with('['), "live steps must be a JSON array, never a file name");
     std::vector<std::string> warnings;
     auto const longer = with_more_steps(*scenario_, json_array, now(), "", &warnings);

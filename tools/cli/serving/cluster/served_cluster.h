@@ -40,7 +40,7 @@ public:
 
     // Adds a JSON array of steps, applies those that are due, and returns warnings. If any step is
     // invalid, it throws a UserError and adds none.
-    std::vector<std::string> add_steps(std::string const& json_array);
+    std::vector<std::string> add_steps(std::string const& given);
     // The scenario, including the added steps.
     kafka::Scenario const& scenario() const { return *scenario_; }
 

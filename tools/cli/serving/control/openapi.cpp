@@ -179,6 +179,18 @@ static constexpr std::string_view control_openapi_text = R"json({
             "description": "The bootstrap servers of each external client.",
             "additionalProperties": {"type": "string"}
           },
+          "security": {
+            "type": "object",
+            "description": "The clients' security.protocol, and the paths of their TLS files.",
+            "required": ["protocol"],
+            "properties": {
+              "protocol": {"type": "string"},
+              "mechanisms": {"type": "array", "items": {"type": "string"}},
+              "caFile": {"type": "string"},
+              "trustStore": {"type": "string"},
+              "clientCertificate": {"type": "string"}
+            }
+          },
           "controlUrl": {"type": "string"},
           "schemaRegistry": {"type": "string", "description": "Its URL, if there is one."},
           "schemaRegistryByClient": {"type": "object", "additionalProperties": {"type": "string"}},

@@ -7,9 +7,11 @@
 #include <fmt/format.h>
 
 #include "model/scenario/extensions.h"
+#include "model/serving/security/security_state.h"
 #include "sim/storage/posix_backend.h"
 #include "tools/cli/host/build_version.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/output/values.h"
 #include "tools/cli/runner/folders/data_storage.h"
 #include "tools/cli/runner/folders/folder.h"
 #include "tools/cli/serving/data/disk_mirror.h"
@@ -90,7 +92,7 @@ void compare_declared_topics(kafka::Scenario const& scenario, StateFile const& f
 }  // namespace
 
 ServedData::ServedData(RunArguments const& arguments, Sweep const& sweep, ServerLog& log)
-    : log_(log)
+    : log_(log), cluster_id_(kafka::cluster_id_text(random_seed()))
 {
     DataPlan const plan = plan_data(arguments, sweep, 1);
     Variant const& run = sweep.variants.front();
@@ -112,12 +114,22 @@ ServedData::ServedData(RunArguments const& arguments, Sweep const& sweep, Server
         throw UserError{ExitCode::io, error.path, error.message, error.suggestion};
     }
     schemas_ = SavedSchemas(directory_->path());
-    open_state(*run.scenario, run.first_seed,
+    open_state(*run.scenario,
                plan.sync ? StateFile::Access::write_and_fsync : StateFile::Access::write);
 }
 
-void ServedData::open_state(kafka::Scenario const& scenario, std::uint64_t seed,
-                            StateFile::Access access)
+kafka::ExternalSetup ServedData::complete(kafka::ExternalSetup setup) const
+{
+    setup.initial_state = initial_;
+    setup.restored_schemas = schemas_.restored();
+    if (initial_)
+        setup.saved_security = file_->state().security();
+    else
+        setup.cluster_id = cluster_id_;
+    return setup;
+}
+
+void ServedData::open_state(kafka::Scenario const& scenario, StateFile::Access access)
 {
     std::string const path = directory_->path() + "/" + sim::data_state;
     if (lacks_data_file(directory_->path(), sim::data_state)) {
@@ -126,7 +138,7 @@ void ServedData::open_state(kafka::Scenario const& scenario, std::uint64_t seed,
             throw UserError{ExitCode::io, path, "is missing",
                             "restore the file from a copy, or choose another --data directory"};
         file_ = std::make_unique<StateFile>(
-            StateFile::create(path, access, {kafka::cluster_id_text(seed), scenario.run.kafka}));
+            StateFile::create(path, access, {cluster_id_, scenario.run.kafka}));
         return;
     }
     file_ = std::make_unique<StateFile>(StateFile::open(path, access));
@@ -162,6 +174,7 @@ void ServedData::follow(kafka::Cluster& cluster)
 {
     if (!file_)
         return;
+    gateway_ = &cluster.gateway();
     schemas_.follow(cluster);
     capture_ = std::make_unique<StateCapture>(
         cluster, file_->state(), [this](std::string_view entry) { file_->append(entry); });
@@ -181,11 +194,22 @@ void ServedData::write(std::function<void()> const& operation)
     }
 }
 
+void ServedData::save_security()
+{
+    auto const& current = kafka::wire::security_state_of(*gateway_);
+    if (std::exchange(saved_security_, current) == current)
+        return;
+    if (std::string const encoded = encode_saved_security(*current);
+        encoded != file_->state().security())
+        file_->append(kafka::restore::security_entry(encoded));
+}
+
 void ServedData::save(sim::Instant now)
 {
     write([&] {
         schemas_.save();  // Before any record that has a new ID.
         capture_->write_metadata();
+        save_security();
         file_->commit();
         if (now < next_sync_)
             return;

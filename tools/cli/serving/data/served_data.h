@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 
+#include "model/serving/gateway/gateway.h"
 #include "model/serving/restore/state_capture.h"
 #include "sim/storage/storage.h"
 #include "tools/cli/runner/runs/all_runs.h"
@@ -21,9 +22,8 @@ public:
     // Locks and reads the directory, or creates it. Throws a UserError if it cannot be used.
     ServedData(RunArguments const& arguments, Sweep const& sweep, ServerLog& log);
 
-    // Null at the first start.
-    std::shared_ptr<kafka::InitialState const> const& initial_state() const { return initial_; }
-    std::string const& restored_schemas() const { return schemas_.restored(); }
+    // Adds the cluster's ID and its restored state.
+    kafka::ExternalSetup complete(kafka::ExternalSetup setup) const;
     // Copies the initial state to the run folder, and makes the first change to an existing
     // directory. Returns the storage for the cluster's disks, which this object owns, or null.
     sim::Storage* begin_run(std::string const& run_folder);
@@ -36,15 +36,19 @@ public:
     std::string const& failure() const { return failure_; }
 
 private:
-    void open_state(kafka::Scenario const& scenario, std::uint64_t seed, StateFile::Access access);
+    void open_state(kafka::Scenario const& scenario, StateFile::Access access);
+    void save_security();
     void write(std::function<void()> const& operation);
 
     ServerLog& log_;
+    std::string cluster_id_;                         // Of a new cluster.
     std::unique_ptr<sim::DataDirectory> directory_;  // begin_run() passes it to the storage.
     std::unique_ptr<sim::Storage> storage_;
     std::unique_ptr<StateFile> file_;
     std::shared_ptr<kafka::InitialState const> initial_;
     std::unique_ptr<kafka::restore::StateCapture> capture_;
+    kafka::ExternalGateway const* gateway_{nullptr};
+    std::shared_ptr<kafka::wire::SecurityState const> saved_security_;
     SavedSchemas schemas_;
     sim::Instant next_sync_;
     std::string failure_;

@@ -230,6 +230,8 @@ StateFile StateFile::copy_to(std::string const& path, Access access) const
     ENSURE(committed_ == end_, "only a committed state can be copied");
     StateFile copy = begin_replacement(path, access);
     copy.append(metadata_entry(state_.metadata()));
+    if (!state_.security().empty())
+        copy.append(kafka::restore::security_entry(state_.security()));
     for (auto const& [id, log] : state_.logs()) {
         copy.append(kafka::restore::range_entry(id, log.start, log.end));
         for (auto const& [base, batch] : log.batches)
@@ -243,7 +245,8 @@ void StateFile::compact_if_due()
 {
     constexpr std::uint64_t slack_bytes = std::uint64_t{4} << 20;
     constexpr std::uint64_t range_bytes = 33;
-    std::uint64_t const log_bytes = state_.batch_bytes() + state_.logs().size() * range_bytes;
+    std::uint64_t const log_bytes =
+        state_.batch_bytes() + state_.logs().size() * range_bytes + state_.security().size();
     if (end_ > 2 * log_bytes + slack_bytes &&
         end_ > 2 * (log_bytes + metadata_entry(state_.metadata()).size()))
         *this = copy_to(path_, access_);

@@ -20,11 +20,24 @@ inline constexpr std::size_t program_prefix_bytes = 4 + 4;  // Client and status
 
 using Kind = kafka::ExternalInput::Kind;
 // By code.
-inline constexpr std::array kinds{Kind::open,         Kind::frame,           Kind::close,
-                                  Kind::steps,        Kind::settle,          Kind::stdout_line,
-                                  Kind::stderr_line,  Kind::program_exit,    Kind::check_result,
-                                  Kind::query_result, Kind::listening,       Kind::stream_open,
-                                  Kind::stream_data,  Kind::stream_shutdown, Kind::stream_close};
+inline constexpr std::array kinds{Kind::open,
+                                  Kind::frame,
+                                  Kind::close,
+                                  Kind::steps,
+                                  Kind::settle,
+                                  Kind::stdout_line,
+                                  Kind::stderr_line,
+                                  Kind::program_exit,
+                                  Kind::check_result,
+                                  Kind::query_result,
+                                  Kind::listening,
+                                  Kind::stream_open,
+                                  Kind::stream_data,
+                                  Kind::stream_shutdown,
+                                  Kind::stream_close,
+                                  Kind::peer_address,
+                                  Kind::peer_certificate,
+                                  Kind::protocol_error};
 inline constexpr std::uint8_t abandoned_code = 255;
 
 constexpr bool is_from_program(Kind kind)

@@ -104,6 +104,8 @@ void write_setup_file(std::string const& path, kafka::ExternalSetup const& setup
                                 {"advertisedHost", setup.advertised_host},
                                 {"maxDecompressedBytes", setup.max_decompressed_bytes},
                                 {"maxStoredBytes", setup.max_stored_bytes}};
+    if (!setup.cluster_id.empty())
+        json["clusterId"] = setup.cluster_id;
     if (setup.initial_state)
         json["restored"] = true;
     if (!setup.restored_schemas.empty()) {
@@ -130,15 +132,18 @@ kafka::ExternalSetup read_setup_file(std::string const& path, kafka::Scenario co
     setup.advertised_host = fields.text("/advertisedHost");
     setup.max_decompressed_bytes = fields.number<std::uint64_t>("/maxDecompressedBytes");
     setup.max_stored_bytes = fields.number<std::uint64_t>("/maxStoredBytes");
+    if (fields.has("clusterId"))
+        setup.cluster_id = fields.text("/clusterId");
     read_recorded_ports(fields, scenario, setup);
     if (fields.has("restoredSchemas"))
         setup.restored_schemas = read_saved_schemas(
             std::filesystem::path(path).replace_filename(recording_schemas_file).string());
     if (fields.has("restored")) {
         auto const state = std::filesystem::path(path).replace_filename(recording_state_file);
-        setup.initial_state = std::make_shared<kafka::restore::RestoredState>(
-            std::make_shared<StateFile>(StateFile::open(state.string(), StateFile::Access::read)),
-            scenario);
+        auto const file =
+            std::make_shared<StateFile>(StateFile::open(state.string(), StateFile::Access::read));
+        setup.saved_security = file->state().security();
+        setup.initial_state = std::make_shared<kafka::restore::RestoredState>(file, scenario);
     }
     return setup;
 }

@@ -2,6 +2,7 @@
 
 #include <boost/asio/write.hpp>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "tools/cli/serving/transport/addresses.h"
 
@@ -10,13 +11,27 @@ namespace odradek::cli {
 using boost::asio::ip::tcp;
 using boost::system::error_code;
 
+// ACLs compare this text.
+static std::string java_address_text(boost::asio::ip::address const& address)
+{
+    if (address.is_v4())
+        return address.to_string();
+    auto const bytes = address.to_v6().to_bytes();
+    if (address.to_v6().is_v4_mapped())
+        return fmt::format("{}", fmt::join(bytes.end() - 4, bytes.end(), "."));
+    std::string text;
+    for (std::size_t i = 0; i < bytes.size(); i += 2)
+        text += fmt::format(":{:x}", bytes.at(i) << 8U | bytes.at(i + 1));
+    return text.substr(1);
+}
+
 ClientConnection::ClientConnection(Table& table, tcp::socket socket, kafka::ConnectionId id,
                                    kafka::BrokerId broker)
     : table_(table),
       socket_(std::move(socket)),
       close_timer_(socket_.get_executor()),
       id_(id),
-      requests_(table.max_frame_bytes)
+      stream_(*table.cluster, id, table.max_frame_bytes, table.tls)
 {
     error_code ignored;  // The first read reports a connection that has already failed.
     socket_.set_option(tcp::no_delay(true), ignored);
@@ -24,20 +39,22 @@ ClientConnection::ClientConnection(Table& table, tcp::socket socket, kafka::Conn
     tcp::endpoint const peer = socket_.remote_endpoint(ignored);
     description_ = fmt::format("broker {}, connection from {}", broker.value,
                                host_and_port(peer.address().to_string(), peer.port()));
+    table.cluster->report(id, kafka::ExternalInput::Kind::peer_address,
+                          java_address_text(peer.address()));
 }
 
 void ClientConnection::forward_requests()
 {
     constexpr std::size_t max_unwritten_bytes = std::size_t{4} << 20;
-    while (!closing_ && requests_.has_frame()) {
+    while (!closing_ && stream_.has_frame()) {
         if (queued_.size() + writing_.size() > max_unwritten_bytes ||
             !table_.cluster->has_room(id_)) {
             table_.blocked.insert(id_);
             return;
         }
-        table_.cluster->send(id_, requests_.take_frame());
+        table_.cluster->send(id_, stream_.take_frame());
     }
-    if (std::string const problem = requests_.problem(); !closing_ && !problem.empty()) {
+    if (std::string const problem = stream_.problem(); !closing_ && !problem.empty()) {
         warn("invalid frames", problem);
         close_in_cluster();
         write();
@@ -49,9 +66,7 @@ void ClientConnection::read()
 {
     if (peer_closed_ || std::exchange(reading_, true))
         return;
-    if (closing_)
-        requests_.discard();
-    std::span<char> const space = requests_.prepare();
+    std::span<char> const space = stream_.prepare();
     socket_.async_read_some(boost::asio::buffer(space.data(), space.size()),
                             [self = shared_from_this()](error_code error, std::size_t size) {
                                 self->on_read(error, size);
@@ -64,7 +79,9 @@ void ClientConnection::on_read(error_code error, std::size_t size)
     if (!socket_.is_open())
         return;
     table_.before_input();
-    requests_.commit(size);
+    stream_.commit(size);
+    if (stream_.write_handshake(queued_))
+        write();
     if (!error)
         return forward_requests();
     peer_closed_ = true;
@@ -79,7 +96,7 @@ void ClientConnection::deliver(kafka::ExternalOutput const& output)
     else if (output.kind == kafka::ExternalOutput::Kind::closed)
         begin_close();
     else
-        append_frame(queued_, output.bytes);
+        stream_.write_frame(queued_, output.bytes);
 }
 
 void ClientConnection::write()
@@ -121,6 +138,7 @@ void ClientConnection::warn(std::string const& category, std::string const& prob
 
 void ClientConnection::close_in_cluster()
 {
+    stream_.close();
     if (!closing_)
         table_.cluster->close(id_);
     begin_close();
@@ -130,6 +148,8 @@ void ClientConnection::begin_close()
 {
     if (std::exchange(closing_, true))
         return;
+    stream_.discard_input();
+    stream_.write_close_notice(queued_);
     destroy_after(std::chrono::seconds{30});  // The client may never read its responses.
     read();
 }

@@ -14,7 +14,7 @@
 
 #include "tools/cli/serving/cluster/client_endpoint.h"
 #include "tools/cli/serving/server_log.h"
-#include "tools/cli/serving/transport/frame_buffer.h"
+#include "tools/cli/serving/transport/client_stream.h"
 
 namespace odradek::cli {
 
@@ -24,6 +24,7 @@ public:
     struct Table {
         ServerLog& log;
         std::uint64_t max_frame_bytes{0};
+        BrokerTls const* tls{nullptr};
         ClientEndpoint* cluster{nullptr};
         std::function<void()> before_input{};
         std::map<kafka::ConnectionId, std::shared_ptr<ClientConnection>> open{};
@@ -56,7 +57,7 @@ private:
     boost::asio::steady_timer close_timer_;
     kafka::ConnectionId id_;
     std::string description_;
-    FrameBuffer requests_;
+    ClientStream stream_;
     std::string queued_;
     std::string writing_;  // Not empty while a write is in flight.
     bool reading_{false};

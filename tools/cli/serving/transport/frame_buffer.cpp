@@ -50,8 +50,6 @@ std::string FrameBuffer::problem() const
     if (size <= max_frame_bytes_)
         return {};
     std::string_view const prefix{bytes_.data() + begin_, prefix_bytes};
-    if (prefix.starts_with("\x16\x03"))
-        return "TLS is not supported; set security.protocol=PLAINTEXT";
     for (std::string_view const method : {"GET ", "POST", "PUT ", "HEAD", "OPTI", "DELE", "PRI "})
         if (prefix == method)
             return "an HTTP request was sent to a Kafka port; use the control API's port";

@@ -23,13 +23,12 @@ public:
 
     // The reason why the next frame is not acceptable, or an empty string.
     std::string problem() const;
+    std::uint32_t announced_size() const;  // 0 if the prefix is incomplete.
     bool has_frame() const;
     std::string take_frame();  // Without its prefix.
 
 private:
     static constexpr std::size_t prefix_bytes = 4;
-
-    std::uint32_t announced_size() const;  // 0 if the prefix is incomplete.
 
     std::uint64_t max_frame_bytes_;
     std::vector<char> bytes_;

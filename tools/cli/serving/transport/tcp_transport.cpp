@@ -63,8 +63,8 @@ struct TcpTransport::State {
 };
 
 TcpTransport::TcpTransport(EventLoop& loop, TransportSettings const& settings,
-                           std::vector<BrokerPort> ports, ServerLog& log)
-    : state_(new State{{log, settings.max_frame_bytes}, std::move(ports)})
+                           std::vector<BrokerPort> ports, BrokerTls const* tls, ServerLog& log)
+    : state_(new State{{log, settings.max_frame_bytes, tls}, std::move(ports)})
 {
     std::size_t const count = state_->ports.size();
     if (settings.first_port + count > UINT16_MAX + 1)

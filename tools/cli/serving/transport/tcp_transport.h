@@ -13,6 +13,8 @@
 
 namespace odradek::cli {
 
+class BrokerTls;
+
 struct TransportSettings {
     std::string address;
     std::uint16_t first_port{0};  // 0: free ports.
@@ -24,7 +26,7 @@ class TcpTransport {
 public:
     // Binds and assigns the ports, or throws a UserError. Call attach() before running the loop.
     TcpTransport(EventLoop& loop, TransportSettings const& settings, std::vector<BrokerPort> ports,
-                 ServerLog& log);
+                 BrokerTls const* tls, ServerLog& log);
     ~TcpTransport();
     TcpTransport(TcpTransport const&) = delete;
     TcpTransport& operator=(TcpTransport const&) = delete;

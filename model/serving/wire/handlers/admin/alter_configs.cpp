@@ -8,6 +8,7 @@
 #include "model/serving/wire/handlers/admin/broker_configs.h"
 #include "model/serving/wire/handlers/admin/config_changes.h"
 #include "model/serving/wire/handlers/admin/config_resources.h"
+#include "model/serving/wire/handlers/error_messages.h"
 
 namespace odradek::kafka::wire {
 
@@ -49,8 +50,13 @@ Problem prepare_config_change(Call const& call, std::int8_t type_id, std::string
     if (Problem problem = check_config_operations(change.configs); problem.error != Error::none)
         return problem;
     ConfigResourceType const type = config_resource_type(call, type_id);
-    if (type == ConfigResourceType::unknown)
+    if (type == ConfigResourceType::unknown ||
+        (type == ConfigResourceType::broker_logger && change.removes_others.value))
         return invalid_admin_request(fmt::format("Unknown resource type {}", int{type_id}));
+    if (Error const denial =
+            authorize_config_resource(call, AclOperation::alter_configs, type, name);
+        denial != Error::none)
+        return {denial, {}};
     if (type == ConfigResourceType::broker)
         return prepare_broker_change(call, name, change);
     if (type != ConfigResourceType::topic && type != ConfigResourceType::group)
@@ -63,6 +69,16 @@ Problem prepare_config_change(Call const& call, std::int8_t type_id, std::string
         return invalid_admin_request(fmt::format("Default {} resources are not allowed.", kind));
     change.resource = kind + " " + name;
     return type == ConfigResourceType::topic ? check_config_topic_name(name) : Problem{};
+}
+
+// The controller spells out a denial. The broker, which checks its own resources, does not.
+std::optional<std::string> config_change_message(Problem const& outcome, std::int8_t type)
+{
+    bool const is_denial = outcome.error == Error::topic_authorization_failed ||
+                           outcome.error == Error::group_authorization_failed ||
+                           (outcome.error == Error::cluster_authorization_failed &&
+                            ConfigResourceType{type} == ConfigResourceType::client_metrics);
+    return is_denial ? default_message(outcome.error) : specific_message(outcome);
 }
 
 template <class Response, class Request>
@@ -90,9 +106,10 @@ void alter_resource_configs(Call& call, Request const& request)
     auto const respond = [&request](Call& resumed, std::vector<Problem> const& outcomes) {
         Response response;
         for (std::size_t i = 0; i < outcomes.size(); ++i)
-            response.responses.push_back({outcomes[i].error, specific_message(outcomes[i]),
-                                          request.resources[i].resource_type,
-                                          request.resources[i].resource_name});
+            response.responses.push_back(
+                {outcomes[i].error,
+                 config_change_message(outcomes[i], request.resources[i].resource_type),
+                 request.resources[i].resource_type, request.resources[i].resource_name});
         resumed.respond(std::move(response));
     };
     forward_config_changes(call, std::move(changes), request.validate_only, respond);

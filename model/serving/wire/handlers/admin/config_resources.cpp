@@ -17,6 +17,15 @@ ConfigResourceType config_resource_type(Call const& call, std::int8_t id)
     return is_known ? type : unknown;
 }
 
+Error authorize_config_resource(Call const& call, AclOperation operation, ConfigResourceType type,
+                                std::string const& name)
+{
+    if (type == ConfigResourceType::topic)
+        return call.authorize_topic(operation, name);
+    return type == ConfigResourceType::group ? call.authorize(operation, AclResource::group, name)
+                                             : call.authorize_cluster(operation);
+}
+
 std::int8_t config_source_id(ConfigSource source)
 {
     constexpr std::array<std::int8_t, 6> ids{1, 8, 2, 3, 4, 5};

@@ -16,6 +16,8 @@ enum class ConfigResourceType : std::int8_t {
 };
 
 ConfigResourceType config_resource_type(Call const& call, std::int8_t id);
+Error authorize_config_resource(Call const& call, AclOperation operation, ConfigResourceType type,
+                                std::string const& name);
 std::int8_t config_source_id(ConfigSource source);
 // For loggers and client metrics.
 Problem unsimulated_resource_type(ConfigResourceType type);

@@ -11,6 +11,7 @@
 #include "model/kafka/controller/topics.h"
 #include "model/serving/wire/handlers/admin/config_resources.h"
 #include "model/serving/wire/handlers/admin/resource_limits.h"
+#include "model/serving/wire/handlers/security/error_responses.h"
 
 namespace odradek::kafka::wire {
 
@@ -60,6 +61,9 @@ Problem translate_creatable_topic(Call const& call, CreatableTopic const& topic,
     if (topic.name == metadata_topic_name)
         return invalid_admin_request(
             fmt::format("Creation of internal topic {} is prohibited.", topic.name));
+    if (!call.is_granted_on_cluster(AclOperation::create) &&
+        call.authorize_topic(AclOperation::create, topic.name) != Error::none)
+        return {Error::topic_authorization_failed, "Authorization failed."};
     if (is_internal_topic_name(topic.name) && !call.image().topic(topic.name))
         return fixed_internal_topic(topic.name);
     std::vector<std::string_view> nulls;
@@ -86,14 +90,6 @@ Problem translate_creatable_topic(Call const& call, CreatableTopic const& topic,
     return {};
 }
 
-void fail_topic_creation(Call& call, CreateTopicsRequest const& request, Problem const& problem)
-{
-    CreateTopicsResponse response;
-    for (CreatableTopic const& topic : request.topics)
-        response.topics.push_back({topic.name, {}, problem.error, specific_message(problem)});
-    call.respond(std::move(response));
-}
-
 // The continuation of CreateTopics. Its pointers refer to the decoded request.
 struct TopicCreations {
     bool validate_only{false};
@@ -116,6 +112,10 @@ struct TopicCreations {
                 result.topic_id = uuid_of(created.id);
             else if (!has_zookeeper_controller(call))
                 result.topic_id = draw_uuid_bits(call.env(), validated_topic_id_site);
+            if (!call.permits(AclOperation::describe_configs, AclResource::topic, result.name)) {
+                result.topic_config_error_code = Error::topic_authorization_failed;
+                continue;
+            }
             result.num_partitions = created.partitions;
             result.replication_factor = created.replication_factor;
             for (DescribedConfig const& config :
@@ -133,7 +133,7 @@ struct TopicCreations {
 void handle(Call& call, CreateTopicsRequest const& request)
 {
     if (expires_in_controller_queue(call, request.timeout_ms))
-        return fail_topic_creation(call, request, {Error::request_timed_out, {}});
+        return respond_with_error(call, Error::request_timed_out);
     Problem const duplicate = invalid_admin_request(has_zookeeper_controller(call)
                                                         ? "Found multiple entries for this topic."
                                                         : "Duplicate topic name.");
@@ -161,9 +161,8 @@ void handle(Call& call, CreateTopicsRequest const& request)
         creations.push_back(std::move(creation));
     }
     if (partitions > max_records_per_operation)
-        return fail_topic_creation(
-            call, request,
-            {Error::policy_violation, "Excessively large number of partitions per request."});
+        return respond_with_error(call, Error::policy_violation,
+                                  "Excessively large number of partitions per request.");
     call.forward_each(std::move(creations), std::move(pending));
 }
 
@@ -182,6 +181,8 @@ void handle(Call& call, CreatePartitionsRequest const& request)
             problem =
                 invalid_admin_request(has_zookeeper_controller(call) ? "Duplicate topic in request."
                                                                      : "Duplicate topic name.");
+        else if (call.authorize_topic(AclOperation::alter, topic->name) != Error::none)
+            problem.error = Error::topic_authorization_failed;
         else if (is_internal_topic_name(topic->name))
             problem = fixed_internal_topic(topic->name);
         else

@@ -15,8 +15,9 @@ using DeletableTopicResult = DeleteTopicsResponse::DeletableTopicResult;
 // deleted.
 class DeletionResolver {
 public:
-    DeletionResolver(DeleteTopicsRequest const& request, ControllerTopics const& topics)
-        : topics_(topics)
+    DeletionResolver(Call const& call, DeleteTopicsRequest const& request,
+                     ControllerTopics const& topics)
+        : call_(call), topics_(topics)
     {
         for (std::string const& name : request.topic_names)
             add(name, {});
@@ -49,6 +50,9 @@ private:
             auto const found = topics_.by_name.find(name);
             if (count > 1)
                 refuse(name, {}, "Duplicate topic name.");
+            else if (is_denied(AclOperation::describe, name) ||
+                     (found != topics_.by_name.end() && is_denied(AclOperation::remove, name)))
+                deny(name, {});
             else if (found == topics_.by_name.end())
                 results_.push_back({name, {}, unknown, default_message(unknown)});
             else if (Uuid const id = uuid_of(found->second.id); ids_.erase(id) != 0)
@@ -70,9 +74,25 @@ private:
                 refuse({}, id, "Duplicate topic id.");
             else if (!names.contains(id))
                 results_.push_back({{}, id, unknown, default_message(unknown)});
+            else if (is_denied(AclOperation::describe, names[id]))
+                deny({}, id);
+            else if (is_denied(AclOperation::remove, names[id]))
+                deny(names[id], id);
             else
                 results_.push_back({names[id], id});
         }
+    }
+
+    bool is_denied(AclOperation operation, std::string const& name) const
+    {
+        return !call_.is_granted_on_cluster(AclOperation::remove) &&
+               call_.authorize_topic(operation, name) != Error::none;
+    }
+
+    void deny(std::optional<std::string> const& name, Uuid id)
+    {
+        constexpr Error denial = Error::topic_authorization_failed;
+        results_.push_back({name, id, denial, default_message(denial)});
     }
 
     void refuse(std::optional<std::string> const& name, Uuid id, char const* message)
@@ -80,6 +100,7 @@ private:
         results_.push_back({name, id, Error::invalid_request, message});
     }
 
+    Call const& call_;
     ControllerTopics const& topics_;
     std::map<std::string, int> names_;  // The number of occurrences in the request.
     std::map<Uuid, int> ids_;
@@ -89,7 +110,7 @@ private:
 void delete_resolved_topics(Call& call, DeleteTopicsRequest const& request,
                             ControllerTopics const& topics)
 {
-    DeleteTopicsResponse response{0, DeletionResolver(request, topics).take_results()};
+    DeleteTopicsResponse response{0, DeletionResolver(call, request, topics).take_results()};
     AdminOptions const options = admin_options(false, request.timeout_ms);
     std::vector<kafka::DeleteTopicsRequest> deletions;
     for (DeletableTopicResult& result : response.responses) {

@@ -63,6 +63,10 @@ struct ConfigDescriber {
 private:
     Problem check(ConfigResourceType type, std::string const& name) const
     {
+        if (Error const denial =
+                authorize_config_resource(call, AclOperation::describe_configs, type, name);
+            denial != Error::none)
+            return {denial, default_message(denial)};
         if (described >= max_described_configs)
             return {
                 Error::policy_violation,

@@ -12,27 +12,13 @@ namespace odradek::kafka::wire {
 
 namespace {
 
-bool is_software_identifier(std::string_view text)
-{
-    auto const is_alphanumeric = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-    };
-    return !text.empty() && is_alphanumeric(text.front()) && is_alphanumeric(text.back()) &&
-           std::all_of(text.begin(), text.end(),
-                       [&](char c) { return is_alphanumeric(c) || c == '-' || c == '.'; });
-}
-
 Error check_api_versions_request(Call const& call, ApiVersionsRequest const& request)
 {
-    if (call.version() >= 3 && !(is_software_identifier(request.client_software_name) &&
-                                 is_software_identifier(request.client_software_version)))
+    if (!is_valid(request, call.version()))
         return Error::invalid_request;
-    // Since v5, a client can name the cluster and the broker that it expects: both or neither.
-    BrokerId const expected{request.node_id};
-    if (request.cluster_id.has_value() != (expected != no_broker))
-        return Error::invalid_request;
-    if (request.cluster_id &&
-        (*request.cluster_id != call.broker().config().cluster || expected != call.broker().id()))
+    if (request.cluster_id && !call.payload().admission.precedes_login &&
+        (*request.cluster_id != call.broker().config().cluster ||
+         BrokerId{request.node_id} != call.broker().id()))
         return Error::rebootstrap_required;
     return Error::none;
 }

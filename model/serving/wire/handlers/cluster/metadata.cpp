@@ -18,9 +18,6 @@ namespace odradek::kafka::wire {
 
 namespace {
 
-// Without an authorizer, all operations of a resource type are allowed. Bit n is AclOperation n.
-constexpr std::int32_t all_topic_operations = 0b0'1101'1111'1000;
-constexpr std::int32_t all_cluster_operations = 0b1'1111'1010'0000;
 // Per request. Clients repeat the request until all of their topics exist.
 constexpr std::int64_t max_auto_created_partitions = 1'000;
 // Automatic creation stops at this many partitions, as far as the broker knows them.
@@ -83,11 +80,12 @@ Result topic_metadata(std::string const& name, std::optional<TopicView> topic)
     return result;
 }
 
-std::set<std::string> all_topic_names_in(MetadataImage const& image)
+std::set<std::string> visible_topic_names(Call const& call)
 {
     std::set<std::string> names;
-    for (TopicView const& topic : image.topics())
-        names.insert(topic.name());
+    for (TopicView const& topic : call.image().topics())
+        if (call.permits(AclOperation::describe, AclResource::topic, topic.name()))
+            names.insert(topic.name());
     return names;
 }
 
@@ -135,8 +133,15 @@ select_metadata_topics(Call const& call,
         if (topic.topic_id != Uuid{})
             ids.insert(topic.topic_id);
     }
-    if (ids.empty() && !any_unnamed)
+    if (ids.empty() && !any_unnamed) {
+        std::erase_if(names, [&](std::string const& name) {
+            Error const denial = call.authorize_topic(AclOperation::describe, name);
+            if (denial != Error::none)
+                response.topics.push_back({denial, name});
+            return denial != Error::none;
+        });
         return names;
+    }
     names.clear();
     bool const supports_ids = call.version() >= 12;
     if (ids.empty() || !supports_ids) {
@@ -146,11 +151,15 @@ select_metadata_topics(Call const& call,
                 {response.error_code, topic.name.value_or(""), topic.topic_id});
         return names;
     }
-    for (Uuid const id : ids)
-        if (auto const topic = call.image().topic(call.topic_id(id).value_or(metadata_topic)))
-            names.insert(topic->name());
+    for (Uuid const id : ids) {
+        std::optional<std::string> const name = call.topic_name(id);
+        Error const error =
+            name ? call.authorize_topic(AclOperation::describe, *name) : Error::unknown_topic_id;
+        if (name && error == Error::none)
+            names.insert(*name);
         else
-            response.topics.push_back({Error::unknown_topic_id, std::nullopt, id});
+            response.topics.push_back({error, std::nullopt, id});
+    }
     return names;
 }
 
@@ -181,6 +190,11 @@ std::vector<std::string> select_auto_created_topics(Call& call, MetadataResponse
     std::optional<bool> has_room;
     std::int64_t const partitions = call.broker().config().broker->num_partitions;
     for (MetadataTopicResult& topic : response.topics) {
+        if ((topic.error_code == Error::unknown_topic_or_partition ||
+             topic.error_code == Error::invalid_topic_exception) &&
+            !call.is_granted_on_cluster(AclOperation::create) &&
+            call.authorize_topic(AclOperation::create, topic.name.value_or("")) != Error::none)
+            topic = {Error::topic_authorization_failed, topic.name, {}, topic.is_internal};
         // ControllerApis.createTopics refuses the name of the metadata log's directory.
         if (topic.error_code != Error::unknown_topic_or_partition ||
             topic.name == metadata_topic_name)
@@ -216,7 +230,7 @@ page_of_partitions(Call const& call, std::set<std::string> const& names,
         auto const topic = call.image().topic(*name);
         auto& result = response.topics.emplace_back(
             topic_metadata<Response::DescribeTopicPartitionsResponseTopic>(*name, topic));
-        result.topic_authorized_operations = all_topic_operations;
+        result.topic_authorized_operations = call.authorized_operations(AclResource::topic, *name);
         std::int32_t index = *name == cursor.topic_name ? cursor.partition_index : 0;
         for (; topic && index < topic->partition_count(); ++index, --limit) {
             if (limit == 0) {
@@ -241,14 +255,15 @@ void handle(Call& call, MetadataRequest const& request)
     MetadataResponse response;
     std::set<std::string> const names =
         !request.topics || (call.version() == 0 && request.topics->empty())
-            ? all_topic_names_in(call.image())
+            ? visible_topic_names(call)
             : select_metadata_topics(call, *request.topics, response);
     if (response.error_code != Error::none)
         return call.respond(std::move(response));
     for (std::string const& name : names) {
         auto& topic = response.topics.emplace_back(metadata_of_topic(call, name));
         if (request.include_topic_authorized_operations)
-            topic.topic_authorized_operations = all_topic_operations;
+            topic.topic_authorized_operations =
+                call.authorized_operations(AclResource::topic, name);
     }
     kafka::MetadataRequest creation;
     if (request.allow_auto_topic_creation &&
@@ -261,7 +276,8 @@ void handle(Call& call, MetadataRequest const& request)
     response.cluster_id = call.broker().config().cluster;
     response.controller_id = advertised_controller(call).value;
     if (request.include_cluster_authorized_operations)
-        response.cluster_authorized_operations = all_cluster_operations;
+        response.cluster_authorized_operations =
+            call.authorized_operations(AclResource::cluster, cluster_resource_name);
     // Also if there is nothing to create, so that the request counts against its quota.
     call.ask(std::move(creation),
              [ready = std::move(response)](Call& resumed, kafka::MetadataResponse const&) mutable {
@@ -294,7 +310,8 @@ void handle(Call& call, DescribeClusterRequest const& request)
             response.brokers.back().is_fenced = broker.fenced;
         }
     if (request.include_cluster_authorized_operations)
-        response.cluster_authorized_operations = all_cluster_operations;
+        response.cluster_authorized_operations =
+            call.authorized_operations(AclResource::cluster, cluster_resource_name);
     call.respond(std::move(response));
 }
 
@@ -302,8 +319,7 @@ void handle(Call& call, DescribeTopicPartitionsRequest const& request)
 {
     if (call.broker().config().zookeeper)
         return call.reject("DescribeTopicPartitions requires KRaft mode; use Metadata");
-    auto names =
-        request.topics.empty() ? all_topic_names_in(call.image()) : std::set<std::string>{};
+    auto names = request.topics.empty() ? visible_topic_names(call) : std::set<std::string>{};
     for (auto const& topic : request.topics)
         names.insert(topic.name);
     auto const cursor = request.cursor.value_or(DescribeTopicPartitionsRequest::Cursor{});
@@ -314,9 +330,19 @@ void handle(Call& call, DescribeTopicPartitionsRequest const& request)
             response.topics.push_back({Error::invalid_request, topic.name});
         return call.respond(std::move(response));
     }
-    call.respond(page_of_partitions(
+    std::vector<std::string> denied;
+    for (auto name = names.lower_bound(cursor.topic_name); name != names.end();)
+        if (request.topics.empty() ||
+            call.authorize_topic(AclOperation::describe, *name) == Error::none)
+            ++name;
+        else
+            denied.push_back(names.extract(name++).value());
+    DescribeTopicPartitionsResponse response = page_of_partitions(
         call, names, cursor,
-        std::clamp(request.response_partition_limit, 1, max_partitions_per_page)));
+        std::clamp(request.response_partition_limit, 1, max_partitions_per_page));
+    for (std::string const& name : denied)
+        response.topics.push_back({Error::topic_authorization_failed, name});
+    call.respond(std::move(response));
 }
 
 }  // namespace odradek::kafka::wire

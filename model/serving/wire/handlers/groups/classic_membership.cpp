@@ -101,6 +101,10 @@ void handle(Call& call, SyncGroupRequest const& request)
 {
     if (call.version() >= 5 && (!request.protocol_type || !request.protocol_name))
         return call.respond(SyncGroupResponse{.error_code = Error::inconsistent_group_protocol});
+    if (Error const denial =
+            call.authorize(AclOperation::read, AclResource::group, request.group_id);
+        denial != Error::none)
+        return call.respond(SyncGroupResponse{.error_code = denial});
     if (request.group_id.empty())
         return call.respond(SyncGroupResponse{.error_code = Error::invalid_group_id});
     kafka::SyncGroupRequest sync{.group = request.group_id,

@@ -71,6 +71,17 @@ void translate_owned_partitions(
     heartbeat.owned.emplace(owned.begin(), owned.end());
 }
 
+// Any member's heartbeat can make the coordinator resolve the group's expressions.
+bool has_regex_subscription(Call const& call, ConsumerGroupHeartbeatRequest const& request)
+{
+    auto const* const group =
+        dynamic_cast<ConsumerGroup const*>(groups::find_group(call, request.group_id));
+    return !request.subscribed_topic_regex.value_or("").empty() ||
+           (group != nullptr && std::ranges::any_of(group->members(), [](auto const& member) {
+                return !member.second.wants.topic_regex.empty();
+            }));
+}
+
 kafka::ConsumerGroupHeartbeatRequest
 translate_heartbeat(Call const& call, ConsumerGroupHeartbeatRequest const& request)
 {
@@ -89,6 +100,8 @@ translate_heartbeat(Call const& call, ConsumerGroupHeartbeatRequest const& reque
         changes.topics.emplace(sorted.begin(), sorted.end());
     }
     changes.topic_regex = request.subscribed_topic_regex;
+    if (!call.payload().authorizer.is_unrestricted() && has_regex_subscription(call, request))
+        changes.hidden_topics = call.denied_topics(AclOperation::describe);
     changes.assignor = request.server_assignor;
     if (request.topic_partitions)
         translate_owned_partitions(call.image(), *request.topic_partitions, heartbeat);

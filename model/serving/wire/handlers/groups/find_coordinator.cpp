@@ -5,6 +5,7 @@
 
 #include "model/serving/wire/broker/call.h"
 #include "model/serving/wire/handlers/error_messages.h"
+#include "model/serving/wire/handlers/security/error_responses.h"
 
 namespace odradek::kafka::wire {
 
@@ -52,6 +53,9 @@ void handle(Call& call, FindCoordinatorRequest const& request)
         absent.error = Error::coordinator_not_available;
         return respond_with_coordinators(call, request, std::vector(keys.size(), absent));
     }
+    if (request.key_type == share_coordinator_type && call.version() >= 6 &&
+        call.authorize_cluster(AclOperation::cluster_action) != Error::none)
+        return respond_with_error(call, Error::cluster_authorization_failed);
     // A share key has the form group:topic:partition.
     bool const has_share_keys = request.key_type == share_coordinator_type && call.version() >= 6 &&
                                 std::all_of(keys.begin(), keys.end(), [](std::string const& key) {
@@ -63,12 +67,25 @@ void handle(Call& call, FindCoordinatorRequest const& request)
         return respond_with_coordinators(call, request, std::vector(keys.size(), invalid));
     }
     std::vector<kafka::FindCoordinatorRequest> lookups;
-    lookups.reserve(keys.size());
-    for (std::string const& key : keys)
-        lookups.push_back({static_cast<CoordinatorType>(request.key_type), key});
-    call.ask_each(std::move(lookups), [&request](Call& resumed, auto const& results) {
-        respond_with_coordinators(resumed, request, results);
-    });
+    std::vector<kafka::FindCoordinatorResponse> outcomes(keys.size());
+    auto const type = static_cast<CoordinatorType>(request.key_type);
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        if (!has_share_keys)
+            outcomes[i].error = call.authorize(
+                AclOperation::describe,
+                type == CoordinatorType::group ? AclResource::group : AclResource::transactional_id,
+                keys[i]);
+        if (outcomes[i].error == Error::none)
+            lookups.push_back({type, keys[i]});
+    }
+    call.ask_each(std::move(lookups),
+                  [&request, outcomes](Call& resumed, auto const& results) mutable {
+                      auto next = results.begin();
+                      for (kafka::FindCoordinatorResponse& outcome : outcomes)
+                          if (outcome.error == Error::none)
+                              outcome = *next++;
+                      respond_with_coordinators(resumed, request, outcomes);
+                  });
 }
 
 }  // namespace odradek::kafka::wire

@@ -32,9 +32,12 @@ ListGroupsResponse list_groups_response(Call const& call, ListGroupsRequest cons
     std::set<std::string> types;
     for (std::string const& type : request.types_filter)
         types.insert(group_filter_key(type));
+    bool const sees_all = call.is_granted_on_cluster(AclOperation::describe);
     for (kafka::ListedGroup const& group : result.groups) {
         std::string const state(kafka::name_of(group.state));
         std::string const type = group.classic ? "classic" : group.protocol_type;
+        if (!sees_all && !call.permits(AclOperation::describe, AclResource::group, group.group))
+            continue;
         if ((states.empty() || states.contains(group_filter_key(state))) &&
             (types.empty() || types.contains(type)))
             response.groups.push_back({group.group, group.protocol_type, state, type});
@@ -97,16 +100,18 @@ describe_on_wire(Call const& call, kafka::ConsumerGroupDescribeResponse const& r
              .assignment = groups::named_assignment<WireAssignment>(call, member.assignment),
              .target_assignment = groups::named_assignment<WireAssignment>(call, member.target),
              .member_type = static_cast<std::int8_t>(member.classic ? 0 : 1)});
+    groups::hide_assigned_topics(call, group);
     return group;
 }
 
 // Appends the groups to `response`, and responds.
 template <class ModelRequest, class Request, class Response>
-void describe_each_group(Call& call, Request const& request, std::vector<std::string> const& ids,
+void describe_each_group(Call& call, Request const& request, std::vector<std::string> ids,
                          Response response)
 {
     if (groups::repeats_too_often(call, ids))
         return;
+    groups::remove_denied_groups(call, AclOperation::describe, ids, response.groups);
     std::vector<ModelRequest> lookups;
     lookups.reserve(ids.size());
     for (std::string const& id : ids)
@@ -116,7 +121,8 @@ void describe_each_group(Call& call, Request const& request, std::vector<std::st
             for (auto const& result : results) {
                 auto& group = response.groups.emplace_back(describe_on_wire(resumed, result));
                 if (request.include_authorized_operations && group.error_code == Error::none)
-                    group.authorized_operations = groups::authorized_operations(resumed);
+                    group.authorized_operations =
+                        resumed.authorized_operations(AclResource::group, group.group_id);
             }
             resumed.respond(std::move(response));
         });
@@ -144,7 +150,7 @@ void handle(Call& call, ConsumerGroupDescribeRequest const& request)
     for (std::string const& id : request.group_ids)
         if (!groups::serves_consumer_groups(call))
             response.groups.push_back({.error_code = Error::unsupported_version, .group_id = id});
-        else if (id.empty())
+        else if (id.empty() && call.permits(AclOperation::describe, AclResource::group, id))
             response.groups.push_back({.error_code = Error::invalid_group_id});
         else
             valid.push_back(id);
@@ -155,18 +161,22 @@ void handle(Call& call, ConsumerGroupDescribeRequest const& request)
 void handle(Call& call, DeleteGroupsRequest const& request)
 {
     DeleteGroupsResponse response;
-    std::vector<kafka::DeleteGroupsRequest> deletions;
+    std::vector<std::string> ids;
     std::set<std::string_view> seen;
     for (std::string const& id : request.groups_names)
-        if (seen.insert(id).second) {
-            deletions.push_back({id});
-            response.results.push_back({id});
-        }
-    call.ask_each(std::move(deletions), [response](Call& resumed, auto const& results) mutable {
-        for (std::size_t i = 0; i < results.size(); ++i)
-            response.results[i].error_code = results[i].error;
-        resumed.respond(std::move(response));
-    });
+        if (seen.insert(id).second)
+            ids.push_back(id);
+    groups::remove_denied_groups(call, AclOperation::remove, ids, response.results);
+    std::vector<kafka::DeleteGroupsRequest> deletions;
+    deletions.reserve(ids.size());
+    for (std::string const& id : ids)
+        deletions.push_back({id});
+    call.ask_each(std::move(deletions),
+                  [response, ids](Call& resumed, auto const& results) mutable {
+                      for (std::size_t i = 0; i < results.size(); ++i)
+                          response.results.push_back({ids[i], results[i].error});
+                      resumed.respond(std::move(response));
+                  });
 }
 
 }  // namespace odradek::kafka::wire

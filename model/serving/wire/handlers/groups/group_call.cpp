@@ -20,15 +20,6 @@ bool serves_consumer_groups(Call const& call)
            has_consumer_protocol(call.release(), broker_config(call), call.image());
 }
 
-// Without an authorizer, all operations are allowed. Each bit is an AclOperation.
-std::int32_t authorized_operations(Call const& call)
-{
-    constexpr std::int32_t read_delete_describe = 1 << 3 | 1 << 6 | 1 << 8;
-    constexpr std::int32_t describe_and_alter_configs = 1 << 10 | 1 << 11;
-    return read_delete_describe |
-           (call.release() >= KafkaVersion{4, 0} ? describe_and_alter_configs : 0);
-}
-
 bool serves_share_groups(Call const& call)
 {
     return has_share_groups(call.release(), broker_config(call), call.image());

@@ -25,7 +25,20 @@ bool serves_share_groups(Call const& call);
 bool is_share_member_id(Call const& call, std::string const& id);
 // Unlike Kafka, offsets in share requests have a limit, so that sums of them cannot overflow.
 inline constexpr std::int64_t max_share_offset = std::int64_t{1} << 61;
-std::int32_t authorized_operations(Call const& call);
+// Adds a result with the denial to `results` for each group that it removes from `ids`.
+template <class Result>
+void remove_denied_groups(Call const& call, AclOperation operation, std::vector<std::string>& ids,
+                          std::vector<Result>& results)
+{
+    std::erase_if(ids, [&](std::string const& id) {
+        Error const denial = call.authorize(operation, AclResource::group, id);
+        if (denial == Error::none)
+            return false;
+        results.emplace_back().group_id = id;
+        results.back().error_code = denial;
+        return true;
+    });
+}
 // Null if this broker's coordinator does not have the group.
 Group const* find_group(Call const& call, std::string const& id);
 // Kafka's message for GROUP_ID_NOT_FOUND. `type` is the type that the request needs.
@@ -85,6 +98,26 @@ WireAssignment named_assignment(Call const& call, std::vector<TopicPartition> co
     std::erase_if(assignment.topic_partitions,
                   [](auto const& topic) { return topic.topic_name.empty(); });
     return assignment;
+}
+
+// Replaces the description of a group that has a topic which the client may not describe.
+template <class DescribedGroup>
+void hide_assigned_topics(Call const& call, DescribedGroup& group)
+{
+    auto const is_visible = [&](auto const& assignment) {
+        return std::ranges::all_of(assignment.topic_partitions, [&](auto const& topic) {
+            return call.authorize_topic(AclOperation::describe, topic.topic_name) == Error::none;
+        });
+    };
+    if (!std::ranges::all_of(group.members, [&](auto const& member) {
+            if constexpr (requires { member.target_assignment; })
+                if (!is_visible(member.target_assignment))
+                    return false;
+            return is_visible(member.assignment);
+        }))
+        group = {Error::topic_authorization_failed,
+                 "The group has described topic(s) that the client is not authorized to describe.",
+                 group.group_id};
 }
 
 }  // namespace odradek::kafka::wire::groups

@@ -18,13 +18,24 @@ public:
     using Requested = OffsetFetchRequest::OffsetFetchRequestGroup;
     using Fetched = OffsetFetchResponse::OffsetFetchResponseGroup;
 
-    GroupOffsetFetch(Call const& call, Requested group) : group_(std::move(group))
+    GroupOffsetFetch(Call const& call, Requested group)
+        : group_(std::move(group)),
+          denial_(call.authorize(AclOperation::describe, AclResource::group, group_.group_id))
     {
-        if (group_.topics)
-            for (auto const& topic : *group_.topics)
-                ids_.push_back(call.version() >= 10 ? call.topic_id(topic.topic_id)
-                                                    : call.topic_id(topic.name));
+        if (!group_.topics)
+            return;
+        bool const by_id = call.version() >= 10;
+        for (auto const& topic : *group_.topics) {
+            auto const name = by_id ? call.topic_name(topic.topic_id) : topic.name;
+            errors_.push_back(denial_ != Error::none ? denial_
+                              : name ? call.authorize_topic(AclOperation::describe, *name)
+                                     : Error::unknown_topic_id);
+            ids_.push_back(name && errors_.back() == Error::none ? call.topic_id(*name)
+                                                                 : std::nullopt);
+        }
     }
+
+    Error denial() const { return denial_; }
 
     kafka::OffsetFetchRequest model_request(MetadataImage const& image) const
     {
@@ -50,8 +61,7 @@ public:
             fetched.error_code = Error::unknown_server_error;
         // Before version 2, only partitions have an error code.
         if (result.error == Error::none || call.version() < 2)
-            fetched.topics =
-                group_.topics ? requested_topics(call, result) : all_topics(call, result);
+            fetched.topics = group_.topics ? requested_topics(result) : all_topics(call, result);
         return fetched;
     }
 
@@ -68,7 +78,8 @@ private:
     {
         Topics topics;
         for (FetchedOffset const& one : result.partitions)
-            if (auto const topic = call.image().topic(one.partition.topic)) {
+            if (auto const topic = call.image().topic(one.partition.topic);
+                topic && call.permits(AclOperation::describe, AclResource::topic, topic->name())) {
                 if (topics.empty() || topics.back().name != topic->name())
                     topics.push_back({topic->name(), uuid_of(topic->id())});
                 topics.back().partitions.push_back(on_wire(one));
@@ -76,30 +87,32 @@ private:
         return topics;
     }
 
-    Topics requested_topics(Call const& call, kafka::OffsetFetchResponse const& result) const
+    Topics requested_topics(kafka::OffsetFetchResponse const& result) const
     {
         std::map<TopicPartition, FetchedOffset const*> offsets;
         for (FetchedOffset const& one : result.partitions)
             offsets[one.partition] = &one;
         Topics topics;
-        Topics unknown_ids;
+        Topics failed;
         for (std::size_t i = 0; i < ids_.size(); ++i) {
             auto const& requested = (*group_.topics)[i];
-            bool const unknown_id = call.version() >= 10 && !ids_[i];
-            Topics& list = unknown_id ? unknown_ids : topics;
+            bool const has_failed = errors_[i] != Error::none;
+            Topics& list = has_failed ? failed : topics;
             list.push_back({requested.name, requested.topic_id});
             for (std::int32_t const index : requested.partition_indexes)
                 if (ids_[i] && offsets.contains({*ids_[i], index}))
                     list.back().partitions.push_back(on_wire(*offsets.at({*ids_[i], index})));
                 else
                     list.back().partitions.push_back(
-                        {index, -1, -1, "", unknown_id ? Error::unknown_topic_id : result.error});
+                        {index, -1, -1, "", has_failed ? errors_[i] : result.error});
         }
-        topics.insert(topics.end(), unknown_ids.begin(), unknown_ids.end());
+        topics.insert(topics.end(), failed.begin(), failed.end());
         return topics;
     }
 
     Requested group_;
+    Error denial_;
+    std::vector<Error> errors_;  // These two have an element for each requested topic.
     std::vector<std::optional<TopicId>> ids_;
 };
 
@@ -121,8 +134,11 @@ void respond_with_group_offsets(Call& call, std::vector<GroupOffsetFetch> const&
                                 std::vector<kafka::OffsetFetchResponse> const& results)
 {
     OffsetFetchResponse response;
-    for (std::size_t i = 0; i < fetches.size(); ++i)
-        response.groups.push_back(fetches[i].response(call, results[i]));
+    auto next = results.begin();
+    for (GroupOffsetFetch const& fetch : fetches)
+        response.groups.push_back(fetch.response(
+            call, fetch.denial() == Error::none ? *next++
+                                                : kafka::OffsetFetchResponse{fetch.denial(), {}}));
     if (call.version() < 8) {
         response.error_code = response.groups.front().error_code;
         for (auto const& topic : response.groups.front().topics) {
@@ -146,7 +162,9 @@ void handle(Call& call, OffsetFetchRequest const& request)
     std::vector<std::string> group_ids;
     for (GroupOffsetFetch::Requested& group : offset_fetch_groups(call, request)) {
         group_ids.push_back(group.group_id);
-        lookups.push_back(fetches.emplace_back(call, std::move(group)).model_request(call.image()));
+        if (fetches.emplace_back(call, std::move(group)).denial() != Error::none)
+            continue;
+        lookups.push_back(fetches.back().model_request(call.image()));
         lookups.back().require_stable = request.require_stable;
         if (groups::repeats_too_often(call, lookups.back().partitions))
             return;

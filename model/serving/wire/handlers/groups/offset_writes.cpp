@@ -12,8 +12,8 @@ namespace {
 
 enum class OffsetTopicKey : std::uint8_t { name, id };
 
-// Separates the unknown partitions of a request from those that go to the coordinator, and merges
-// the errors of both in Kafka's order: unknown partitions first.
+// Separates the unknown and denied partitions of a request from those that go to the coordinator,
+// and merges the errors of both in Kafka's order: unknown partitions first.
 template <class Response>
 class OffsetResponseBuilder {
 public:
@@ -27,9 +27,12 @@ public:
             if constexpr (has_ids)
                 known.topic_id = topic.topic_id;
             Topic unknown = known;
-            auto const id = by_id ? call.topic_id(uuid_in(known)) : call.topic_id(topic.name);
-            Error const error =
-                by_id && !id ? Error::unknown_topic_id : Error::unknown_topic_or_partition;
+            auto const name = by_id ? call.topic_name(uuid_in(known)) : topic.name;
+            Error error =
+                name ? call.authorize_topic(AclOperation::read, *name) : Error::unknown_topic_id;
+            auto const id = name && error == Error::none ? call.topic_id(*name) : std::nullopt;
+            if (error == Error::none)
+                error = Error::unknown_topic_or_partition;
             for (auto const& partition : topic.partitions) {
                 std::int32_t const index = partition.partition_index;
                 if (id && call.image().partition({*id, index}) != nullptr) {

@@ -60,6 +60,7 @@ void describe_share_group(Call const& call, ShareGroupAdminResponse const& resul
                                  member.member_epoch, member.client_id, member.host, member.topics,
                                  groups::named_assignment<ShareGroupDescribeResponse::Assignment>(
                                      call, member.assignment)});
+    groups::hide_assigned_topics(call, group);
 }
 
 }  // namespace
@@ -99,19 +100,24 @@ void handle(Call& call, ShareGroupDescribeRequest const& request)
     if (groups::repeats_too_often(call, request.group_ids))
         return;
     std::vector<ShareGroupAdminRequest> lookups;
-    for (std::string const& id : request.group_ids)
+    ShareGroupDescribeResponse response;
+    std::vector<std::string> ids = request.group_ids;
+    groups::remove_denied_groups(call, AclOperation::describe, ids, response.groups);
+    lookups.reserve(ids.size());
+    for (std::string const& id : ids)
         lookups.push_back({ShareAdminOperation::describe, id});
-    call.ask_each(std::move(lookups), [&request](Call& resumed, auto const& results) {
-        ShareGroupDescribeResponse response;
-        for (std::size_t i = 0; i < results.size(); ++i) {
-            auto& group = response.groups.emplace_back();
-            group.group_id = request.group_ids[i];
-            describe_share_group(resumed, results[i], group);
-            if (request.include_authorized_operations && group.error_code == Error::none)
-                group.authorized_operations = groups::authorized_operations(resumed);
-        }
-        resumed.respond(std::move(response));
-    });
+    call.ask_each(
+        std::move(lookups), [&request, ids, response](Call& resumed, auto const& results) mutable {
+            for (std::size_t i = 0; i < results.size(); ++i) {
+                auto& group = response.groups.emplace_back();
+                group.group_id = ids[i];
+                describe_share_group(resumed, results[i], group);
+                if (request.include_authorized_operations && group.error_code == Error::none)
+                    group.authorized_operations =
+                        resumed.authorized_operations(AclResource::group, group.group_id);
+            }
+            resumed.respond(std::move(response));
+        });
 }
 
 }  // namespace odradek::kafka::wire

@@ -45,15 +45,39 @@ Response share_offsets_response(Call const& call, std::string const& group, Erro
     return response;
 }
 
+// They precede the denied topics, which `group` already has.
+void add_described_share_offsets(
+    Call const& call, ShareGroupAdminResponse const& result,
+    DescribeShareGroupOffsetsResponse::DescribeShareGroupOffsetsResponseGroup& group)
+{
+    auto const denied = std::exchange(group.topics, {});
+    set_share_offsets_error(group, result.error);
+    for (ShareGroupOffset const& row : result.offsets) {
+        if (!call.permits(AclOperation::describe, AclResource::topic, row.topic))
+            continue;
+        auto& partitions = share_offsets_topic(call, group.topics, row.topic).partitions;
+        partitions.push_back({row.partition, row.start.value, row.leader_epoch.value, row.lag});
+        set_share_offsets_error(partitions.back(), row.error);
+    }
+    group.topics.insert(group.topics.end(), denied.begin(), denied.end());
+}
+
 }  // namespace
 
 void handle(Call& call, DescribeShareGroupOffsetsRequest const& request)
 {
+    DescribeShareGroupOffsetsResponse response;
     std::vector<ShareGroupAdminRequest> lookups;
     std::vector<std::string_view> ids;
     std::size_t count = 0;
     for (auto const& group : request.groups) {
         ids.emplace_back(group.group_id);
+        auto& result = response.groups.emplace_back();
+        result.group_id = group.group_id;
+        result.error_code =
+            call.authorize(AclOperation::describe, AclResource::group, group.group_id);
+        if (result.error_code != Error::none)
+            continue;
         lookups.push_back(
             {ShareAdminOperation::describe_offsets, group.group_id, {}, !group.topics});
         if (!group.topics)
@@ -62,25 +86,24 @@ void handle(Call& call, DescribeShareGroupOffsetsRequest const& request)
             if (names_too_many_share_offsets(call, count += topic.partitions.size(),
                                              topic.topic_name))
                 return;
+            Error const denial = call.authorize_topic(AclOperation::describe, topic.topic_name);
+            if (denial != Error::none)
+                result.topics.push_back({topic.topic_name});
             for (std::int32_t const index : topic.partitions)
-                lookups.back().offsets.push_back({topic.topic_name, index});
+                if (denial == Error::none)
+                    lookups.back().offsets.push_back({topic.topic_name, index});
+                else
+                    result.topics.back().partitions.push_back(
+                        {index, -1, 0, -1, denial, default_message(denial)});
         }
     }
     if (groups::repeats_too_often(call, ids))
         return;
-    call.ask_each(std::move(lookups), [&request](Call& resumed, auto const& results) {
-        DescribeShareGroupOffsetsResponse response;
-        for (std::size_t i = 0; i < results.size(); ++i) {
-            auto& group = response.groups.emplace_back();
-            group.group_id = request.groups[i].group_id;
-            set_share_offsets_error(group, results[i].error);
-            for (ShareGroupOffset const& row : results[i].offsets) {
-                auto& partitions = share_offsets_topic(resumed, group.topics, row.topic).partitions;
-                partitions.push_back(
-                    {row.partition, row.start.value, row.leader_epoch.value, row.lag});
-                set_share_offsets_error(partitions.back(), row.error);
-            }
-        }
+    call.ask_each(std::move(lookups), [response](Call& resumed, auto const& results) mutable {
+        auto next = results.begin();
+        for (auto& group : response.groups)
+            if (group.error_code == Error::none)
+                add_described_share_offsets(resumed, *next++, group);
         resumed.respond(std::move(response));
     });
 }
@@ -88,21 +111,26 @@ void handle(Call& call, DescribeShareGroupOffsetsRequest const& request)
 void handle(Call& call, AlterShareGroupOffsetsRequest const& request)
 {
     ShareGroupAdminRequest change{ShareAdminOperation::alter_offsets, request.group_id};
+    std::vector<ShareGroupOffset> denied;
     for (auto const& topic : request.topics) {
-        if (names_too_many_share_offsets(call, change.offsets.size() + topic.partitions.size(),
-                                         topic.topic_name))
+        if (names_too_many_share_offsets(
+                call, change.offsets.size() + denied.size() + topic.partitions.size(),
+                topic.topic_name))
             return;
         for (auto const& one : topic.partitions) {
             if (one.start_offset < -1 || one.start_offset > groups::max_share_offset)
                 return call.reject(fmt::format("the start offset {} is not simulated; use -1 to {}",
                                                one.start_offset, groups::max_share_offset));
-            change.offsets.push_back(
-                {topic.topic_name, one.partition_index, Offset{one.start_offset}});
+            ShareGroupOffset row{topic.topic_name, one.partition_index, Offset{one.start_offset}};
+            row.error = call.authorize_topic(AclOperation::read, row.topic);
+            (row.error == Error::none ? change.offsets : denied).push_back(std::move(row));
         }
     }
-    call.ask(std::move(change), [&request](Call& resumed, ShareGroupAdminResponse const& result) {
+    call.ask(std::move(change), [&request, denied](Call& resumed, ShareGroupAdminResponse result) {
         auto response = share_offsets_response<AlterShareGroupOffsetsResponse>(
             resumed, request.group_id, result.error);
+        if (result.error == Error::none)
+            result.offsets.insert(result.offsets.begin(), denied.begin(), denied.end());
         for (ShareGroupOffset const& row : result.offsets) {
             auto& partitions =
                 share_offsets_topic(resumed, response.responses, row.topic).partitions;
@@ -116,25 +144,33 @@ void handle(Call& call, AlterShareGroupOffsetsRequest const& request)
 void handle(Call& call, DeleteShareGroupOffsetsRequest const& request)
 {
     ShareGroupAdminRequest deletion{ShareAdminOperation::delete_offsets, request.group_id};
+    DeleteShareGroupOffsetsResponse denied;
     std::vector<std::string_view> names;
     for (auto const& topic : request.topics) {
         names.emplace_back(topic.topic_name);
-        deletion.offsets.push_back({topic.topic_name});
+        if (Error const denial = call.authorize_topic(AclOperation::read, topic.topic_name);
+            denial != Error::none)
+            denied.responses.push_back({topic.topic_name, {}, denial, default_message(denial)});
+        else
+            deletion.offsets.push_back({topic.topic_name});
     }
     if (groups::repeats_too_often(call, names))
         return;
-    call.ask(std::move(deletion), [&request](Call& resumed, ShareGroupAdminResponse const& result) {
-        auto response = share_offsets_response<DeleteShareGroupOffsetsResponse>(
-            resumed, request.group_id, result.error);
-        for (ShareGroupOffset const& row : result.offsets) {
-            auto& topic = share_offsets_topic(resumed, response.responses, row.topic);
-            set_share_offsets_error(topic, row.error);
-            if (row.error == Error::unknown_topic_or_partition &&
-                std::exchange(topic.topic_id, {}) != Uuid{})
-                topic.error_message = "There is no offset information to delete.";
-        }
-        resumed.respond(std::move(response));
-    });
+    call.ask(std::move(deletion),
+             [&request, denied](Call& resumed, ShareGroupAdminResponse const& result) {
+                 auto response = share_offsets_response<DeleteShareGroupOffsetsResponse>(
+                     resumed, request.group_id, result.error);
+                 if (result.error == Error::none)
+                     response.responses = denied.responses;
+                 for (ShareGroupOffset const& row : result.offsets) {
+                     auto& topic = share_offsets_topic(resumed, response.responses, row.topic);
+                     set_share_offsets_error(topic, row.error);
+                     if (row.error == Error::unknown_topic_or_partition &&
+                         std::exchange(topic.topic_id, {}) != Uuid{})
+                         topic.error_message = "There is no offset information to delete.";
+                 }
+                 resumed.respond(std::move(response));
+             });
 }
 
 }  // namespace odradek::kafka::wire

@@ -24,6 +24,8 @@ describe_partition_producers(Call const& call, std::string const& topic, std::in
 {
     if (std::string const problem = topic_name_problem(topic); !problem.empty())
         return {index, Error::invalid_topic_exception, "Topic name is invalid: " + problem};
+    if (Error const denial = call.authorize_topic(AclOperation::read, topic); denial != Error::none)
+        return {index, denial, default_message(denial)};
     auto const id = call.topic_id(topic);
     LocalReplica const local = find_local_replica(call, id, index);
     DescribeProducersResponse::PartitionResponse result{index, local.error};

@@ -10,6 +10,7 @@
 #include "model/serving/wire/handlers/cluster/broker_endpoints.h"
 #include "model/serving/wire/handlers/records/fetch_translation.h"
 #include "model/serving/wire/handlers/records/local_replica.h"
+#include "model/serving/wire/handlers/security/error_responses.h"
 
 namespace odradek::kafka::wire {
 
@@ -144,7 +145,10 @@ void FetchResponder::add_unknown_partitions(Call const& call, FetchResponse& res
 {
     for (auto const& [key, unknown] : topics->unknown) {
         FetchResult result = failed_fetch(0, Error::unknown_topic_or_partition);
-        if (topics->uses_topic_ids && unknown.name.empty()) {
+        if (auto const name = topics->uses_topic_ids ? call.topic_name(key.first) : key.second;
+            name && call.authorize_topic(AclOperation::read, *name) != Error::none) {
+            result.error_code = Error::topic_authorization_failed;
+        } else if (topics->uses_topic_ids && unknown.name.empty()) {
             result.error_code = Error::unknown_topic_id;
         } else if (topics->uses_topic_ids &&
                    call.topic_id(unknown.name) != call.topic_id(key.first)) {
@@ -178,15 +182,13 @@ void FetchResponder::operator()(Call& call, kafka::FetchResponse const& read) co
     call.respond(std::move(response));
 }
 
-void fail_whole_fetch(Call& call, FetchRequest const& request, Error error)
+void deny_follower_fetch(Call& call, FetchRequest const& request)
 {
-    FetchResponse response{.error_code = error, .session_id = request.session_id};
-    if (call.version() < fetch_with_topic_ids)
-        for (auto const& topic : request.topics) {
-            std::vector<FetchResult>& results = fetch_results_of(response, {{}, topic.topic});
-            for (auto const& partition : topic.partitions)
-                results.push_back(failed_fetch(partition.partition, error));
-        }
+    FetchResponse response;
+    for (auto const& topic : request.topics)
+        for (auto const& partition : topic.partitions)
+            fetch_results_of(response, {topic.topic_id, topic.topic})
+                .push_back(failed_fetch(partition.partition, Error::topic_authorization_failed));
     call.respond(std::move(response));
 }
 
@@ -196,11 +198,14 @@ void handle(Call& call, FetchRequest const& request)
 {
     // Unlike Kafka without ACLs, where any client can pose as a follower.
     for (std::int32_t const replica : {request.replica_id, request.replica_state.replica_id})
-        if (replica >= 0 || replica == future_local_replica_id)
+        if (replica >= 0 || replica == future_local_replica_id) {
+            if (call.authorize_cluster(AclOperation::cluster_action) != Error::none)
+                return deny_follower_fetch(call, request);
             return call.reject(fmt::format(
                 "Fetch has the replica ID {}, which only a broker may use; set it to -1", replica));
+        }
     if (!is_isolation_level(request.isolation_level))
-        return fail_whole_fetch(call, request, Error::unknown_server_error);
+        return respond_with_error(call, Error::unknown_server_error);
     TranslatedFetch fetch = translate_fetch(call, request);
     std::size_t unknown = 0;
     for (auto const& [key, topic] : fetch.topics->unknown)

@@ -27,6 +27,7 @@ public:
 
 private:
     std::optional<TopicView> find_topic(FetchTopicKey const& key) const;
+    std::optional<TopicView> find_readable_topic(TopicId id) const;
     bool add_if_known(TopicView topic, FetchPartition wanted);
     void remove_deleted_topics(FetchSession const& session);
     void add_created_partitions();
@@ -40,7 +41,16 @@ private:
 std::optional<TopicView> FetchTranslator::find_topic(FetchTopicKey const& key) const
 {
     auto const id = key.second.empty() ? call_.topic_id(key.first) : call_.topic_id(key.second);
-    return id ? call_.image().topic(*id) : std::nullopt;
+    return id ? find_readable_topic(*id) : std::nullopt;
+}
+
+// A denied topic stays in the session like an unknown one, because an ACL may be added later.
+std::optional<TopicView> FetchTranslator::find_readable_topic(TopicId id) const
+{
+    auto const topic = call_.image().topic(id);
+    return topic && call_.authorize_topic(AclOperation::read, topic->name()) == Error::none
+               ? topic
+               : std::nullopt;
 }
 
 // A repeated partition replaces the earlier one and keeps its position.
@@ -69,13 +79,13 @@ void FetchTranslator::resume(FetchSession const& session)
 
 void FetchTranslator::remove_deleted_topics(FetchSession const& session)
 {
-    auto const is_deleted = [&](auto const& named) { return !call_.image().topic(named.first); };
+    auto const is_deleted = [&](auto const& named) { return !find_readable_topic(named.first); };
     if (std::none_of(topics_->names.begin(), topics_->names.end(), is_deleted))
         return;
     FetchTopics& topics = sim::own(topics_);
     for (SessionPartition const& part : session.parts) {
         TopicPartition const id = part.asked.partition;
-        if (!part.in_use || call_.image().topic(id.topic))
+        if (!part.in_use || find_readable_topic(id.topic))
             continue;
         fetch_.forgotten.push_back(id);
         FetchTopics::Unknown& unknown = topics.unknown[topics.key_of(id.topic)];

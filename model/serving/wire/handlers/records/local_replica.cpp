@@ -20,6 +20,14 @@ LocalReplica find_local_replica(Call const& call, std::optional<TopicId> topic, 
             hosted.is_offline(id) ? Error::kafka_storage_error : Error::not_leader_or_follower};
 }
 
+LocalReplica find_local_replica(Call const& call, AclOperation operation, std::string const& topic,
+                                std::int32_t index)
+{
+    if (Error const denial = call.authorize_topic(operation, topic); denial != Error::none)
+        return {{}, nullptr, denial};
+    return find_local_replica(call, call.topic_id(topic), index);
+}
+
 LeaderHint current_leader_of(Call const& call, TopicPartition partition)
 {
     if (Partition const* const replica = call.broker().replicas().partition(partition))

@@ -88,10 +88,10 @@ void list_segment_offsets(Call& call, ListOffsetsRequest const& request)
     ListOffsetsResponse response;
     for (auto const& [name, partitions] :
          entries_by_partition<ListOffsetsRequest::ListOffsetsPartition>(request)) {
-        auto const topic = call.topic_id(name);
         response.topics.push_back({name, {}});
         for (auto const& [index, entries] : partitions) {
-            LocalReplica const local = find_local_replica(call, topic, index);
+            LocalReplica const local =
+                find_local_replica(call, AclOperation::describe, name, index);
             auto& result = response.topics.back().partitions.emplace_back();
             result.partition_index = index;
             if (!is_listable_timestamp(entries.back().timestamp, 0)) {
@@ -122,16 +122,16 @@ void handle(Call& call, ListOffsetsRequest const& request)
     ListOffsetsResponse response;
     for (auto const& [name, partitions] :
          entries_by_partition<ListOffsetsRequest::ListOffsetsPartition>(request)) {
-        auto const topic = call.topic_id(name);
         response.topics.push_back({name, {}});
         for (auto const& [index, entries] : partitions) {
             auto const& wanted = entries.front();
-            LocalReplica local = find_local_replica(call, topic, index);
+            LocalReplica local = find_local_replica(call, AclOperation::describe, name, index);
+            bool const is_allowed = local.error != Error::topic_authorization_failed;
             if (!is_isolation_level(request.isolation_level))
                 local.error = Error::unknown_server_error;
-            else if (entries.size() > 1)
+            else if (is_allowed && entries.size() > 1)
                 local.error = Error::invalid_request;
-            else if (!is_listable_timestamp(wanted.timestamp, call.version()))
+            else if (is_allowed && !is_listable_timestamp(wanted.timestamp, call.version()))
                 local.error = Error::unsupported_version;
             response.topics.back().partitions.push_back({index, local.error});
             if (local.error == Error::none)
@@ -154,11 +154,14 @@ void handle(Call& call, OffsetForLeaderEpochRequest const& request)
 {
     OffsetsForLeaderEpochRequest epochs;
     OffsetForLeaderEpochResponse response;
+    bool const is_broker = call.is_granted_on_cluster(AclOperation::cluster_action);
     for (auto const& topic : request.topics) {
-        auto const id = call.topic_id(topic.topic);
         response.topics.push_back({topic.topic, {}});
         for (auto const& wanted : topic.partitions) {
-            LocalReplica const local = find_local_replica(call, id, wanted.partition);
+            LocalReplica const local =
+                is_broker ? find_local_replica(call, call.topic_id(topic.topic), wanted.partition)
+                          : find_local_replica(call, AclOperation::describe, topic.topic,
+                                               wanted.partition);
             response.topics.back().partitions.push_back({local.error, wanted.partition});
             if (local.error == Error::none)
                 epochs.partitions.push_back(
@@ -178,11 +181,11 @@ void handle(Call& call, DeleteRecordsRequest const& request)
     DeleteRecordsResponse response;
     for (auto const& [name, partitions] :
          entries_by_partition<DeleteRecordsRequest::DeleteRecordsPartition>(request)) {
-        auto const topic = call.topic_id(name);
         response.topics.push_back({name, {}});
         for (auto const& [index, entries] : partitions) {
-            LocalReplica local = find_local_replica(call, topic, index);
-            if (local.error != Error::unknown_topic_or_partition && is_internal_topic_name(name))
+            LocalReplica local = find_local_replica(call, AclOperation::remove, name, index);
+            if (local.error != Error::unknown_topic_or_partition &&
+                local.error != Error::topic_authorization_failed && is_internal_topic_name(name))
                 local.error = Error::invalid_topic_exception;
             response.topics.back().partitions.push_back({index, no_offset.value, local.error});
             if (local.error == Error::none)

@@ -124,6 +124,15 @@ Error check_produce_entry(Call& call, std::optional<TopicId> topic, ProduceEntry
     return Error::policy_violation;
 }
 
+// An unknown topic ID has no name to authorize.
+Error authorize_produce(Call const& call, std::optional<TopicId> topic, std::string_view name)
+{
+    if (call.version() < produce_with_topic_ids)
+        return call.authorize_topic(AclOperation::write, name);
+    auto const view = call.image().topic(topic.value_or(metadata_topic));
+    return view ? call.authorize_topic(AclOperation::write, view->name()) : Error::none;
+}
+
 // Sets the transaction of `append`, or returns an error for the whole request.
 ProduceResult set_produce_transaction(Call const& call, ProduceRequest const& request,
                                       kafka::ProduceRequest& append)
@@ -134,7 +143,9 @@ ProduceResult set_produce_transaction(Call const& call, ProduceRequest const& re
             producers.emplace(records.batch->producer_id, records.batch->producer_epoch);
     if (producers.empty())
         return {};
-    if (!request.transactional_id)
+    if (!request.transactional_id ||
+        call.authorize(AclOperation::write, AclResource::transactional_id,
+                       *request.transactional_id) != Error::none)
         return {.error_code = Error::transactional_id_authorization_failed};
     if (request.transactional_id->empty())
         return {.error_code = Error::invalid_request};
@@ -237,11 +248,13 @@ void handle(Call& call, ProduceRequest const& request)
         auto const topic = call.version() >= produce_with_topic_ids
                                ? call.topic_id(key.first)
                                : call.topic_id(std::string(key.second));
+        Error const error = whole.error_code != Error::none
+                                ? whole.error_code
+                                : authorize_produce(call, topic, key.second);
         for (auto& [index, entry] : partitions) {
             entry.result.error_message = whole.error_message;
-            entry.result.error_code = whole.error_code != Error::none
-                                          ? whole.error_code
-                                          : check_produce_entry(call, topic, entry);
+            entry.result.error_code =
+                error != Error::none ? error : check_produce_entry(call, topic, entry);
             if (entry.result.error_code == Error::none)
                 append.partitions.push_back({entry.partition, entry.records->batch});
             else

@@ -36,6 +36,15 @@ bool translate_share_request(Call& call, Request const& request, ModelRequest& t
             Response{.error_code = enabled ? Error::invalid_request : Error::unsupported_version});
         return false;
     }
+    for (auto const& topic : request.topics)
+        if (std::optional<std::string> const name = call.topic_name(topic.topic_id)) {
+            call.authorize_topic(AclOperation::read, *name);  // For the report.
+        } else if (call.security().spec.has_authorizer) {
+            // Kafka passes a null name to its authorizer.
+            call.respond(Response{.error_code = Error::unknown_server_error});
+            return false;
+        }
+    to.denied_topics.value = call.denied_topics(AclOperation::read);
     to.group = *request.group_id;
     to.member_id = *request.member_id;
     to.session_epoch = request.share_session_epoch;
@@ -99,7 +108,7 @@ void respond_to_share_request(Call& call, Request const& request, Result const& 
     call.respond(std::move(response));
 }
 
-// Kafka sends no message for acknowledgements that it rejects as malformed.
+// Kafka sends no message for acknowledgements that it denies, or rejects as malformed.
 template <class ModelRequest>
 std::optional<std::string> acknowledge_message(ModelRequest const& request, TopicPartition id,
                                                Error error)
@@ -108,7 +117,7 @@ std::optional<std::string> acknowledge_message(ModelRequest const& request, Topi
         return one.partition == id &&
                !share::are_well_formed(one.acknowledgements, request.is_renew_ack);
     };
-    if (error == Error::none ||
+    if (error == Error::none || error == Error::topic_authorization_failed ||
         std::any_of(request.partitions.begin(), request.partitions.end(), is_malformed))
         return std::nullopt;
     return default_message(error);

@@ -21,6 +21,10 @@ std::int64_t transaction_start_ms(TransactionSnapshot const& transaction)
 DescribeTransactionsResponse::TransactionState describe_transactional_id(Call const& call,
                                                                          std::string const& id)
 {
+    if (Error const denial =
+            call.authorize(AclOperation::describe, AclResource::transactional_id, id);
+        denial != Error::none)
+        return {denial, id};
     if (id.empty())
         return {Error::invalid_request, id};
     auto const owner = internal_partition_in(call.image(), transaction_state_topic_name, id);
@@ -43,7 +47,8 @@ DescribeTransactionsResponse::TransactionState describe_transactional_id(Call co
         .producer_id = transaction.producer_id.value,
         .producer_epoch = transaction.producer_epoch};
     for (TopicPartition const partition : transaction.partitions)
-        if (auto const topic = call.image().topic(partition.topic)) {
+        if (auto const topic = call.image().topic(partition.topic);
+            topic && call.permits(AclOperation::describe, AclResource::topic, topic->name())) {
             if (result.topics.empty() || result.topics.back().topic != topic->name())
                 result.topics.push_back({topic->name(), {}});
             result.topics.back().partitions.push_back(partition.partition);
@@ -94,7 +99,8 @@ void handle(Call& call, ListTransactionsRequest const& request)
             if ((producers.empty() || producers.contains(transaction.producer_id.value)) &&
                 (states.empty() || states.contains(name_of(transaction.state))) &&
                 (request.duration_filter < 0 || age_ms > request.duration_filter) &&
-                (expression.empty() || pattern.matches(id)))
+                (expression.empty() || pattern.matches(id)) &&
+                call.permits(AclOperation::describe, AclResource::transactional_id, id))
                 response.transaction_states.push_back(
                     {id, transaction.producer_id.value, std::string(name_of(transaction.state))});
         }

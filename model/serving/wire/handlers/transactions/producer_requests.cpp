@@ -52,7 +52,9 @@ check_added_partitions(Call const& call,
         result.topic_results.push_back({topic.name, {}});
         for (std::int32_t const index : topic.partitions) {
             Error error = Error::none;
-            if (call.version() < add_partitions_for_brokers && is_internal_topic_name(topic.name))
+            if (call.version() < add_partitions_for_brokers &&
+                (is_internal_topic_name(topic.name) ||
+                 call.authorize_topic(AclOperation::write, topic.name) != Error::none))
                 error = Error::topic_authorization_failed;
             else if (!id || call.image().partition({*id, index}) == nullptr)
                 error = Error::unknown_topic_or_partition;

@@ -1,0 +1,117 @@
+// The `security` section: TLS, SASL users and ACLs. It applies only to real clients.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/time.h"
+
+namespace odradek::kafka {
+
+// The values of these two are those of the wire protocol.
+enum class AclOperation : std::uint8_t {
+    unknown,
+    any,
+    all,
+    read,
+    write,
+    create,
+    remove,  // Delete
+    alter,
+    describe,
+    cluster_action,
+    describe_configs,
+    alter_configs,
+    idempotent_write,
+    create_tokens,
+    describe_tokens,
+    two_phase_commit,
+};
+
+enum class AclResource : std::uint8_t {
+    unknown,
+    any,
+    topic,
+    group,
+    cluster,
+    transactional_id,
+    delegation_token,
+    user,
+};
+
+// An entry with the options of kafka-acls. It names exactly one resource.
+struct AclSpec {
+    std::string principal;  // "User:alice"
+    std::vector<AclOperation> operations;
+    std::optional<std::string> topic;
+    std::optional<std::string> group;
+    std::optional<std::string> transactional_id;
+    bool cluster{false};
+    bool prefixed{false};
+    bool deny{false};
+    std::string host{"*"};
+
+    bool operator==(AclSpec const&) const = default;
+};
+
+// The SCRAM values are those of the wire protocol.
+enum class SaslMechanism : std::uint8_t { plain, scram_sha_256, scram_sha_512 };
+inline constexpr std::array<std::string_view, 3> sasl_mechanism_names{"PLAIN", "SCRAM-SHA-256",
+                                                                      "SCRAM-SHA-512"};
+
+struct UserSpec {
+    std::string password;  // A hash: see model/scenario/passwords.h.
+
+    bool operator==(UserSpec const&) const = default;
+};
+
+struct ChangePasswordDetails {
+    std::string user;
+    std::string password;
+
+    bool operator==(ChangePasswordDetails const&) const = default;
+};
+
+struct TlsSpec {
+    enum class ClientAuth : std::uint8_t { none, requested, required };
+
+    bool enabled{true};
+    std::string certificate;  // Paths of PEM files. Empty: they are generated.
+    std::string key;
+    std::string ca;
+    ClientAuth client_auth{ClientAuth::none};
+    std::vector<std::string> clients;  // The common names of further generated certificates.
+
+    bool operator==(TlsSpec const&) const = default;
+};
+
+struct SecuritySpec {
+    std::map<std::string, UserSpec> users;
+    std::vector<SaslMechanism> mechanisms;          // Empty: all.
+    std::optional<sim::Duration> session_lifetime;  // connections.max.reauth.ms
+    std::optional<TlsSpec> tls;
+    bool has_authorizer{false};  // The file has "acls".
+    std::vector<AclSpec> acls;
+    std::vector<std::string> super_users;  // Without "User:".
+    bool allow_everyone_if_no_acl{false};
+    bool print_acls{false};
+
+    bool operator==(SecuritySpec const&) const = default;
+
+    bool has_sasl() const { return !users.empty(); }
+    bool has_tls() const { return tls && tls->enabled; }
+    // The clients' security.protocol.
+    std::string_view protocol() const
+    {
+        if (has_sasl())
+            return has_tls() ? "SASL_SSL" : "SASL_PLAINTEXT";
+        return has_tls() ? "SSL" : "PLAINTEXT";
+    }
+};
+
+}  // namespace odradek::kafka

@@ -1,0 +1,51 @@
+// Checks `authentication-failed`.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "model/check/verdicts.h"
+
+namespace odradek::kafka::wire {
+
+class AuthenticationChecker {
+public:
+    enum class Excuse : std::uint8_t {
+        none,
+        later_login,  // The user's password has changed, and the client may still get the new one.
+        any_request,  // It may have been a probe, or a connection that the client gave up.
+    };
+    struct Failure {
+        std::uint32_t client{0};
+        std::string client_id;
+        std::string user;
+        std::string message;
+        Excuse excuse{Excuse::none};
+        sim::Instant time;
+        std::uint64_t event{0};
+    };
+
+    void on_request(std::uint32_t client) { active_clients_.insert(client); }
+    void on_login(std::uint32_t client, std::string const& client_id, std::string const& user);
+    // Returns true for the first failure with this message.
+    bool on_failure(Failure failure);
+    bool has_definite_failure() const
+    {
+        return !failures_.empty() && failures_.begin()->first.first == Excuse::none;
+    }
+    void finish(check::Verdicts& verdicts) const;
+
+private:
+    struct Repeated {
+        Failure first;
+        std::uint64_t count{0};
+    };
+
+    std::map<std::pair<Excuse, std::string>, Repeated> failures_;
+    std::set<std::uint32_t> active_clients_;
+};
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,9 @@
+sources += files(
+  'access_log.cpp',
+  'acl.cpp',
+  'authentication_checker.cpp',
+  'authorizer.cpp',
+  'sasl_session.cpp',
+  'security_monitor.cpp',
+  'security_state.cpp',
+)

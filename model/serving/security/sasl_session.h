@@ -1,0 +1,99 @@
+// The SASL state of one connection. Source: SaslServerAuthenticator, KafkaChannel; KIP-152,
+// KIP-368.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "model/base/protocol/errors.h"
+#include "model/scenario/security.h"
+#include "model/serving/wire/codec/frame.h"
+
+namespace odradek::kafka::wire {
+
+// The transport verifies each token of a client, and replaces it with this result.
+// tools/manual/reference/results.md documents the encoding, which recordings contain.
+struct SaslStep {
+    enum class Outcome : std::uint8_t {
+        malformed,
+        challenge,
+        accepted,
+        unknown_user,
+        wrong_password,
+        repeated_nonce,
+        wrong_proof_size,
+    };
+
+    Outcome outcome{};
+    std::string user{};
+    std::string
+        reply{};  // The broker's token. After a failure, its message if it has a special one.
+};
+std::string encode_sasl_step(SaslStep const& step);
+
+// The broker's reaction to a request.
+struct Admission {
+    enum class Kind : std::uint8_t {
+        serve,       // The handler responds. Those of SASL use the fields below.
+        refuse,      // The response reports `error` for the whole request.
+        raw_token,   // The response is `token`, without a header.
+        disconnect,  // There is no response.
+    };
+
+    Kind kind{};
+    bool closes{false};  // After the response.
+    bool precedes_login{false};
+    Error error{Error::none};
+    std::string message{};
+    std::string token{};
+    sim::Duration session_lifetime{};
+};
+
+class SaslSession {
+public:
+    struct Result {
+        Admission admission{};
+        std::string problem{};  // It continues a sentence about the client. Empty: there is none.
+        std::string user{};     // Whose password was accepted or rejected.
+        bool has_expired{false};
+    };
+
+    // After a handshake of version 0, tokens have no header. Their steps go to on_step().
+    std::optional<SaslStep> raw_step(std::string_view bytes) const;
+    Result on_request(SecuritySpec const& spec, RequestFrame const& frame, sim::Instant now);
+    Result on_step(SecuritySpec const& spec, SaslStep const& step, sim::Instant now);
+
+    bool is_authenticated() const { return state_ == State::authenticated; }
+    bool expects_token() const { return state_ == State::exchange; }
+    bool expects_raw_token() const { return expects_token() && is_raw_; }
+    SaslMechanism mechanism() const { return mechanism_; }
+
+private:
+    enum class State : std::uint8_t {
+        versions,
+        handshake,
+        exchange,
+        other_mechanism,
+        authenticated
+    };
+
+    Result before_handshake(SecuritySpec const& spec, RequestFrame const& frame);
+    Result on_handshake(SecuritySpec const& spec, RequestFrame const& frame);
+    Result after_login(SecuritySpec const& spec, RequestFrame const& frame, sim::Instant now);
+    Result fail(SaslStep const& step) const;
+
+    State state_{State::versions};
+    SaslMechanism mechanism_{};
+    bool is_raw_{false};
+    std::optional<std::string> user_;  // From the first login.
+    sim::Instant expiry_{sim::Instant::never()};
+    sim::Instant next_renewal_;
+};
+
+std::vector<std::string> enabled_mechanisms(SecuritySpec const& spec);
+// For a connection that needs no login, or has completed it.
+Admission admit_without_login(RequestFrame const& frame);
+
+}  // namespace odradek::kafka::wire

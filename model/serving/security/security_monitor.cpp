@@ -1,0 +1,218 @@
+#include "model/serving/security/security_monitor.h"
+
+#include <fmt/format.h>
+
+#include "model/cluster/outcome/notices.h"
+#include "model/scenario/scenario.h"
+#include "model/serving/wire/messages.h"
+#include "sim/trace/one_line.h"
+
+namespace odradek::kafka::wire {
+
+// In `serve`, many applications share one simulated client, so only the ID tells them apart.
+static std::string describe_secure_client(std::string const& name, std::string const& client_id)
+{
+    constexpr std::size_t max_id_bytes = 100;
+    return client_id.empty()
+               ? name
+               : fmt::format("{} (client.id {})", name, client_id.substr(0, max_id_bytes));
+}
+
+SecurityMonitor::SecurityMonitor(Scenario const& scenario)
+    : expect_(std::make_shared<Expect const>(scenario.expect))
+{
+    SecurityState state =
+        decode_saved_security(scenario.external->saved_security).value_or(SecurityState{});
+    state.configure(scenario.security, scenario.run.kafka);
+    state_ = std::make_shared<SecurityState const>(std::move(state));
+}
+
+// -- Changes
+
+void SecurityMonitor::change_state(StateChange const& change)
+{
+    SecurityState next = *state_;
+    change(next);
+    for (auto const& [key, credential] : state_->credentials)
+        if (auto const found = next.credentials.find(key);
+            found == next.credentials.end() || found->second != credential)
+            changed_users_.insert(key.first);
+    state_ = std::make_shared<SecurityState const>(std::move(next));
+}
+
+void SecurityMonitor::apply(SecuritySteps::Change const& change)
+{
+    if (!change.action) {
+        if (auto const undo = undo_.extract(change.number))
+            change_state(undo.mapped());
+        else
+            restore_password(change.number);
+    } else if (auto const* const password =
+                   std::get_if<ChangePasswordDetails>(&change.action->with)) {
+        if (change.action->lasts)
+            temporary_passwords_[change.number] = {password->user, state_};
+        else
+            std::erase_if(temporary_passwords_,
+                          [&](auto const& entry) { return entry.second.user == password->user; });
+        change_state(
+            [&](SecurityState& state) { state.set_password(password->user, password->password); });
+    } else if (StateChange undo = change_acls(*change.action); change.action->lasts) {
+        undo_[change.number] = std::move(undo);
+    }
+}
+
+// The newest change that has not ended decides.
+void SecurityMonitor::restore_password(std::uint32_t number)
+{
+    auto const ended = temporary_passwords_.extract(number);
+    if (!ended)
+        return;
+    TemporaryPassword const& change = ended.mapped();
+    for (auto& [other, later] : temporary_passwords_)
+        if (other > number && later.user == change.user) {
+            later.before = change.before;
+            return;
+        }
+    change_state([&](SecurityState& state) {
+        for (auto const& [key, credential] : change.before->credentials)
+            if (key.first == change.user)
+                state.credentials[key] = credential;
+    });
+}
+
+SecurityMonitor::StateChange SecurityMonitor::change_acls(Action const& action)
+{
+    bool const grants = action.verb == Verb::grant_acl;
+    std::map<Acl, CreatedBy> changed;
+    for (Acl const& acl : acls_of(std::get<AclSpec>(action.with))) {
+        auto const found = state_->acls.find(acl);
+        if (grants == (found == state_->acls.end()))
+            changed.emplace(acl, grants ? CreatedBy::scenario : found->second);
+        else if (!grants && ineffective_steps_.empty())
+            ineffective_steps_.push_back(
+                {"step-met-nobody", "",
+                 sim::one_line(fmt::format("the revoke-acl step found no ACL of {} for {}; it must "
+                                           "repeat an entry exactly",
+                                           acl.principal,
+                                           describe_access(acl.operation, acl.resource, acl.name))),
+                 true});
+    }
+    auto const set_present = [changed](bool is_present) -> StateChange {
+        return [changed, is_present](SecurityState& state) {
+            for (auto const& entry : changed)
+                if (is_present)
+                    state.acls.insert(entry);
+                else
+                    state.acls.erase(entry.first);
+        };
+    };
+    change_state(set_present(grants));
+    return set_present(!grants);
+}
+
+// -- Connections
+
+std::string SecurityMonitor::fail(Context const& context, ConnectionSecurity const& connection,
+                                  std::string const& problem, Excuse excuse,
+                                  std::string const& user)
+{
+    std::string const message = sim::one_line(
+        describe_secure_client(connection.client_name, context.origin.client_id) + " " + problem);
+    bool const is_new = logins_.on_failure({context.origin.client, context.origin.client_id, user,
+                                            message, excuse, context.now, context.event});
+    return is_new ? message : "";
+}
+
+void SecurityMonitor::on_transport_input(Context const& context, ConnectionSecurity& connection,
+                                         ExternalInput const& input)
+{
+    if (input.kind == ExternalInput::Kind::peer_address)
+        connection.host = input.bytes;
+    else if (input.kind == ExternalInput::Kind::peer_certificate)
+        connection.user = input.bytes;
+    else if (!input.bytes.empty())
+        fail(context, connection, input.bytes, Excuse::none);
+    else
+        fail(context, connection,
+             "began TLS, but never sent a request; unless it is only a probe, let it trust ca.pem "
+             "or truststore.p12, and connect to a host that the certificate names",
+             Excuse::any_request);
+}
+
+void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connection,
+                            RequestPayload& request, std::string_view bytes, KafkaVersion release)
+{
+    SecuritySpec const& spec = state_->spec;
+    SaslSession::Result result;
+    if (std::optional<SaslStep> const step = connection.sasl.raw_step(bytes)) {
+        request.frame.api =
+            &*std::ranges::find(served_apis(), ApiKey::sasl_authenticate, &Api::key);
+        result = connection.sasl.on_step(spec, *step, context.now);
+    } else {
+        request.frame = decode_request(bytes, release);
+        request.origin.client_id = request.frame.client_id;
+        if (spec.has_sasl())
+            result = connection.sasl.on_request(spec, request.frame, context.now);
+        else
+            result.admission = admit_without_login(request.frame);
+    }
+    if (!spec.has_sasl() && result.admission.error != Error::none)
+        result.problem = "uses SASL, but the brokers do not; add --user NAME:PASSWORD, or change "
+                         "its security.protocol";
+    if (!result.problem.empty()) {
+        Excuse const excuse =
+            changed_users_.contains(result.user) ? Excuse::later_login : Excuse::none;
+        if (std::string message = fail(context, connection, result.problem, excuse, result.user);
+            !message.empty())
+            warnings_.push_back(std::move(message));
+    } else if (!result.user.empty()) {
+        connection.user = result.user;
+        logins_.on_login(context.origin.client, context.origin.client_id, result.user);
+    } else if (result.has_expired) {
+        findings_.notice("session-expired", connection.client_name,
+                         connection.client_name + " did not renew its SASL session in time, so a "
+                                                  "broker closed its connection");
+    }
+    if (!std::exchange(connection.has_request, true))
+        logins_.on_request(context.origin.client);
+    request.admission = std::move(result.admission);
+    request.authorizer = {state_, connection.user, connection.host};
+}
+
+void SecurityMonitor::on_result(Context const& context, std::string const& client_name,
+                                ResponsePayload const& response)
+{
+    RequestPayload const& request = *response.request;
+    for (AccessCheck const& check : response.access_checks)
+        if (std::string denial = accesses_.record(
+                request.authorizer.principal(), check,
+                fmt::format("{} from {}", request.frame.api->name,
+                            describe_secure_client(client_name, request.frame.client_id)),
+                context.now);
+            !denial.empty())
+            warnings_.push_back(std::move(denial));
+    if (response.security_change)
+        change_state(response.security_change);
+}
+
+// -- The end of the run
+
+void SecurityMonitor::check_end(check::Verdicts& verdicts) const
+{
+    if (state_->spec.has_sasl() || state_->spec.has_tls())
+        verdicts.enable(Law::Judged::with_security);
+    logins_.finish(verdicts);
+}
+
+void SecurityMonitor::describe(ExternalResult& external, std::vector<Notice>& notices) const
+{
+    notices.insert(notices.end(), ineffective_steps_.begin(), ineffective_steps_.end());
+    if (!ineffective_steps_.empty())
+        weigh(notices, *expect_);
+    accesses_.add_notices(notices);
+    findings_.add_to(notices);
+    if (state_->spec.print_acls)
+        external.required_acls = accesses_.required_acls();
+}
+
+}  // namespace odradek::kafka::wire

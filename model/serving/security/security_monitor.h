@@ -1,0 +1,82 @@
+// The gateway's part of security: it keeps the users and ACLs, admits requests, and reports failed
+// logins and denials.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/cluster/faults/security_steps.h"
+#include "model/serving/observer/findings.h"
+#include "model/serving/observer/observer_context.h"
+#include "model/serving/security/access_log.h"
+#include "model/serving/security/authentication_checker.h"
+#include "model/serving/wire/payloads.h"
+
+namespace odradek::kafka::wire {
+
+struct ConnectionSecurity {
+    std::string client_name;  // "app[0]"
+    std::string user;
+    std::string host{"127.0.0.1"};
+    SaslSession sasl{};
+    bool has_request{false};
+};
+
+class SecurityMonitor {
+public:
+    using Context = ObserverContext;
+
+    explicit SecurityMonitor(Scenario const& scenario);
+
+    std::shared_ptr<SecurityState const> const& state() const { return state_; }
+
+    void apply(SecuritySteps::Change const& change);
+    void on_transport_input(Context const& context, ConnectionSecurity& connection,
+                            ExternalInput const& input);
+    // Decodes the frame, and sets the request's admission and authorizer.
+    void admit(Context const& context, ConnectionSecurity& connection, RequestPayload& request,
+               std::string_view bytes, KafkaVersion release);
+    // The broker has finished a request. `client_name` is as in ConnectionSecurity.
+    void on_result(Context const& context, std::string const& client_name,
+                   ResponsePayload const& response);
+    // For the server's log: the first failure and denial of each kind.
+    std::vector<std::string> take_warnings() { return std::exchange(warnings_, {}); }
+    bool has_definite_failure() const { return logins_.has_definite_failure(); }
+
+    void check_end(check::Verdicts& verdicts) const;
+    void describe(ExternalResult& external, std::vector<Notice>& notices) const;
+
+private:
+    using StateChange = std::function<void(SecurityState&)>;
+    using Excuse = AuthenticationChecker::Excuse;
+    struct TemporaryPassword {
+        std::string user;
+        std::shared_ptr<SecurityState const> before;
+    };
+
+    void change_state(StateChange const& change);
+    StateChange change_acls(Action const& action);
+    void restore_password(std::uint32_t number);
+    // Returns the message if it is new.
+    std::string fail(Context const& context, ConnectionSecurity const& connection,
+                     std::string const& problem, Excuse excuse, std::string const& user = {});
+
+    std::shared_ptr<Expect const> expect_;
+    std::shared_ptr<SecurityState const> state_;
+    // These two are by the number of the step's change.
+    std::map<std::uint32_t, StateChange> undo_;
+    std::map<std::uint32_t, TemporaryPassword> temporary_passwords_;
+    std::set<std::string> changed_users_;
+    AuthenticationChecker logins_;
+    AccessLog accesses_;
+    Findings findings_;
+    std::vector<Notice> ineffective_steps_;
+    std::vector<std::string> warnings_;
+};
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,54 @@
+// The users and ACLs of a cluster. Unlike Kafka, which has them in the metadata log, all brokers
+// share one copy, so a change takes effect everywhere at once.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "model/base/versions/version.h"
+#include "model/serving/security/acl.h"
+
+namespace odradek::kafka::wire {
+
+// The scenario sets its entries again at every start, so only the others are saved.
+enum class CreatedBy : std::uint8_t { scenario, client };
+
+inline constexpr std::int32_t min_scram_iterations = 4096;
+
+// Only the transport can interpret it.
+struct Credential {
+    CreatedBy creator{};
+    std::int32_t iterations{min_scram_iterations};
+    std::string salt{};
+    // From the scenario, the hash of its password. From a client, StoredKey and ServerKey.
+    std::string keys{};
+
+    bool operator==(Credential const&) const = default;
+};
+
+struct SecurityState {
+    using CredentialKey = std::pair<std::string, SaslMechanism>;
+
+    // Unlike Kafka, these bound the memory and the time of a request.
+    static constexpr std::size_t max_acls = 10'000;
+    static constexpr std::size_t max_credentials = 10'000;
+
+    SecuritySpec spec;            // Without its ACLs.
+    bool has_host_ranges{false};  // The host of an ACL can be in CIDR notation.
+    std::map<CredentialKey, Credential> credentials;
+    std::map<Acl, CreatedBy> acls;
+
+    void configure(SecuritySpec const& given, KafkaVersion release);
+    void set_password(std::string const& user, std::string const& hash);
+};
+
+// The entries that clients have created, as model/serving/restore/README.md describes them. Empty
+// if there are none.
+std::string encode_saved_security(SecurityState const& state);
+std::optional<SecurityState> decode_saved_security(std::string_view bytes);
+
+}  // namespace odradek::kafka::wire

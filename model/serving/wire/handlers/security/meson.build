@@ -1,0 +1,7 @@
+sources += files(
+  'acls.cpp',
+  'error_responses.cpp',
+  'request_access.cpp',
+  'sasl.cpp',
+  'scram_credentials.cpp',
+)

@@ -1,0 +1,19 @@
+// SaslHandshake and SaslAuthenticate. The gateway's SaslSession has decided their outcome.
+#include "model/serving/wire/broker/call.h"
+
+namespace odradek::kafka::wire {
+
+void handle(Call& call, SaslHandshakeRequest const&)
+{
+    call.respond(SaslHandshakeResponse{call.payload().admission.error,
+                                       enabled_mechanisms(call.security().spec)});
+}
+
+void handle(Call& call, SaslAuthenticateRequest const&)
+{
+    Admission const& outcome = call.payload().admission;
+    call.respond(SaslAuthenticateResponse{
+        outcome.error, outcome.message, {outcome.token}, outcome.session_lifetime.ms()});
+}
+
+}  // namespace odradek::kafka::wire

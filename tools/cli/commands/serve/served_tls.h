@@ -1,0 +1,32 @@
+// The certificates of a server with TLS, and the directory in which clients find theirs.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "tools/cli/host/scratch_directory.h"
+#include "tools/cli/serving/control/control_json.h"
+#include "tools/cli/serving/security/broker_tls.h"
+
+namespace odradek::cli {
+
+class ServedTls {
+public:
+    // Without a directory, it uses a temporary one, because the files include private keys.
+    ServedTls(kafka::SecuritySpec const& spec, std::string const& host, std::string directory);
+
+    BrokerTls const* get() const { return tls_.get(); }  // Null without TLS.
+    // Call it when the ports are bound, so that a second server does not replace the files.
+    void write_files() const;
+    void remove_temporary_files() { scratch_.reset(); }
+    // The field "security" of the server's addresses.
+    ControlJson describe(kafka::SecuritySpec const& spec) const;
+
+private:
+    std::unique_ptr<BrokerTls> tls_;
+    std::optional<ScratchDirectory> scratch_;
+    std::string directory_;
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,10 @@
+cli_deps += dependency('openssl', version: '>=3.0')
+sources += files(
+  'broker_tls.cpp',
+  'certificates.cpp',
+  'openssl.cpp',
+  'passwords.cpp',
+  'sasl_verifier.cpp',
+  'security_options.cpp',
+  'tls_session.cpp',
+)

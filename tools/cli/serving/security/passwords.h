@@ -1,0 +1,38 @@
+// Turns passwords into SCRAM keys (RFC 5802) as soon as they are read, so that no file has one.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "model/serving/security/security_state.h"
+
+namespace odradek::cli {
+
+// Sets kafka::password_hooks().
+void use_password_hashing();
+// If the text, or a word of it, is a password that was read as a hash, it is hidden from now on.
+void recognize_passwords(std::string_view text);
+
+std::string to_base64(std::string_view bytes);
+std::optional<std::string> from_base64(std::string_view text);
+
+// SHA-256 or SHA-512, by the mechanism.
+std::string scram_digest(kafka::SaslMechanism mechanism, std::string_view data);
+std::string scram_hmac(kafka::SaslMechanism mechanism, std::string_view key, std::string_view data);
+bool are_equal_secrets(std::string_view a, std::string_view b);  // In constant time.
+
+// StoredKey, followed by ServerKey.
+std::string scram_keys(kafka::SaslMechanism mechanism, std::string_view salted_password);
+
+struct ScramVerifier {
+    std::string salt;
+    std::string stored_key;
+    std::string server_key;
+};
+ScramVerifier scram_verifier(kafka::SaslMechanism mechanism,
+                             kafka::wire::Credential const& credential);
+// For PLAIN, which only the scenario's users have.
+bool is_password_of(kafka::wire::Credential const& credential, std::string_view password);
+
+}  // namespace odradek::cli

@@ -1,0 +1,36 @@
+// The broker's side of one TLS connection. It works on bytes in memory, and has no socket.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "tools/cli/serving/security/openssl.h"
+
+namespace odradek::cli {
+
+class BrokerTls;
+
+class TlsSession {
+public:
+    explicit TlsSession(BrokerTls const& tls);
+
+    // Returns the plaintext that these bytes complete.
+    std::string decrypt(std::string_view bytes);
+    void encrypt(std::string_view plaintext);
+    void shut_down();
+    std::string take_output();  // For the client: handshake messages, alerts and data.
+
+    // Empty unless the session has failed. It continues a sentence about the client.
+    std::string const& problem() const { return problem_; }
+    // The subject of the client's verified certificate, as in RFC 2253.
+    std::optional<std::string> peer_name() const;
+
+private:
+    std::string describe_failure() const;
+
+    openssl::Owner<SSL> ssl_;
+    std::string problem_;
+};
+
+}  // namespace odradek::cli
