@@ -17,7 +17,9 @@ OffsetDelete DescribeClientQuotas AlterClientQuotas DescribeQuorum UpdateFeature
 DescribeProducers UnregisterBroker DescribeTransactions ListTransactions ConsumerGroupHeartbeat
 ConsumerGroupDescribe ListConfigResources DescribeTopicPartitions AddRaftVoter
 RemoveRaftVoter AlterReplicaLogDirs ShareGroupHeartbeat ShareGroupDescribe ShareFetch
-ShareAcknowledge DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets""".split()
+ShareAcknowledge DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets
+SaslHandshake SaslAuthenticate DescribeAcls CreateAcls DeleteAcls DescribeUserScramCredentials
+AlterUserScramCredentials""".split()
 OPEN = 32767
 HEADER = """\
 # Wire layouts of the served Kafka APIs. tests/facts/wire_facts.py extracts them from the

@@ -5,6 +5,19 @@ compared with Kafka 3.9.1.
 
 A case is a function `case_NAME(probe)`. A real cluster needs the brokers 1 to 3 and the settings in
 SETTINGS.
+
+The modules in cases/security/ run on a cluster with the `security` section in their SECURITY. A
+real cluster needs a SASL_PLAINTEXT listener on 127.0.0.1, and these settings:
+
+    sasl.enabled.mechanisms         `mechanisms`; by default PLAIN,SCRAM-SHA-256,SCRAM-SHA-512
+    the listener's JAAS entries     ScramLoginModule, and PlainLoginModule with the `users`
+    authorizer.class.name           org.apache.kafka.metadata.authorizer.StandardAuthorizer
+    super.users                     User:admin, and the principals of the nodes themselves
+    connections.max.reauth.ms       `sessionLifetime`, if present
+    allow.everyone.if.no.acl.found  `allowEveryoneIfNoAcl`, if present
+
+The authorizer's settings also apply to the controllers.
+This script creates the users' SCRAM credentials.
 """
 import argparse
 import difflib
@@ -18,6 +31,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent))
 from probe import Probe  # noqa: E402
+from secure_probe import SecureProbe  # noqa: E402
 from server import Server  # noqa: E402
 
 EXPECTED = {"4.4": HERE / "expected", "3.9": HERE / "expected/3.9"}
@@ -27,16 +41,23 @@ SETTINGS = {
     "share.coordinator.state.topic.num.partitions": 3,
     "transaction.state.log.num.partitions": 3,
 }
+FAILED_LOGINS = {"violation": "authentication-failed", "because": "The cases send bad credentials."}
 
 
-def run_case(case, brokers, release):
-    probe = Probe(brokers, release)
+def load(module):
+    return importlib.import_module("cases." + module.replace("/", "."))
+
+
+def security_of(module):
+    return getattr(load(module), "SECURITY", None)
+
+
+def run_case(case, probe):
     try:
         case(probe)
     except Exception:
         probe.records.append(["EXCEPTION", traceback.format_exc().splitlines()])
-    for connection in probe.connections.values():
-        connection.close()
+    probe.close()
     return [json.dumps([case.__name__, *record], separators=(",", ":")) for record in probe.records]
 
 
@@ -59,12 +80,13 @@ def compare(brokers, release, modules, record=False, threads=8):
     for module in modules:
         path = EXPECTED[release] / f"{module}.jsonl"
         stored = path.read_text() if path.exists() else ""
-        cases = [case for name, case in vars(importlib.import_module("cases." + module)).items()
+        cases = [case for name, case in vars(load(module)).items()
                  if name.startswith("case_") and (release == "4.4" or f'["{name}",' in stored)]
         if not cases:
             continue
+        probes = [(SecureProbe if security_of(module) else Probe)(brokers, release) for _ in cases]
         with ThreadPoolExecutor(threads) as pool:
-            actual = sum(pool.map(lambda case: run_case(case, brokers, release), cases), [])
+            actual = sum(pool.map(run_case, cases, probes), [])
         if record and not any('"EXCEPTION"' in line for line in actual):
             path.write_text("".join(line + "\n" for line in actual))
         expected = path.read_text().splitlines() if path.exists() else []
@@ -76,30 +98,45 @@ def compare(brokers, release, modules, record=False, threads=8):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("modules", nargs="*", help="files in cases/, without .py; default: all")
+    parser = argparse.ArgumentParser(description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("modules", nargs="*", help="files in cases/, without .py; default: all, "
+                        "or with --real all that need no security")
     parser.add_argument("--real", metavar="A1,A2,A3", help="use the real brokers at HOST:PORT,...")
     parser.add_argument("--record", action="store_true", help="store their responses")
     parser.add_argument("--kafka", choices=EXPECTED, help="the release; default: 4.4 with --real")
     args = parser.parse_args()
-    modules = args.modules or sorted(path.stem for path in HERE.glob("cases/[a-z]*.py"))
+    modules = args.modules or sorted(path.relative_to(HERE / "cases").with_suffix("").as_posix()
+                                     for path in HERE.glob("cases/**/[a-z]*.py"))
+    clusters: dict = {}
+    for module in modules:
+        clusters.setdefault(json.dumps(security_of(module)), []).append(module)
     if args.real:
+        if args.modules and len(clusters) > 1:
+            parser.error("these modules need clusters with different security settings")
+        modules = args.modules or clusters["null"]
+        brokers = dict(enumerate(args.real.split(","), 1))
+        if security := security_of(modules[0]):
+            SecureProbe(brokers, "4.4").create_scenario_users(security)
         # One case at a time: Kafka verifies concurrent transactional writes in one request, and
         # chooses all of their error codes by the Produce version of the first.
-        brokers = dict(enumerate(args.real.split(","), 1))
         return compare(brokers, args.kafka or "4.4", modules, args.record, threads=1)
     if args.record:
         parser.error("--record requires --real")
     releases = [args.kafka] if args.kafka else EXPECTED
-    results = [compare_served(release, modules) for release in releases]
+    results = [compare_served(release, group) for release in releases for group in clusters.values()
+               if release == "4.4" or not security_of(group[0])]
     return all(results)
 
 
 def compare_served(release, modules):
     config = {key: value for key, value in SETTINGS.items()
               if release != "3.9" or not key.startswith("share.")}
-    with Server({"version": 1, "cluster": {"brokers": {"count": 3}, "config": config},
-                 "run": {"kafka": release}}) as server:
+    scenario = {"version": 1, "cluster": {"brokers": {"count": 3}, "config": config},
+                "run": {"kafka": release}}
+    if security := security_of(modules[0]):
+        scenario |= {"security": security, "expect": {"allow": [FAILED_LOGINS]}}
+    with Server(scenario) as server:
         same = compare(server.brokers, release, modules)
         code, result = server.stop()
         if code != 0:

@@ -41,6 +41,10 @@ class Probe:
             self.connections[broker, lane] = Connection(self.brokers[broker])
         return self.connections[broker, lane]
 
+    def close(self):
+        for connection in self.connections.values():
+            connection.close()
+
     def call(self, broker, api, version=None, /, **fields):
         """Returns the response, or "closed". The default version is the newest."""
         version = self.versions(api)[-1] if version is None else version
