@@ -19,6 +19,9 @@ class Example:
     def command(self, launcher):
         return launcher.command_of(self.source, self.scenario)
 
+    def scenario_json(self):
+        return example_scenario(self.scenario)
+
     def find_bug(self, launcher, scenario, command, seeds):
         runs = launcher.test("buggy", scenario, command, seeds)
         run = next((run for run in runs if not passed(run)), None)
@@ -43,7 +46,7 @@ class Example:
         return summary
 
     def test(self, launcher, arguments):
-        scenario = example_scenario(self.scenario)
+        scenario = self.scenario_json()
         command = self.command(launcher)
         figures = []
         if "no-faults" not in arguments.skip:

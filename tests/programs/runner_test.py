@@ -32,9 +32,9 @@ class VirtualTimeTest(driver_cases.DriverCases):
         self.assertRegex(str(document["errors"][0]), r"app\[0\].* at \d+\.\d+ s.*--real-time")
 
     def test_an_invalid_frame_closes_the_connection_and_is_logged(self):
-        self.run_snippet(r"kafka.socket.send(b'\x16\x03\x01\x00'); print(kafka.socket.recv(1))")
+        self.run_snippet(r"kafka.socket.send(b'GET '); print(kafka.socket.recv(1))")
         self.assertEqual(self.logged(), ["b''"])
-        self.assertIn("TLS is not supported", " ".join(self.logged("odradek")))
+        self.assertIn("an HTTP request", " ".join(self.logged("odradek")))
 
     def test_a_flood_of_output_ends_the_run_without_a_verdict(self):
         self.run_snippet(r"while True: os.write(1, b'\n' * 4096)", exit_code=2)
