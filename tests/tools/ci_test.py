@@ -57,8 +57,20 @@ class Ci(unittest.TestCase):
         self.stub("tools/test", '[ -n "$1" ]')
         self.exits(1, ".ci/run")
 
+    def test_a_finding_of_the_linter_that_runs_in_the_background_fails_the_job(self):
+        self.stub("tools/test", "")
+        self.stub("tools/lint", '[ "$1" != --only ] || { sleep 0.2; echo finding; exit 1; }')
+        self.assertRegex(self.exits(1, ".ci/run"), "finding\nFAIL  tidy")
+
+    def test_linters_are_selected_by_name(self):
+        self.stub("bin/shellcheck", "exit 1")
+        self.exits(1, "tools/lint", "--only", "shellcheck", ".ci/run")
+        self.exits(1, "tools/lint", "--except", "clang-tidy", ".ci/run")
+        self.exits(0, "tools/lint", "--except", "shellcheck", ".ci/run")
+        self.exits(0, "tools/lint", "--only", "clang-tidy", ".ci/run")
+
     def test_retries_and_skips_are_repeated_before_the_last_line(self):
-        self.stub("tools/lint", "echo 'SKIP  this'")
+        self.stub("tools/lint", "[ \"$1\" = --only ] || echo 'SKIP  this'")
         self.stub("tools/test", '[ "$1" != slow ] || echo "SKIP  slow"\n'
                                 '[ "$1" != real ] || echo "RETRY that"; echo "1 passed, 0 failed"')
         self.assertEqual(self.exits(0, ".ci/run").splitlines()[-4:],
