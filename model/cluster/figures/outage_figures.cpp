@@ -109,8 +109,14 @@ void OutageFigures::see(sim::Instant now, Observation const& fact)
             partitions_.for_each(
                 [&](TopicPartition, OfPartition& of) { of.stalls.excuse(throttled->client); });
         until = std::max(until, now + throttled->throttle_time + shortest_stall);
+    } else if (auto const* const config = get_if<ConfigChanged>(&fact)) {
+        constexpr std::string_view topic_prefix = "topic ";
+        changed_at_ = now;
+        if (config->resource.starts_with(topic_prefix))
+            changed_topics_.insert(config->resource.substr(topic_prefix.size()));
+        else
+            disturbed(now);
     } else if (holds_alternative<LogDirectoryFailed>(fact) ||
-               holds_alternative<ConfigChanged>(fact) ||
                (expiry_ && (holds_alternative<BrokerFenced>(fact) ||
                             holds_alternative<BrokerRegistered>(fact)))) {
         disturbed(now);
@@ -134,6 +140,13 @@ void OutageFigures::look(Situation const& cluster, LinkFaults const& links)
         return cluster.engine.state(node) != sim::ProcessState::running ||
                cluster.engine.process(node).as<Producer>()->finished();
     };
+    // A name has several IDs if its topic was deleted and created again.
+    auto const& names = cluster.names.topics();
+    for (std::uint32_t topic = 0; !changed_topics_.empty() && topic < names.size(); ++topic)
+        if (changed_topics_.contains(names[topic]))
+            for (TopicPartition id{TopicId{topic}, 0}; partitions_.has(id); ++id.partition)
+                changed_.push_back(id);
+    changed_topics_.clear();
     if (std::exchange(all_changed_, false))
         partitions_.for_each([&](TopicPartition id, OfPartition& of) {
             of.stalls.drop_producers(changed_at_, is_away);

@@ -13,6 +13,8 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -47,7 +49,7 @@ public:
         all_changed_ = true;
     }
     // Is somebody to look? Before the next event: until then nothing is another.
-    bool has_news() const { return all_changed_ || !changed_.empty(); }
+    bool has_news() const { return all_changed_ || !changed_.empty() || !changed_topics_.empty(); }
     void look(Situation const& cluster, LinkFaults const& links);
     // An outage may end then without any event; call expire() and look().
     std::optional<sim::Instant> next_expiry() const { return expiry_; }
@@ -101,6 +103,7 @@ private:
 
     check::ByPartition<OfPartition> partitions_;
     std::vector<TopicPartition> changed_;
+    std::set<std::string> changed_topics_;
     bool all_changed_{false};
     sim::Instant changed_at_;
     std::optional<sim::Instant> expiry_;

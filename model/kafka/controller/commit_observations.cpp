@@ -147,17 +147,20 @@ struct Observe {
     }
     void operator()(ClearElrRecord const& record)
     {
-        before.for_each_partition([&](TopicPartition partition, PartitionRegistration const& was) {
+        auto const clear = [&](TopicPartition partition, PartitionRegistration const& was) {
             if (was.elr.empty() && was.last_known_elr.empty())
-                return;
-            if (!record.topic.empty() && name_of(partition.topic) != record.topic)
                 return;
             PartitionChangeRecord cleared;
             cleared.partition = partition;
             cleared.eligible_leader_replicas.emplace();
             cleared.last_known_elr.emplace();
             (*this)(cleared);
-        });
+        };
+        if (record.topic.empty())
+            before.for_each_partition(clear);
+        else if (auto const topic = before.topic(record.topic))
+            for (std::int32_t i = 0; i < topic->partition_count(); ++i)
+                clear({topic->id(), i}, topic->partition(i));
     }
     void operator()(ConfigRecord const& record)
     {

@@ -12,15 +12,17 @@ namespace odradek::kafka {
 std::vector<TopicPartition> MetadataState::with_elr(ClearElrRecord const& record) const
 {
     std::vector<TopicPartition> found;
-    if (!topics)
+    if (!topics || !names)
         return found;
-    for (sim::Ref<TopicState> const& topic : topics->by_id) {
-        if (!topic || (!record.topic.empty() && topic->name != record.topic))
-            continue;
-        for (std::int32_t i = 0; i < topic->count; ++i)
+    auto const add = [&](sim::Ref<TopicState> const& topic) {
+        for (std::int32_t i = 0; topic && i < topic->count; ++i)
             if (!topic->at(i).elr.empty() || !topic->at(i).last_known_elr.empty())
                 found.push_back({topic->id, i});
-    }
+    };
+    if (record.topic.empty())
+        std::ranges::for_each(topics->by_id, add);
+    else if (auto const named = names->ids.find(record.topic); named != names->ids.end())
+        add(topics->by_id[named->second.value - 1]);
     return found;
 }
 

@@ -113,12 +113,12 @@ void ReplicaManager::on_topic_config(Env const& env, TopicId topic,
                                      sim::Ref<TopicConfig> const& config, Out& out)
 {
     bool hosted = false;
-    for (std::uint32_t slot = 0; slot < partitions_.slots(); ++slot)
-        if (Partition* const partition = partitions_.at(slot);
-            partition && partition->id().topic == topic) {
-            partition->set_topic_config(config);
-            hosted = true;
-        }
+    partitions_.for_each_id([&](TopicPartition id) {
+        if (id.topic != topic)
+            return;
+        partitions_.find(id)->set_topic_config(config);
+        hosted = true;
+    });
     if (hosted)
         update_codec(topic_codecs_, topic, *config);
     if (hosted && config->cleanup_policy.compacts)
