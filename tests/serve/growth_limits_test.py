@@ -1,8 +1,12 @@
 """Tests the limits that keep small requests from exhausting the server's memory or time."""
+import json
+import signal
+import subprocess
+import tempfile
 import unittest
 
 from conformance.probe import Probe, eventually
-from server import Server
+from server import PROGRAM, Server
 
 UNKNOWN_TOPIC, POLICY_VIOLATION, INVALID_REGULAR_EXPRESSION = 3, 44, 128
 GROUP = 32
@@ -34,6 +38,21 @@ class GrowthLimitsTest(unittest.TestCase):
     def wait_for_quotas(self, count):
         """The limits use the broker's metadata, which follows the controller's response."""
         eventually(lambda: len(self.probe.call(1, "DescribeClientQuotas")["entries"]) == count)
+
+    def test_a_long_start_shows_its_progress_and_can_be_interrupted(self):
+        topics = {f"topic-{index}": {"partitions": 5, "config": {"retention.ms": 10**9 + index}}
+                  for index in range(5000)}
+        server = self.enterContext(subprocess.Popen(
+            [PROGRAM, "serve", "-", "--port", "0", "--control-port", "0", "--duration", "600s"],
+            cwd=self.enterContext(tempfile.TemporaryDirectory()), text=True,
+            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE))
+        self.addCleanup(server.kill)
+        with server.stdin:
+            json.dump({"version": 1, "cluster": {"brokers": {"count": 3}}, "topics": topics},
+                      server.stdin)
+        self.assertIn("of 5000 topics created", server.stderr.readline())
+        server.terminate()
+        self.assertEqual(server.wait(), -signal.SIGTERM)
 
     def test_groups_and_quota_entities_share_a_limit(self):
         self.serve()

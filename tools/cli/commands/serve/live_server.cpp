@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "model/cluster/situation.h"
@@ -22,6 +23,29 @@ namespace {
 constexpr sim::Duration shortest_server_sleep{1'000'000};
 // Sockets, signals and control requests get a turn this often if the simulation is behind.
 constexpr sim::Duration longest_server_slice{10'000'000};
+
+// A large cluster needs a while to boot.
+class BootProgress {
+public:
+    BootProgress(ServerLog const& log, char const* phase) : log_(log), phase_(phase) {}
+
+    void update(kafka::Cluster const& cluster)
+    {
+        if (EventLoop::Clock::now() < next_message_)
+            return;
+        next_message_ = EventLoop::Clock::now() + interval;
+        std::size_t const topics = cluster.scenario().topics.size();
+        log_.info(fmt::format("starting ({}): {} of {} topics created", phase_,
+                              std::min(cluster.admin_results().size(), topics), topics));
+    }
+
+private:
+    static constexpr std::chrono::seconds interval{2};
+
+    ServerLog const& log_;
+    char const* phase_;
+    EventLoop::Clock::time_point next_message_{EventLoop::Clock::now() + interval};
+};
 
 }  // namespace
 
@@ -66,7 +90,8 @@ LiveServer::Boot LiveServer::rehearse_boot(Variant const& run, kafka::ExternalSe
 {
     setup.start_date = current_system_date();
     kafka::Cluster cluster(with_external_setup(*run.scenario, std::move(setup)), run.first_seed);
-    sim::Instant const ready_at = measure_boot(cluster);
+    BootProgress progress(log_, "pass 1 of 2");
+    sim::Instant const ready_at = measure_boot(cluster, [&] { progress.update(cluster); });
     return {external_ports(cluster), ready_at,
             EventLoop::Clock::now() - std::chrono::nanoseconds{ready_at.ns},
             current_system_date() - sim::Duration{ready_at.ns}};
@@ -208,8 +233,9 @@ void LiveServer::update()
 void LiveServer::boot()
 {
     ServedCluster& served = run_.cluster();
-    while (!served.advance(boot_.ready_at)) {
-    }
+    for (BootProgress progress(log_, "pass 2 of 2"); !served.advance(boot_.ready_at);)
+        progress.update(served.cluster());
+    loop_.stop_on_signals();  // Until now, nothing was served, so a signal could end the process.
     bool const was_ready = is_ready_for_clients(served.cluster());
     auto const is_booting = [&] {
         return !was_ready && !loop_.stop_requested() && !is_ready_for_clients(served.cluster());

@@ -266,7 +266,7 @@ private:
     BrokerTls const* tls_;
     Watch const& watch_;
     ServerLog log_{true};
-    EventLoop loop_{EventLoop::Signals::unchanged};
+    EventLoop loop_;
     std::optional<TcpTransport> transport_;
     std::optional<RegistryTransport> registry_;
     EventLoop::Clock::time_point origin_;  // Of virtual time.

@@ -105,7 +105,7 @@ bool is_ready_for_clients(kafka::Cluster const& cluster)
            health_problem(cluster).empty();
 }
 
-sim::Instant measure_boot(kafka::Cluster& cluster)
+sim::Instant measure_boot(kafka::Cluster& cluster, std::function<void()> const& on_progress)
 {
     constexpr sim::Duration interval{10'000'000};
     sim::Instant const limit = sim::Instant{} + longest_boot(cluster.scenario());
@@ -115,6 +115,7 @@ sim::Instant measure_boot(kafka::Cluster& cluster)
         if (cluster.over() || !cluster.deeds().empty())
             break;
         reached = cluster.now();
+        on_progress();
     }
     return reached;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -22,7 +23,7 @@ bool is_ready_for_clients(kafka::Cluster const& cluster);
 
 // Runs a new cluster until it is ready for clients, and returns the virtual time that a server can
 // skip at startup. This time is bounded, and ends before the first step or fault.
-sim::Instant measure_boot(kafka::Cluster& cluster);
+sim::Instant measure_boot(kafka::Cluster& cluster, std::function<void()> const& on_progress);
 
 struct ServedGroup {
     kafka::GroupState state{};

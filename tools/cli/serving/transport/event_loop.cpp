@@ -33,10 +33,10 @@ struct EventLoop::State {
     bool stop_requested{false};
 };
 
-EventLoop::EventLoop(Signals signals) : state_(std::make_unique<State>())
+EventLoop::EventLoop() : state_(std::make_unique<State>()) {}
+
+void EventLoop::stop_on_signals()
 {
-    if (signals == Signals::unchanged)
-        return;
     std::signal(SIGPIPE, SIG_IGN);  // The run folder is completed even if stderr has no reader.
     state_->signals.emplace(state_->context, SIGINT, SIGTERM);
     state_->signals->async_wait([this](boost::system::error_code, int) { request_stop(); });

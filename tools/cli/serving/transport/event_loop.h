@@ -4,7 +4,6 @@
 #pragma once
 
 #include <chrono>
-#include <cstdint>
 #include <functional>
 #include <memory>
 
@@ -19,10 +18,7 @@ public:
     using Clock = std::chrono::steady_clock;
     using Callback = std::function<void()>;
 
-    // The effect of SIGINT and SIGTERM from now on.
-    enum class Signals : std::uint8_t { request_stop, unchanged };
-
-    explicit EventLoop(Signals signals = Signals::request_stop);
+    EventLoop();
     ~EventLoop();
     EventLoop(EventLoop const&) = delete;
     EventLoop& operator=(EventLoop const&) = delete;
@@ -40,6 +36,7 @@ public:
     // Jobs run one at a time, in order. `work` must not throw.
     void run_in_background(Callback work, Callback done);
 
+    void stop_on_signals();  // SIGINT and SIGTERM
     void stop_when_stdin_closes();
     void request_stop();
     bool stop_requested() const;
