@@ -6,10 +6,10 @@ import subprocess
 import threading
 import time
 import uuid
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import toolchains
-from target import FAST_FAILOVER, eventually, scenario, started
+from target import FAST_FAILOVER, PASSWORD, eventually, scenario, started
 
 CODECS = ["none", "gzip", "snappy", "lz4", "zstd"]
 PARTITIONS = 3
@@ -129,6 +129,22 @@ def leader_crash(target, topic, restart):
         eventually("all brokers respond", lambda: len([*target.ask_brokers("Metadata", 9)]) == 3)
 
 
+def security(mechanism, name):
+    """The program's user has the ACLs of an ordinary transactional application."""
+    needed = {"topic": ["Read", "Write"], "group": ["Read"], "transactionalId": ["Write"]}
+    return {"users": {user: {"password": PASSWORD} for user in ("app", "driver")},
+            "superUsers": ["driver"], "mechanisms": [mechanism], "sessionLifetime": "3s",
+            "tls": {"clientAuth": "required"},
+            "acls": [{"principal": "User:app", "operations": operations, resource: name}
+                     for resource, operations in needed.items()]}
+
+
+def security_variables(ready):
+    return [f"SASL_MECHANISM={ready['mechanisms'][0]}", "SASL_USER=app",
+            f"SASL_PASSWORD={PASSWORD}", f"TLS_CA={ready['caFile']}",
+            f"TLS_TRUST_STORE={ready['trustStore']}", f"TLS_CLIENT={ready['clientCertificate']}"]
+
+
 @dataclass
 class Program:
     toolchain: str
@@ -139,6 +155,7 @@ class Program:
     options: tuple = ()
     kafka: str = "4.4"
     mode: str = "kraft"
+    mechanism: str = ""  # Selects SASL_SSL.
 
     def exercise(self, driver):
         driver.produce()
@@ -168,9 +185,12 @@ class Program:
         # The name decides which brokers coordinate the group and the transactions.
         topic = f"{logs.name}-{uuid.uuid4().hex[:8] if arguments.real else arguments.seed}"
         config = FAST_FAILOVER if self.mode == "kraft" else {"zookeeper.session.timeout.ms": 4000}
-        with started(arguments, logs, scenario(3, config, self.kafka, self.mode)) as target:
+        sections = {"security": security(self.mechanism, topic)} if self.mechanism else {}
+        description = scenario(3, config, self.kafka, self.mode, **sections)
+        with started(arguments, logs, description) as target:
             target.create_topic(topic, PARTITIONS, {"min.insync.replicas": 2})
-            with running([*command, target.bootstrap, topic, *self.options],
+            variables = security_variables(target.security) if self.mechanism else []
+            with running(["env", *variables, *command, target.bootstrap, topic, *self.options],
                          logs / "program.log") as process:
                 driver = Driver(process, target, topic)
                 self.exercise(driver)
@@ -198,3 +218,7 @@ PROGRAMS = {
     "spring-kafka": Program("java", "WithSpring", "gzip"),
     "kafka-streams": Program("java", "WithStreams", "zstd", transactions=False),
 }
+SECURE_PROGRAMS = {
+    f"{name}-secure": replace(PROGRAMS[name], mechanism=mechanism) for name, mechanism in [
+        ("confluent-kafka", "SCRAM-SHA-256"), ("franz-go", "SCRAM-SHA-512"), ("kafkajs", "PLAIN"),
+        ("java-classic", "PLAIN"), ("java-consumer", "SCRAM-SHA-512")]}

@@ -10,10 +10,13 @@ import lost_writes
 import schema_registry
 import share_groups
 import upstream_suites
-from programs import PROGRAMS
+from programs import PROGRAMS, SECURE_PROGRAMS
 from target import LOGS
 
 # Name: the toolchain that tools/test must find, and the test.
+SECURE = {**{name: (program.toolchain, program.test) for name, program in SECURE_PROGRAMS.items()},
+          "franz-go-security-suite": ("go", upstream_suites.franz_go_security),
+          "kafka-go-security-suite": ("go", upstream_suites.kafka_go_security)}
 CASES = {**{name: (program.toolchain, program.test) for name, program in PROGRAMS.items()},
          "lost-writes": ("python", lost_writes.test),
          "kafka-tools": ("java", kafka_tools.test),
@@ -21,8 +24,9 @@ CASES = {**{name: (program.toolchain, program.test) for name, program in PROGRAM
          **schema_registry.CASES,
          "franz-go-suite": ("go", upstream_suites.franz_go),
          "franz-go-chaos": ("go", upstream_suites.franz_go_chaos),
-         "kafka-go-suite": ("go", upstream_suites.kafka_go)}
-SHORT = ["confluent-kafka", "franz-go", "java-consumer"]
+         "kafka-go-suite": ("go", upstream_suites.kafka_go),
+         **SECURE}
+SHORT = ["confluent-kafka-secure", "franz-go", "java-consumer-secure"]
 
 
 def parse_arguments():
@@ -45,8 +49,11 @@ def parse_arguments():
     for name in ("franz-go-chaos", "lost-writes"):
         if arguments.real and name in arguments.names:
             parser.error(f"{name} injects faults; run it without --real")
+    if arguments.real and (secure := [name for name in arguments.names if name in SECURE]):
+        parser.error(f"{secure[0]} needs its own users; run it without --real")
     if arguments.short:
-        arguments.names += SHORT
+        arguments.names += [name.removesuffix("-secure") if arguments.real else name
+                            for name in SHORT]
     if not arguments.names:
         arguments.names = [*PROGRAMS, "kafka-tools"] if arguments.real else list(CASES)
     return arguments

@@ -2,18 +2,21 @@
 import contextlib
 import json
 import shutil
+import ssl
 import sys
 import threading
 import time
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "serve"))
+from sasl_client import log_in  # noqa: E402
 from server import ROOT, Server  # noqa: E402
 from wire_client import Connection  # noqa: E402
 
 LOGS = ROOT / "build/clients"
 NOT_CONTROLLER = 41
 FAST_FAILOVER = {"broker.session.timeout.ms": 2000, "broker.heartbeat.interval.ms": 500}
+PASSWORD = "test-secret"
 
 
 def scenario(brokers=3, config=None, kafka="4.4", mode="kraft", **sections):
@@ -38,12 +41,20 @@ class Target:
         self.bootstrap = bootstrap
         self.server = server
         self.run = {}  # From the result, once the server has stopped.
+        self.security = server.ready.get("security", {}) if server else {}
+        self.tls = None
+        if "clientCertificate" in self.security:
+            self.tls = ssl.create_default_context(cafile=self.security["caFile"])
+            self.tls.load_cert_chain(self.security["clientCertificate"])
 
     def ask_brokers(self, api, version, /, **fields):
         """Yields the response of each bootstrap broker that is running."""
         for address in self.bootstrap.split(","):
-            with contextlib.suppress(ConnectionError):
-                with contextlib.closing(Connection(address, "driver")) as connection:
+            with contextlib.suppress(ConnectionError, ssl.SSLEOFError):
+                with contextlib.closing(Connection(address, "driver", tls=self.tls)) as connection:
+                    if mechanisms := self.security.get("mechanisms"):
+                        response = log_in(connection, "driver", PASSWORD, mechanisms[0])
+                        assert response["error_code"] == 0, response
                     yield connection.call(api, version, **fields)
 
     def leader(self, topic):

@@ -2,6 +2,7 @@
 
 Each test function has its own process, so a panic or a hang does not affect the others.
 """
+import contextlib
 import os
 import re
 import subprocess
@@ -131,6 +132,15 @@ class Suite:
         assert not failures, f"{failures} of {total} did not pass"
         return total
 
+    def require(self, *functions):
+        """Runs test functions that have no baseline. Returns the number of tests and subtests."""
+        outcomes = dict.fromkeys(functions, "not run")
+        for function in functions:
+            outcomes |= self.execute([function], [])
+        others = {test: outcome for test, outcome in outcomes.items() if outcome != "pass"}
+        assert not others, f"these tests did not pass: {others}"
+        return len(outcomes)
+
 
 def franz_go_suite(arguments, logs, jobs):
     return Suite("franz-go", "github.com/twmb/franz-go/pkg/kgo", arguments, logs, jobs)
@@ -141,6 +151,18 @@ def franz_go(arguments, logs):
     with started(arguments, logs, scenario()) as target:
         suite.environment.update(KGO_SEEDS=target.bootstrap, KGO_TEST_RECORDS="2000")
         return suite.run(target)
+
+
+def franz_go_security(arguments, logs):
+    suite = franz_go_suite(arguments, logs, jobs=1)
+    with started(arguments, logs, scenario(), "--user", "app:app-secret",
+                 "--allow", "authentication-failed") as target:
+        suite.environment.update(KGO_SEEDS=target.bootstrap, KGO_TEST_SCRAM_SEEDS=target.bootstrap)
+        count = suite.require("TestSCRAMAuthBadCredentials")
+        for bits in (256, 512):
+            suite.environment.update(KGO_TEST_SCRAM=f"app:app-secret:{bits}")
+            count += suite.require("TestSCRAMAuth")
+    return f"{count} tests"
 
 
 def failed_only_to_rejoin(output):
@@ -191,12 +213,38 @@ def franz_go_chaos(arguments, logs):
         return "; ".join(pool.map(lambda name: run_under_chaos(arguments, logs, name), functions))
 
 
-def kafka_go(arguments, logs):
-    suite = Suite("kafka-go", "github.com/segmentio/kafka-go", arguments, logs)
+def kafka_go_suite(arguments, logs, package=""):
+    suite = Suite("kafka-go", f"github.com/segmentio/kafka-go{package}", arguments, logs)
     # kafka-go's own CI skips nettest too.
     suite.environment.update(KAFKA_VERSION="4.4.0", KAFKA_SKIP_NETTEST="1")
-    with started(arguments, logs, scenario(1, SINGLE_BROKER), "--advertise", "localhost",
-                 port=9092) as target:
-        assert target.bootstrap == "localhost:9092", "kafka-go's tests only use localhost:9092"
+    return suite
+
+
+@contextlib.contextmanager
+def single_broker(arguments, logs, port, *options, **sections):
+    with started(arguments, logs, scenario(1, SINGLE_BROKER, **sections), *options,
+                 "--advertise", "localhost", port=port) as target:
+        assert target.bootstrap == f"localhost:{port}", f"kafka-go's tests use localhost:{port}"
+        yield target
+
+
+def kafka_go(arguments, logs):
+    suite = kafka_go_suite(arguments, logs)
+    with single_broker(arguments, logs, 9092) as target:
         # Some of these tests race with metadata propagation, and fail at times on Kafka too.
         return suite.run(target, retries=1)
+
+
+def kafka_go_security(arguments, logs):
+    """A server stands in for each of the two listeners that kafka-go's tests expect."""
+    root, sasl = (kafka_go_suite(arguments, logs, package) for package in ("", "/sasl"))
+    with single_broker(arguments, logs / "acls", 9092,
+                       security={"acls": [], "allowEveryoneIfNoAcl": True}):
+        count = root.require("TestClientCreateACLs", "TestClientDescribeACLs",
+                             "TestClientDeleteACLs")
+    with single_broker(arguments, logs / "sasl", 9093, "--allow", "authentication-failed",
+                       "--user", "adminplain:admin-secret",
+                       "--user", "adminscram256:admin-secret-256",
+                       "--user", "adminscram512:admin-secret-512"):
+        count += root.require("TestUnsupportedSASLMechanism") + sasl.require("TestSASL")
+    return f"{count} tests and subtests"

@@ -135,10 +135,13 @@ def request_frame(api, version, fields, correlation=1, client_id="test"):
 
 
 class Connection:
-    def __init__(self, address, client_id="test", timeout=60):
+    def __init__(self, address, client_id="test", timeout=60, tls=None):
+        """`tls` is an ssl.SSLContext."""
         host, port = address.rsplit(":", 1)
         self.socket = socket.create_connection((host, int(port)), timeout)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if tls:
+            self.socket = tls.wrap_socket(self.socket, server_hostname=host)
         self.stream = self.socket.makefile("rb")
         self.client_id = client_id
         self.sent = []

@@ -4,6 +4,7 @@
 package clients
 
 import (
+	_ "github.com/segmentio/kafka-go/sasl/scram"
 	_ "github.com/stretchr/testify/require"
 	_ "golang.org/x/net/nettest"
 )

@@ -30,24 +30,41 @@ final class Program {
         });
     }
 
+    private Map<String, Object> withConnection(Map<String, Object> settings) {
+        var config = new HashMap<>(settings);
+        config.put("bootstrap.servers", bootstrap);
+        String mechanism = System.getenv("SASL_MECHANISM");
+        if (mechanism != null) {
+            config.putAll(Map.of(
+                "security.protocol", "SASL_SSL",
+                "sasl.mechanism", mechanism,
+                "sasl.jaas.config", String.format(
+                    "org.apache.kafka.common.security.%s required username='%s' password='%s';",
+                    mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule",
+                    System.getenv("SASL_USER"), System.getenv("SASL_PASSWORD")),
+                "ssl.truststore.location", System.getenv("TLS_TRUST_STORE"),
+                "ssl.keystore.type", "PEM",
+                "ssl.keystore.location", System.getenv("TLS_CLIENT")));
+        }
+        return config;
+    }
+
     Map<String, Object> producerConfig(String codec) {
-        return new HashMap<>(Map.of(
-            "bootstrap.servers", bootstrap,
+        return withConnection(Map.of(
             "compression.type", codec,
             "key.serializer", StringSerializer.class,
             "value.serializer", StringSerializer.class));
     }
 
     Map<String, Object> consumerConfig(String protocol) {
-        return Map.of(
-            "bootstrap.servers", bootstrap,
+        return withConnection(Map.of(
             "group.id", topic,
             "group.protocol", protocol,
             "auto.offset.reset", "earliest",
             "enable.auto.commit", false,
             "isolation.level", "read_committed",
             "key.deserializer", StringDeserializer.class,
-            "value.deserializer", StringDeserializer.class);
+            "value.deserializer", StringDeserializer.class));
     }
 
     /** Acknowledges the current command and reads the next one. */

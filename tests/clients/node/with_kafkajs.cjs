@@ -1,4 +1,5 @@
 // The test program on KafkaJS. The protocol is in ../README.md.
+const { readFileSync } = require('node:fs');
 const readline = require('node:readline');
 const { setTimeout: sleep } = require('node:timers/promises');
 const { CompressionTypes, Kafka, Partitioners } = require('kafkajs');
@@ -6,7 +7,17 @@ const { CompressionTypes, Kafka, Partitioners } = require('kafkajs');
 const [bootstrap, topic] = process.argv.slice(2);
 const retry = { retries: 100, maxRetryTime: 1000 };
 const logCreator = () => (entry) => console.error(JSON.stringify(entry.log));
-const kafka = new Kafka({ brokers: bootstrap.split(','), retry, logCreator });
+const { env } = process;
+const security = env.SASL_MECHANISM && {
+  sasl: { mechanism: env.SASL_MECHANISM, username: env.SASL_USER, password: env.SASL_PASSWORD },
+  reauthenticationThreshold: 1000, // The default of 10 s is longer than a session.
+  ssl: {
+    ca: readFileSync(env.TLS_CA),
+    cert: readFileSync(env.TLS_CLIENT),
+    key: readFileSync(env.TLS_CLIENT),
+  },
+};
+const kafka = new Kafka({ brokers: bootstrap.split(','), retry, logCreator, ...security });
 const config = { idempotent: true, retry, createPartitioner: Partitioners.DefaultPartitioner };
 const producer = kafka.producer(config);
 const transactional = kafka.producer({ ...config, transactionalId: topic });

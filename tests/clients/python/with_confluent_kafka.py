@@ -1,4 +1,5 @@
 """The test program on confluent-kafka."""
+import os
 import sys
 import time
 
@@ -26,9 +27,16 @@ def retry(call, *arguments):
             time.sleep(0.2)
 
 
-config = {"bootstrap.servers": BOOTSTRAP, "enable.idempotence": True, "compression.type": "zstd"}
+cluster: dict = {"bootstrap.servers": BOOTSTRAP}
+if "SASL_MECHANISM" in os.environ:
+    variables = {"sasl.mechanism": "SASL_MECHANISM", "sasl.username": "SASL_USER",
+                 "sasl.password": "SASL_PASSWORD", "ssl.ca.location": "TLS_CA",
+                 "ssl.certificate.location": "TLS_CLIENT", "ssl.key.location": "TLS_CLIENT"}
+    cluster |= {key: os.environ[name] for key, name in variables.items()}
+    cluster["security.protocol"] = "SASL_SSL"
+config = {**cluster, "enable.idempotence": True, "compression.type": "zstd"}
 producer = Producer(config)
-consumer = Consumer({"bootstrap.servers": BOOTSTRAP, "group.id": TOPIC, "check.crcs": True,
+consumer = Consumer({**cluster, "group.id": TOPIC, "check.crcs": True,
                      "auto.offset.reset": "earliest", "enable.auto.commit": False})
 consumer.subscribe([TOPIC])
 

@@ -3,11 +3,14 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"os"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/sasl/scram"
 
 	"odradek/clients/program"
 )
@@ -15,6 +18,14 @@ import (
 var ctx = context.Background()
 
 func options(more ...kgo.Opt) []kgo.Opt {
+	if os.Getenv("SASL_MECHANISM") == "SCRAM-SHA-512" {
+		user := scram.Auth{User: os.Getenv("SASL_USER"), Pass: os.Getenv("SASL_PASSWORD")}
+		roots := x509.NewCertPool()
+		roots.AppendCertsFromPEM(program.Must(os.ReadFile(os.Getenv("TLS_CA"))))
+		own := program.Must(tls.LoadX509KeyPair(os.Getenv("TLS_CLIENT"), os.Getenv("TLS_CLIENT")))
+		more = append(more, kgo.SASL(user.AsSha512Mechanism()),
+			kgo.DialTLSConfig(&tls.Config{RootCAs: roots, Certificates: []tls.Certificate{own}}))
+	}
 	return append(more, kgo.SeedBrokers(program.Brokers...), kgo.DefaultProduceTopic(program.Topic),
 		kgo.ProducerBatchCompression(kgo.SnappyCompression()), kgo.MetadataMinAge(time.Second),
 		kgo.WithLogger(kgo.BasicLogger(os.Stderr, kgo.LogLevelInfo, nil)))
