@@ -27,12 +27,16 @@ EVERY_LANGUAGE = {
     "program echo": ["it printed serve", REMEDY],
     "program noisy": None,
     "invalid setting": ["exited with 65", "unknown field"],
+    "secure client": None,
+    "failed login": ["violated authentication-failed", "wrong password", REPORT],
+    "schema registry": None,
 }
 PYTEST = {
     **EVERY_LANGUAGE,
     "dynamic fixture": VIOLATION,
     "context manager": VIOLATION,
     "cluster outlives other fixtures": None,
+    "private keys are removed": None,
     "scenario result": None,
     "program search": None,
     "passing.odradek.json": None,

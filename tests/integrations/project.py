@@ -12,6 +12,7 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 INTEGRATIONS = ROOT / "tools/integrations"
 MANUAL = ROOT / "tools/manual/guides/test-frameworks.md"
+SECRET = "xyzzy-plugh"
 
 
 def manual_block(heading, language):
@@ -28,6 +29,8 @@ class Project:
             **os.environ, "CHECKOUT": str(ROOT), "ODRADEK_PROGRAM": program, "ODRADEK_OUT": "",
             "ODRADEK_WHEEL_PROGRAM": program, "PIP_CONSTRAINT": (HERE / "requirements.txt").as_uri()
         }
+        # These characters need escapes in JSON and JAAS.
+        self.environment["TEST_PASSWORD"] = f'{SECRET} "a":\\b'
         self.environment.setdefault("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC")
         shutil.copytree(HERE / "data", folder)
 
@@ -54,6 +57,12 @@ class Project:
         assert len(source.splitlines()) <= 20, f"{example} is too long"
         self.shell(manual_block(heading, "sh"))
         assert re.search(success, self.log.read_text()), f"{example} did not run"
+
+    def require_no_password(self, results):
+        """Searches the log, the failed tests' folders and the files that match `results`."""
+        for file in [self.log, *self.out.rglob("*"), *self.folder.glob(results)]:
+            assert not file.is_file() or SECRET.encode() not in file.read_bytes(), (
+                f"{file} has the password")
 
     def kill_test(self, script):
         """`script` runs a test that starts ./killable and then kills its own process."""

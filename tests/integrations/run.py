@@ -64,6 +64,7 @@ def check_pytest(project):
     for error in ElementTree.parse(results).iter("error"):
         raise AssertionError(f"a setup or teardown failed: {error.text}")
     expectations.compare(xml_outcomes([results]), expectations.PYTEST, project.out)
+    project.require_no_password("results.xml")
     project.kill_test(".venv/bin/pytest -k test_killed")
 
 
@@ -81,6 +82,7 @@ def check_go(project):
             outcomes.append((name, output[name] if event["Action"] == "fail" else None))
     assert outcomes, output[None]
     expectations.compare(outcomes, expectations.GO, project.out)
+    project.require_no_password("results.json")
     project.kill_test("go test -run TestKilled")
 
 
@@ -104,6 +106,7 @@ def check_junit(project):
                       fails=True)
     outcomes = xml_outcomes(project.folder.glob("target/surefire-reports/*.xml"))
     expectations.compare(outcomes, expectations.JUNIT, project.out)
+    project.require_no_password("target/surefire-reports/*")
     project.kill_test("mvn -B surefire:test -Dtest=CasesTest#killed")
 
 

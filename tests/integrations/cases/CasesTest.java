@@ -3,11 +3,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import java.net.Proxy;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import odradek.junit.KafkaCluster;
 import odradek.junit.Step;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -18,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests as a user writes them. Many must fail: ../expectations.py has their outcomes. */
 class CasesTest {
   private static final Map<String, String> REQUEST = Map.of("event", "RequestReceived");
+  private static final String PASSWORD = System.getenv("TEST_PASSWORD");
 
   @RegisterExtension final KafkaCluster kafka = new KafkaCluster();
 
@@ -45,6 +52,15 @@ class CasesTest {
       case "programEcho" -> kafka.program("echo");
       case "programNoisy" -> kafka.program("./noisy");
       case "invalidSetting" -> kafka.set("/cluster/brokerz", 1);
+      case "secureClient" ->
+          kafka
+              .user("app", PASSWORD)
+              .user("other", "unused")
+              .arguments("--tls-client-auth")
+              .set("/security/mechanisms", List.of("SCRAM-SHA-512"))
+              .set("/security/acls", List.of());
+      case "failedLogin" -> kafka.user("app", PASSWORD).tls();
+      case "schemaRegistry" -> kafka.schemaRegistry();
       default -> kafka;
     };
   }
@@ -57,6 +73,7 @@ class CasesTest {
   void faultsAndWaits() {
     assertEquals(4, kafka.bootstrapServers().split(",").length);
     assertEquals(List.of(kafka.bootstrapServers()), List.copyOf(kafka.clients().values()));
+    assertEquals(Map.of("bootstrap.servers", kafka.bootstrapServers()), kafka.clientConfig());
     kafka.createTopic("orders", 1, 3);
     int first = kafka.leader("orders", 0);
     kafka.crash("leader:orders-0", Duration.ofSeconds(1));
@@ -140,8 +157,44 @@ class CasesTest {
   @Test
   void invalidSetting() {}
 
+  private void produce() throws Exception {
+    var serializer = new StringSerializer();
+    try (var producer = new KafkaProducer<>(kafka.clientConfig(), serializer, serializer)) {
+      producer.send(new ProducerRecord<>("orders", "one")).get();
+    }
+  }
+
+  @Test
+  void secureClient() throws Exception {
+    kafka.createTopic("orders", 1, 3);
+    kafka.step(
+        Step.of("grant-acl")
+            .with("principal", "User:app")
+            .with("operations", List.of("Write"))
+            .with("topic", "orders"));
+    produce();
+  }
+
+  @Test
+  void failedLogin() {
+    assertEquals("SASL_SSL", kafka.clientConfig().get("security.protocol"));
+    Step change = Step.of("change-password").with("user", "app").with("password", PASSWORD + "2");
+    System.out.println(change);
+    kafka.step(change);
+    assertThrows(ExecutionException.class, this::produce);
+  }
+
+  @Test
+  void schemaRegistry() throws Exception {
+    var subjects = URI.create(kafka.schemaRegistryUrl() + "/subjects").toURL();
+    try (var response = subjects.openConnection(Proxy.NO_PROXY).getInputStream()) {
+      assertEquals('[', response.read());
+    }
+  }
+
   @Test
   void misuse() {
+    assertThrows(IllegalStateException.class, kafka::schemaRegistryUrl);
     assertThrows(IllegalStateException.class, new KafkaCluster()::bootstrapServers);
     assertThrows(IllegalStateException.class, () -> kafka.seed(1));
   }

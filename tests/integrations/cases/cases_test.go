@@ -2,6 +2,7 @@
 package cases
 
 import (
+	"net/http"
 	"os"
 	"os/exec"
 	"path"
@@ -9,10 +10,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/sasl/plain"
 	"odradek"
 )
 
 var request = odradek.Object{"event": "RequestReceived"}
+var password = os.Getenv("TEST_PASSWORD")
 
 func start(t *testing.T, options ...odradek.Option) *odradek.Cluster {
 	t.Parallel()
@@ -23,8 +27,8 @@ func TestFaultsAndWaits(t *testing.T) {
 	kafka := start(t, odradek.Set("/cluster/brokers/count", 4),
 		odradek.Set("/cluster/config", odradek.Object{
 			"broker.session.timeout.ms": 500, "broker.heartbeat.interval.ms": 100}))
-	if len(kafka.Brokers) != 4 || len(kafka.Clients) != 1 {
-		t.Fatal(kafka.Brokers, kafka.Clients)
+	if len(kafka.Brokers) != 4 || len(kafka.Clients) != 1 || kafka.TLSConfig != nil {
+		t.Fatal(kafka.Brokers, kafka.Clients, kafka.TLSConfig)
 	}
 	kafka.CreateTopic(t, "orders", 1, 3)
 	first := kafka.Leader(t, "orders", 0)
@@ -102,6 +106,53 @@ func TestProgram(t *testing.T) {
 
 func TestInvalidSetting(t *testing.T) {
 	start(t, odradek.Set("/cluster/brokerz", 1))
+}
+
+func logIn(t *testing.T, kafka *odradek.Cluster) *kgo.Client {
+	client, err := kgo.NewClient(kgo.SeedBrokers(kafka.Brokers...),
+		kgo.DialTLSConfig(kafka.TLSConfig),
+		kgo.SASL(plain.Auth{User: "app", Pass: password}.AsMechanism()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(client.Close)
+	return client
+}
+
+func TestSecureClient(t *testing.T) {
+	kafka := start(t, odradek.User("app", password),
+		odradek.Arguments("--tls-client-auth"), odradek.Set("/security/acls", []any{}))
+	if len(kafka.SASLMechanisms) != 3 {
+		t.Fatal(kafka.SASLMechanisms)
+	}
+	kafka.CreateTopic(t, "orders", 1, 3)
+	kafka.Step(t, odradek.Step{Do: "grant-acl", With: odradek.Object{
+		"principal": "User:app", "operations": []string{"Write"}, "topic": "orders"}})
+	results := logIn(t, kafka).ProduceSync(t.Context(), &kgo.Record{Topic: "orders"})
+	if err := results.FirstErr(); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestFailedLogin(t *testing.T) {
+	kafka := start(t, odradek.User("app", password), odradek.TLS())
+	if kafka.TLSConfig == nil {
+		t.Fatal("no TLS")
+	}
+	kafka.Step(t, odradek.Step{
+		Do: "change-password", With: odradek.Object{"user": "app", "password": password + "2"}})
+	t.Log(logIn(t, kafka).Ping(t.Context()))
+}
+
+func TestSchemaRegistry(t *testing.T) {
+	response, err := http.Get(start(t, odradek.SchemaRegistry()).SchemaRegistryURL + "/subjects")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		t.Fatal(response.Status)
+	}
 }
 
 func TestKilled(t *testing.T) {

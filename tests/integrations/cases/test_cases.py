@@ -2,11 +2,14 @@
 import os
 import select
 import signal
+import urllib.request
 from pathlib import Path
 
 import odradek
 import pytest
+from confluent_kafka import KafkaError, Producer
 
+PASSWORD = os.environ["TEST_PASSWORD"]
 options = pytest.mark.kafka_cluster
 pytestmark = options(settings={"/cluster/config/broker.session.timeout.ms": 500,
                                "/cluster/config/broker.heartbeat.interval.ms": 100})
@@ -16,6 +19,8 @@ pytestmark = options(settings={"/cluster/config/broker.session.timeout.ms": 500,
 def test_faults_and_waits(kafka_cluster):
     assert len(kafka_cluster.bootstrap_servers.split(",")) == 4
     assert list(kafka_cluster.clients.values()) == [kafka_cluster.bootstrap_servers]
+    assert kafka_cluster.client_config() == {"bootstrap.servers": kafka_cluster.bootstrap_servers,
+                                             "security.protocol": "PLAINTEXT"}
     kafka_cluster.create_topic("orders")
     first = kafka_cluster.leader("orders")
     kafka_cluster.crash("leader:orders-0", duration=1)
@@ -83,6 +88,46 @@ def test_program(program):
 
 def test_invalid_setting():
     odradek.Cluster(settings={"/cluster/brokerz": 1})
+
+
+@options(users={"app": PASSWORD, "other": "unused"}, arguments=["--tls-client-auth"],
+         settings={"/security/acls": []})
+def test_secure_client(kafka_cluster):
+    kafka_cluster.create_topic("orders")
+    kafka_cluster.step("grant-acl", parameters={"principal": "User:app", "operations": ["Write"],
+                                                "topic": "orders"})
+    assert kafka_cluster.client_config("other")["sasl.password"] == "unused"
+    errors = []
+    producer = Producer(kafka_cluster.client_config())
+    producer.produce("orders", b"one", on_delivery=lambda error, _: errors.append(error))
+    producer.flush(60)
+    assert errors == [None]
+
+
+@options(users={"app": PASSWORD}, tls=True)
+def test_failed_login(kafka_cluster):
+    kafka_cluster.step("change-password", parameters={"user": "app", "password": PASSWORD + "2"})
+    assert kafka_cluster.client_config()["security.protocol"] == "SASL_SSL"
+    errors = []
+    producer = Producer(kafka_cluster.client_config(),
+                        error_cb=lambda error: errors.append(error.code()))
+    for _ in range(600):
+        if KafkaError._AUTHENTICATION not in errors:
+            producer.poll(0.1)
+
+
+def test_private_keys_are_removed():
+    with odradek.Cluster(arguments=["--tls-client-auth"]) as cluster:
+        key = Path(cluster.client_config()["ssl.key.location"])
+        assert key.exists()
+    assert not key.exists()
+
+
+def test_schema_registry():
+    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    with (odradek.Cluster(schema_registry=True) as cluster,
+          direct.open(f"{cluster.schema_registry_url}/subjects") as response):
+        assert response.read().strip() == b"[]"
 
 
 @pytest.fixture(scope="module")

@@ -3,6 +3,7 @@
 package odradek
 
 import (
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"os"
@@ -15,10 +16,13 @@ import (
 // A Cluster is a running "odradek serve". Its methods fail the given test with Fatal, so call them
 // from that test's goroutine. Parallel subtests can share a Cluster.
 type Cluster struct {
-	BootstrapServers string            // The brokers' addresses, separated by commas.
-	Brokers          []string          // The same addresses as a list.
-	Clients          map[string]string // The bootstrap servers of each external client.
-	ControlURL       string            // The address for "odradek ctl --url".
+	BootstrapServers  string            // The brokers' addresses, separated by commas.
+	Brokers           []string          // The same addresses as a list.
+	Clients           map[string]string // The bootstrap servers of each external client.
+	ControlURL        string            // The address for "odradek ctl --url".
+	SASLMechanisms    []string          // The enabled mechanisms, or nil without SASL.
+	TLSConfig         *tls.Config       // The CA and any client certificate, or nil without TLS.
+	SchemaRegistryURL string            // The registry's address, or "" without one.
 
 	server   *server
 	timeout  time.Duration
@@ -44,12 +48,14 @@ func Start(t testing.TB, options ...Option) *Cluster {
 		t.Fatal(err)
 	}
 	cluster := &Cluster{
-		BootstrapServers: server.ready.BootstrapServers,
-		Brokers:          strings.Split(server.ready.BootstrapServers, ","),
-		Clients:          server.ready.Clients,
-		ControlURL:       server.ready.ControlURL,
-		server:           server,
-		timeout:          c.timeout,
+		BootstrapServers:  server.ready.BootstrapServers,
+		Brokers:           strings.Split(server.ready.BootstrapServers, ","),
+		Clients:           server.ready.Clients,
+		ControlURL:        server.ready.ControlURL,
+		SASLMechanisms:    server.ready.Security.Mechanisms,
+		SchemaRegistryURL: server.ready.SchemaRegistry,
+		server:            server,
+		timeout:           c.timeout,
 	}
 	t.Cleanup(func() {
 		t.Helper()
@@ -59,6 +65,9 @@ func Start(t testing.TB, options ...Option) *Cluster {
 			t.Error(err)
 		}
 	})
+	if cluster.TLSConfig, err = server.ready.Security.tlsConfig(); err != nil {
+		t.Fatal(err)
+	}
 	return cluster
 }
 
@@ -92,8 +101,11 @@ func (c *Cluster) Step(t testing.TB, step Step) {
 	for _, warning := range added.Warnings {
 		t.Log("odradek: warning:", warning)
 	}
-	c.wait(t, fmt.Sprint("step ", step.object()),
-		Object{"until": "step-accepted", "step": added.Steps[0].Index})
+	description := fmt.Sprint("step ", step.object())
+	if step.Do == "change-password" {
+		description = "step " + step.Do // Hides the password.
+	}
+	c.wait(t, description, Object{"until": "step-accepted", "step": added.Steps[0].Index})
 }
 
 // WaitHealthy waits until all servers run and all ISRs are full.

@@ -35,6 +35,15 @@ func Seed(seed uint64) Option { return Arguments(fmt.Sprintf("--seed=%d", seed))
 // Allow names a violation that does not fail the test, such as "lost-write".
 func Allow(violation string) Option { return Arguments("--allow=" + violation) }
 
+// User adds a user, which makes the brokers require SASL.
+func User(name, password string) Option { return Arguments("--user=" + name + ":" + password) }
+
+// TLS makes the brokers require TLS, with a certificate from a generated CA.
+func TLS() Option { return Arguments("--tls") }
+
+// SchemaRegistry serves a schema registry.
+func SchemaRegistry() Option { return Arguments("--schema-registry") }
+
 // Timeout limits each step and wait. The default is one minute.
 func Timeout(timeout time.Duration) Option {
 	return func(c *config) error {

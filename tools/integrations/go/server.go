@@ -36,6 +36,8 @@ type server struct {
 		BootstrapServers string
 		Clients          map[string]string
 		ControlURL       string
+		SchemaRegistry   string
+		Security         security
 	}
 }
 

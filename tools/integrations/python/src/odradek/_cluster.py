@@ -12,6 +12,11 @@ from ._program import (Failure, OdradekError, StrPath, find_program, output_dire
                        scenario_arguments)
 from ._server import Server
 
+# librdkafka's keys, and the fields of the server's "security" that have their values.
+_SECURITY_KEYS = {"security.protocol": "protocol", "ssl.ca.location": "caFile",
+                  "ssl.certificate.location": "clientCertificate",
+                  "ssl.key.location": "clientCertificate"}
+
 
 def _duration(seconds: float) -> str:
     return f"{round(seconds * 1e9)}ns"
@@ -25,6 +30,9 @@ class Cluster:
         settings: Scenario fields by JSON pointer, such as {"/cluster/brokers/count": 5}.
         seed: Replaces the scenario's seed.
         allow: Violations that do not fail the test, such as ["lost-write"].
+        users: Passwords by user name. With any, the brokers require SASL.
+        tls: Whether the brokers require TLS, with a certificate from a generated CA.
+        schema_registry: Whether to serve a schema registry.
         timeout: The limit for each step and wait, in seconds.
         arguments: Further options of `odradek serve`.
         program: The odradek program; see `find_program`.
@@ -35,23 +43,29 @@ class Cluster:
         bootstrap_servers: The value for a client's bootstrap.servers.
         clients: The bootstrap servers of each external client that the scenario declares.
         control_url: The address of the control API, for `odradek ctl --url`.
+        schema_registry_url: The registry's address, or None without one.
     """
 
     def __init__(self, scenario: StrPath | None = None, *,
                  settings: Mapping[str, object] | None = None, seed: int | None = None,
-                 allow: str | Sequence[str] = (), timeout: float = 60,
+                 allow: str | Sequence[str] = (), users: Mapping[str, str] | None = None,
+                 tls: bool = False, schema_registry: bool = False, timeout: float = 60,
                  arguments: Sequence[str] = (), program: StrPath | None = None,
                  name: str = "cluster", out: StrPath | None = None) -> None:
         __tracebackhide__ = True
         words = scenario_arguments(scenario, settings, seed=seed, port=0, fixture=name[:1000],
                                    out=out or output_directory())
         words += [f"--allow={one}" for one in ([allow] if isinstance(allow, str) else allow)]
+        self._users = dict(users or {})
+        words += [f"--user={user}:{password}" for user, password in self._users.items()]
+        words += ["--tls"] * tls + ["--schema-registry"] * schema_registry
         self._timeout = _duration(timeout)
         self._failure_reported = False
         self._server = Server([find_program(program), "serve", *words, *arguments], timeout)
         self.bootstrap_servers: str = self._server.ready["bootstrapServers"]
         self.clients: dict[str, str] = self._server.ready["clients"]
         self.control_url: str = self._server.ready["controlUrl"]
+        self.schema_registry_url: str | None = self._server.ready.get("schemaRegistry")
 
     def __enter__(self) -> Cluster:
         return self
@@ -61,6 +75,24 @@ class Cluster:
         # Ctrl-C also stops the server.
         self._failure_reported |= isinstance(error, KeyboardInterrupt)
         self._stop("always" if isinstance(error, Exception) else "on-failure")
+
+    def client_config(self, user: str | None = None, password: str | None = None) -> dict[str, Any]:
+        """Returns a new configuration for confluent-kafka, with the brokers and their security.
+
+        The defaults are the first of `users`, and the password that `users` has for the user.
+        """
+        __tracebackhide__ = True
+        security = self._server.ready.get("security", {})
+        config = {key: security[name] for key, name in _SECURITY_KEYS.items() if name in security}
+        if "mechanisms" in security:
+            user = user or next(iter(self._users), "")
+            password = password or self._users.get(user)
+            if not user or not password:
+                raise OdradekError("the cluster requires SASL; pass a user and a password to "
+                                   "client_config(), or add them to the cluster's `users`")
+            config.update({"sasl.mechanism": security["mechanisms"][0], "sasl.username": user,
+                           "sasl.password": password})
+        return {"bootstrap.servers": self.bootstrap_servers, **config}
 
     def create_topic(self, topic: str, partitions: int = 1, replication_factor: int = 3) -> None:
         """Creates a topic and waits for the controller's response."""
@@ -88,7 +120,8 @@ class Cluster:
         added = self._server.request("/v1/steps", step)
         for warning in added["warnings"]:
             warnings.warn(warning, stacklevel=2)
-        self._wait(f"step {json.dumps(step)}", "step-accepted", step=added["steps"][0]["index"])
+        shown = action if action == "change-password" else json.dumps(step)  # Hides the password.
+        self._wait(f"step {shown}", "step-accepted", step=added["steps"][0]["index"])
 
     def wait_healthy(self) -> None:
         """Waits until all servers run and all ISRs are full."""

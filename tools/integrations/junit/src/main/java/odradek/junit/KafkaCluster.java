@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +37,7 @@ public final class KafkaCluster
   private final List<String> arguments = new ArrayList<>();
   // The running classes and tests. The cluster stops with the last one.
   private final Set<String> users = new HashSet<>();
+  private final Map<String, String> passwords = new LinkedHashMap<>();
   private String program = getenv("ODRADEK_PROGRAM", "odradek");
   private Duration timeout = Duration.ofMinutes(1);
   private volatile Server server;
@@ -62,6 +64,21 @@ public final class KafkaCluster
   /** Names a violation that does not fail the test, such as {@code lost-write}. */
   public KafkaCluster allow(String violation) {
     return arguments("--allow=" + violation);
+  }
+
+  /** Adds a user, which makes the brokers require SASL. */
+  public KafkaCluster user(String name, String password) {
+    return configure(() -> passwords.put(name, password));
+  }
+
+  /** Makes the brokers require TLS, with a certificate from a generated CA. */
+  public KafkaCluster tls() {
+    return arguments("--tls");
+  }
+
+  /** Serves a schema registry. */
+  public KafkaCluster schemaRegistry() {
+    return arguments("--schema-registry");
   }
 
   /** Limits each step and wait. The default is one minute. */
@@ -98,9 +115,26 @@ public final class KafkaCluster
     return clients;
   }
 
-  /** Returns a new, mutable client configuration that has only {@code bootstrap.servers}. */
+  /** Returns a new, mutable client configuration. With SASL, it logs in as the first user. */
   public Map<String, Object> clientConfig() {
-    return new HashMap<>(Map.of("bootstrap.servers", bootstrapServers()));
+    String user = passwords.keySet().stream().findFirst().orElse(null);
+    return clientConfig(user, passwords.get(user));
+  }
+
+  /** Returns a new, mutable client configuration that logs in as this user. */
+  public Map<String, Object> clientConfig(String user, String password) {
+    Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", bootstrapServers()));
+    config.putAll(Security.clientConfig(running().ready(), user, password));
+    return config;
+  }
+
+  /** Returns the value for a serializer's {@code schema.registry.url}. */
+  public String schemaRegistryUrl() {
+    JsonElement url = running().ready().get("schemaRegistry");
+    if (url == null) {
+      throw new IllegalStateException("the cluster has no schema registry; add schemaRegistry()");
+    }
+    return url.getAsString();
   }
 
   /** Returns the address for {@code odradek ctl --url}. */
@@ -212,6 +246,7 @@ public final class KafkaCluster
               + context.getTestMethod().map(method -> "." + method.getName()).orElse("");
       var command = new ArrayList<>(List.of(program, "serve", "--port=0", "--fixture=" + name));
       command.add("--out=" + getenv("ODRADEK_OUT", "odradek-runs"));
+      passwords.forEach((user, password) -> command.add("--user=" + user + ":" + password));
       command.addAll(arguments);
       server = new Server(command, timeout);
       failureReported = false;

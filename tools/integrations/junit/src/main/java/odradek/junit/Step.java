@@ -61,8 +61,10 @@ public final class Step {
     return fields;
   }
 
+  /** Returns the step's JSON, or only its action if it has a password. */
   @Override
   public String toString() {
-    return fields.toString();
+    String action = fields.get("do").getAsString();
+    return action.equals("change-password") ? action : fields.toString();
   }
 }
