@@ -124,6 +124,7 @@ CHECK_MODES = {
     "share-groups": ("Checked with share groups", "See [share groups](../guides/share-groups.md)."),
     "replica-moves": ("Checked with replica moves",
                       "See [separate disks](../guides/log-directories.md)."),
+    "security": ("Checked with TLS or SASL", "See [TLS, SASL and ACLs](../guides/security.md)."),
     "histories": ("Checked only in client histories", "Only `odradek check` looks for these "
                   "anomalies. Kafka permits some of them; see "
                   "[client histories](../guides/client-histories.md)."),

@@ -41,7 +41,7 @@ SETTINGS = {
     "share.coordinator.state.topic.num.partitions": 3,
     "transaction.state.log.num.partitions": 3,
 }
-FAILED_LOGINS = {"violation": "authentication-failed", "because": "The cases send bad credentials."}
+FAILED_LOGINS = {"violation": "authentication-failed", "because": "The cases log in wrongly."}
 
 
 def load(module):
@@ -133,9 +133,9 @@ def compare_served(release, modules):
     config = {key: value for key, value in SETTINGS.items()
               if release != "3.9" or not key.startswith("share.")}
     scenario = {"version": 1, "cluster": {"brokers": {"count": 3}, "config": config},
-                "run": {"kafka": release}}
+                "run": {"kafka": release}, "expect": {"allow": [FAILED_LOGINS]}}
     if security := security_of(modules[0]):
-        scenario |= {"security": security, "expect": {"allow": [FAILED_LOGINS]}}
+        scenario["security"] = security
     with Server(scenario) as server:
         same = compare(server.brokers, release, modules)
         code, result = server.stop()
