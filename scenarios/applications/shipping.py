@@ -22,9 +22,11 @@ for setting in ("security.protocol", "sasl.mechanism", "sasl.username", "sasl.pa
     if value := os.environ.get("KAFKA_" + setting.upper().replace(".", "_")):
         cluster[setting] = value
 
-registry = SchemaRegistryClient({"url": os.environ["SCHEMA_REGISTRY_URL"]})
+registry = SchemaRegistryClient({"url": os.environ["SCHEMA_REGISTRY_URL"],
+                                 "cache.latest.ttl.sec": 2, "max.retries": 0})
 read_order = AvroDeserializer(registry)
-write_parcel = AvroSerializer(registry, Path(__file__).with_name("parcel.avsc").read_text())
+write_parcel = AvroSerializer(registry, Path(__file__).with_name("parcel.avsc").read_text(),
+                              conf={"auto.register.schemas": False, "use.latest.version": True})
 stopping = threading.Event()
 signal.signal(signal.SIGTERM, lambda *_: stopping.set())
 
