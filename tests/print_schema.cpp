@@ -25,6 +25,7 @@ int main(int argc, char** argv)
     using namespace odradek::kafka;
     if (argc < 2)
         return std::fputs(scenario_schema().c_str(), stdout) < 0 ? 1 : 0;
+    schema_compiler = [](Decoder&) {};  // The files of record schemas are not checked.
     ReadOptions options;
     options.read_file = read_text;
     ReadResult const result = read_scenario(read_text(argv[1]).value_or(""), argv[1], options);

@@ -40,17 +40,16 @@ class GrowthLimitsTest(unittest.TestCase):
         eventually(lambda: len(self.probe.call(1, "DescribeClientQuotas")["entries"]) == count)
 
     def test_a_long_start_shows_its_progress_and_can_be_interrupted(self):
-        topics = {f"topic-{index}": {"partitions": 5, "config": {"retention.ms": 10**9 + index}}
-                  for index in range(5000)}
+        topics = {"topic-[1-1000]": {"partitions": 100, "replicationFactor": 3}}
         server = self.enterContext(subprocess.Popen(
             [PROGRAM, "serve", "-", "--port", "0", "--control-port", "0", "--duration", "600s"],
             cwd=self.enterContext(tempfile.TemporaryDirectory()), text=True,
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE))
         self.addCleanup(server.kill)
         with server.stdin:
-            json.dump({"version": 1, "cluster": {"brokers": {"count": 3}}, "topics": topics},
-                      server.stdin)
-        self.assertIn("of 5000 topics created", server.stderr.readline())
+            json.dump({"version": 1, "run": {"kafka": "4.4"}, "cluster": {"brokers": {"count": 50}},
+                       "topics": topics}, server.stdin)
+        self.assertIn("of 1000 topics created", server.stderr.readline())
         server.terminate()
         self.assertEqual(server.wait(), -signal.SIGTERM)
 

@@ -121,7 +121,8 @@ class Sockets(unittest.TestCase):
     def test_invalid_frames_close_only_their_connection(self):
         cases = [(b"\x16\x03\x01\x02\x00", "TLS"), (b"GET / HTTP/1.1\r\n\r\n", "HTTP"),
                  (struct.pack(">i", 1025), "--max-frame-bytes")] + [(b"\xff" * 4, "negative")] * 100
-        with Server(None, "--max-frame-bytes", "1KiB") as server, connect(server) as good:
+        options = ("--max-frame-bytes", "1KiB", "--allow", "authentication-failed")
+        with Server(None, *options) as server, connect(server) as good:
             for data, message in cases:
                 with connect(server) as bad:
                     bad.socket.sendall(data)

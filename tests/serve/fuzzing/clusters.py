@@ -79,6 +79,9 @@ def scenario(profile, seed):
         "topics": {"plain": {}, "compacted": {"config": compacted},
                    **({"extra": {}} if machines else {})},
         "workloads": WORKLOADS if machines else {"external": WORKLOADS["external"]},
+        **({"security": {"acls": [], "allowEveryoneIfNoAcl": True}} if machines else {}),
+        "expect": {"allow": [{"violation": "authentication-failed",
+                              "because": "The generator sends SASL requests too."}]},
     }
 
 

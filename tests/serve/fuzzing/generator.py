@@ -49,6 +49,12 @@ CHOICES: dict[str, list] = {
     "subscribed_topic_names": TOPICS, "subscribed_topic_regex": [None] * 5 + ["", ".*", "p.*"],
     "server_assignor": [None, "range", "uniform"], "transactional_id_pattern": [None, "t.*"],
     "DescribeQuorum.topic_name": ["__cluster_metadata"], "DescribeQuorum.partition_index": [0],
+    "resource_type_filter": [1, 2, 3], "pattern_type_filter": [1, 2, 3, 4],
+    "CreateAcls.resource_type": [2, 3, 5], "CreateAcls.resource_name": ["extra", "x", HOSTILE],
+    "resource_pattern_type": [3, 4], "principal": ["User:a", "User:*", "User:" + HOSTILE],
+    "creations.host": ["*", "127.0.0.1", "10.0.0.0/8"], "operation": [1, 2, 3, 4, 8],
+    "permission_type": [1, 2, 3, 3], "AlterUserScramCredentials.mechanism": [1, 2],
+    "iterations": [4096, 16384],
 }
 PARTITION_FIELDS = "index partition partitions partition_index partition_indexes"
 ENTITY_NAMES = ("name topic topic_names group_id group_ids groups groups_names member_id "
