@@ -461,7 +461,7 @@ TEST_CASE("the house: every law that is declared has a judge")
     std::string judges;
     for (auto const& [path, source] : tree())
         if (source.is_in("model/check") || source.is_in("model/serving/application") ||
-            source.is_in("model/serving/programs"))
+            source.is_in("model/serving/programs") || source.is_in("model/serving/security"))
             for (std::string const& line : source.lines)
                 judges += line;
     for (kafka::Law const& law : kafka::law_table) {

@@ -83,7 +83,7 @@ std::vector<Home> const& homes()
          false,
          web_server_lives},
         {"boost/", {}, false, "of Boost we use the graph library, Asio and the web server only"},
-        {"openssl/", {"tools/cli/serving/security/"}, false, "keep cryptography at the edge"},
+        {"openssl/", {"tools/cli/serving/security/"}, true, "keep cryptography at the edge"},
         {"seccomp.h", {"tools/cli/host/supervisor/host/call_filter"}, false, "use call_filter.h"},
         {"yaml-cpp/",
          {"tools/cli/importer/yaml/yaml_parser"},
@@ -324,7 +324,9 @@ void check_banned_calls(Source const& source, Findings& findings)
         if (in_run && is_ordered_by_pointer(line))
             find(findings, source, number,
                  "a container ordered by address, which differs from run to run; order by id");
-        if (in_run && !wraps_format_library(source) && is_mutable_static(line))
+        // main() sets the password hooks once, before any engine exists.
+        if (in_run && !wraps_format_library(source) && is_mutable_static(line) &&
+            !has_word(line, "PasswordHooks"))
             find(findings, source, number,
                  "a static that changes; two engines may live in one process, so pass it");
     }

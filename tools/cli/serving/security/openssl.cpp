@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cstring>
-#include <random>
 
 #include <fmt/format.h>
 #include <openssl/core_dispatch.h>
@@ -13,6 +12,7 @@
 #include <openssl/rand.h>
 #include <openssl/ssl.h>
 
+#include "sim/random/words.h"
 #include "tools/cli/host/user_error.h"
 
 namespace odradek::cli::openssl {
@@ -21,7 +21,7 @@ namespace {
 
 // -- A provider whose only algorithm is a random generator. OpenSSL's own mix in the time.
 
-using SeededBytes = std::mt19937_64;
+using SeededBytes = sim::Words;
 
 void* new_generator(void* provider, void*, OSSL_DISPATCH const*) { return provider; }
 void free_generator(void*) {}
@@ -35,7 +35,7 @@ int generate_seeded(void* generator, unsigned char* bytes, std::size_t count, un
                     unsigned char const*, std::size_t)
 {
     std::generate_n(bytes, count,
-                    [&] { return (*static_cast<SeededBytes*>(generator))() & 0xffU; });
+                    [&] { return static_cast<SeededBytes*>(generator)->next() & 0xffU; });
     return 1;
 }
 
@@ -81,7 +81,7 @@ int start_seeded_provider(OSSL_CORE_HANDLE const*, OSSL_DISPATCH const*,
         dispatch_entry(OSSL_FUNC_PROVIDER_QUERY_OPERATION, list_seeded_algorithms),
         dispatch_entry(OSSL_FUNC_PROVIDER_TEARDOWN, free_seeded_provider), OSSL_DISPATCH{}};
     *exported = functions.data();
-    *provider = new SeededBytes;  // NOLINT(cert-msc51-cpp): Library() seeds it.
+    *provider = new SeededBytes{0};  // Library() seeds it.
     return 1;
 }
 
@@ -137,7 +137,7 @@ Library::Library(std::optional<std::uint64_t> seed)
     require(algorithms_ != nullptr && random_ != nullptr &&
                 RAND_set_DRBG_type(context_, "SEEDED", "provider=seeded", nullptr, nullptr) == 1,
             "load its providers");
-    static_cast<SeededBytes*>(OSSL_PROVIDER_get0_provider_ctx(random_))->seed(*seed);
+    *static_cast<SeededBytes*>(OSSL_PROVIDER_get0_provider_ctx(random_)) = SeededBytes{*seed};
 }
 
 Library::~Library()
