@@ -56,6 +56,16 @@ class SecurityTest(ProgramTest):
             self.assertIn("a user's password", done.stderr)
             self.assertNotIn(PASSWORD, done.stderr)
 
+    def test_a_password_within_an_id_makes_the_flow_inconclusive(self):
+        flow = {"name": "job", "input": {"line": "got {id}"}, "output": {"line": "done {id}"}}
+        script = 'echo "got 1"; echo "done 1"; echo "got x$A"; echo "done x$B"; exec "$@"'
+        code, document, _ = self.run_test(
+            scenario() | {"application": {"flows": [flow]}}, *SECURE, "--user", "b:other-secret",
+            "--env", f"PASSWORD={PASSWORD}", "--env", f"A={PASSWORD}", "--env", "B=other-secret",
+            command=["sh", "-c", script, "sh", *CLIENT])
+        self.assertEqual(code, 2)
+        self.assertIn("finds no ID", json.dumps(document))
+
     def test_a_wrong_password_is_the_first_thing_reported(self):
         path = self.write_scenario(scenario())
         done = self.odradek("test", path, *SECURE, "--env", "PASSWORD=other", "--", *CLIENT)

@@ -106,7 +106,7 @@ class WrongClientTest(SecurityCase):
                 server.control("/v1/cluster")
                 if has_client:
                     self.assertEqual(produce(self.connect(server, trusting(server))), 0)
-                    self.finish(server)
+                    self.assertIn("tls-abandoned", json.dumps(self.finish(server)["notices"]))
                 else:
                     self.assert_login_failed(server, "never sent a request")
 
@@ -122,6 +122,15 @@ class TlsTest(SecurityCase):
             self.assertEqual([one["name"] for one in response["topics"]], names)
             self.finish(server)
             self.assertFalse(Path(server.ready["security"]["caFile"]).exists())
+
+    def test_the_broker_announces_the_end_of_a_session(self):
+        with Server(scenario(), "--tls") as server:
+            context = trusting(server)
+            context.options &= ~getattr(ssl, "OP_IGNORE_UNEXPECTED_EOF", 0)
+            connection = self.connect(server, context)
+            connection.socket.suppress_ragged_eofs = False
+            connection.send_frame(b"invalid")
+            self.assertEqual(connection.socket.recv(1), b"")
 
     def test_a_certificate_names_the_principal(self):
         security = scenario(tls={"clientAuth": "requested", "clients": ["shop"]},
@@ -243,6 +252,17 @@ class StepTest(SecurityCase):
             self.assertEqual(produce(connection), 0)
             self.assertIn("no ACL allows User:alice Write on topic orders",
                           json.dumps(self.finish(server)["notices"]))
+
+    def test_overlapping_acl_steps_last_until_the_last_one_ends(self):
+        for action, acls, code in (("grant-acl", [], 0), ("revoke-acl", [WRITE], TOPIC_DENIED)):
+            for is_permanent in (False, True):
+                with self.subTest(action), Server(scenario(acls=acls), *USER) as server:
+                    server.control("/v1/steps", [
+                        {"do": action, "with": WRITE, "id": "first", "for": "300ms"},
+                        {"do": action, "with": WRITE, **({} if is_permanent else {"for": "1h"})},
+                        {"do": "note", "with": {"text": "over"}, "id": "over", "after": "first"}])
+                    server.control("/v1/wait", {"until": "step-fired", "step": "over"})
+                    self.assertEqual(produce(self.connect(server, password=PASSWORD)), code)
 
     def test_revoking_an_absent_acl_is_inconclusive(self):
         with Server(scenario(acls=[WRITE]), *USER) as server:

@@ -121,15 +121,16 @@ class Sockets(unittest.TestCase):
     def test_invalid_frames_close_only_their_connection(self):
         cases = [(b"\x16\x03\x01\x02\x00", "TLS"), (b"GET / HTTP/1.1\r\n\r\n", "HTTP"),
                  (struct.pack(">i", 1025), "--max-frame-bytes")] + [(b"\xff" * 4, "negative")] * 100
-        options = ("--max-frame-bytes", "1KiB", "--allow", "authentication-failed")
-        with Server(None, *options) as server, connect(server) as good:
+        with Server(None, "--max-frame-bytes", "1KiB") as server, connect(server) as good:
             for data, message in cases:
                 with connect(server) as bad:
                     bad.socket.sendall(data)
                     self.assertRaises(ConnectionError, bad.receive_frame)
                 self.assertIn(message, server.stderr())
             self.assertTrue(responds(good))
-            self.assertEqual(server.stop()[0], 0)
+            violations = server.stop()[1]["variants"][0]["runs"][0]["violations"]
+            self.assertEqual([(one["name"], one["count"]) for one in violations],
+                             [("authentication-failed", 1)])  # The TLS client.
             self.assertIn("warnings about invalid frames were suppressed", server.stderr())
 
     def test_pipelined_responses_arrive_before_a_rejection_closes_the_connection(self):

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "model/cluster/outcome/notices.h"
-#include "model/scenario/scenario.h"
 #include "model/serving/wire/messages.h"
 #include "sim/trace/one_line.h"
 
@@ -43,8 +42,8 @@ void SecurityMonitor::change_state(StateChange const& change)
 void SecurityMonitor::apply(SecuritySteps::Change const& change)
 {
     if (!change.action) {
-        if (auto const undo = undo_.extract(change.number))
-            change_state(undo.mapped());
+        if (auto ended = temporary_acls_.extract(change.number))
+            restore_acls(std::move(ended.mapped()));
         else
             restore_password(change.number);
     } else if (auto const* const password =
@@ -56,8 +55,8 @@ void SecurityMonitor::apply(SecuritySteps::Change const& change)
                           [&](auto const& entry) { return entry.second.user == password->user; });
         change_state(
             [&](SecurityState& state) { state.set_password(password->user, password->password); });
-    } else if (StateChange undo = change_acls(*change.action); change.action->lasts) {
-        undo_[change.number] = std::move(undo);
+    } else {
+        change_acls(change.number, *change.action);
     }
 }
 
@@ -80,15 +79,22 @@ void SecurityMonitor::restore_password(std::uint32_t number)
     });
 }
 
-SecurityMonitor::StateChange SecurityMonitor::change_acls(Action const& action)
+void SecurityMonitor::change_acls(std::uint32_t number, Action const& action)
 {
     bool const grants = action.verb == Verb::grant_acl;
-    std::map<Acl, CreatedBy> changed;
+    AclChange change{grants};
     for (Acl const& acl : acls_of(std::get<AclSpec>(action.with))) {
+        change.listed.insert(acl);
+        bool is_in_use = false;
+        for (auto& [other, earlier] : temporary_acls_) {
+            is_in_use = is_in_use || earlier.listed.contains(acl);
+            if (!action.lasts)
+                earlier.changed.erase(acl);
+        }
         auto const found = state_->acls.find(acl);
         if (grants == (found == state_->acls.end()))
-            changed.emplace(acl, grants ? CreatedBy::scenario : found->second);
-        else if (!grants && ineffective_steps_.empty())
+            change.changed.emplace(acl, grants ? CreatedBy::scenario : found->second);
+        else if (!grants && !is_in_use && ineffective_steps_.empty())
             ineffective_steps_.push_back(
                 {"step-met-nobody", "",
                  sim::one_line(fmt::format("the revoke-acl step found no ACL of {} for {}; it must "
@@ -97,17 +103,30 @@ SecurityMonitor::StateChange SecurityMonitor::change_acls(Action const& action)
                                            describe_access(acl.operation, acl.resource, acl.name))),
                  true});
     }
-    auto const set_present = [changed](bool is_present) -> StateChange {
-        return [changed, is_present](SecurityState& state) {
-            for (auto const& entry : changed)
-                if (is_present)
-                    state.acls.insert(entry);
-                else
-                    state.acls.erase(entry.first);
-        };
-    };
-    change_state(set_present(grants));
-    return set_present(!grants);
+    set_acls(change.changed, grants);
+    if (action.lasts)
+        temporary_acls_[number] = std::move(change);
+}
+
+// Overlapping steps of one kind last until the last of them ends.
+void SecurityMonitor::restore_acls(AclChange ended)
+{
+    for (auto& [number, other] : temporary_acls_)
+        for (Acl const& acl : other.listed)
+            if (other.grants == ended.grants)
+                other.changed.insert(ended.changed.extract(acl));
+    set_acls(ended.changed, !ended.grants);
+}
+
+void SecurityMonitor::set_acls(std::map<Acl, CreatedBy> const& acls, bool are_present)
+{
+    change_state([&](SecurityState& state) {
+        for (auto const& entry : acls)
+            if (are_present)
+                state.acls.insert(entry);
+            else
+                state.acls.erase(entry.first);
+    });
 }
 
 // -- Connections
@@ -132,11 +151,13 @@ void SecurityMonitor::on_transport_input(Context const& context, ConnectionSecur
         connection.user = input.bytes;
     else if (!input.bytes.empty())
         fail(context, connection, input.bytes, Excuse::none);
-    else
-        fail(context, connection,
-             "began TLS, but never sent a request; unless it is only a probe, let it trust ca.pem "
-             "or truststore.p12, and connect to a host that the certificate names",
-             Excuse::any_request);
+    else if (std::string message = fail(
+                 context, connection,
+                 "began TLS, but never sent a request; unless it is only a probe, let it trust "
+                 "ca.pem or truststore.p12, and connect to a host that the certificate names",
+                 Excuse::any_request);
+             !message.empty())
+        findings_.notice("tls-abandoned", connection.client_name, std::move(message));
 }
 
 void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connection,

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "model/cluster/faults/security_steps.h"
+#include "model/scenario/scenario.h"
 #include "model/serving/observer/findings.h"
 #include "model/serving/observer/observer_context.h"
 #include "model/serving/security/access_log.h"
@@ -54,13 +55,20 @@ public:
 private:
     using StateChange = std::function<void(SecurityState&)>;
     using Excuse = AuthenticationChecker::Excuse;
+    struct AclChange {
+        bool grants{false};
+        std::set<Acl> listed{};
+        std::map<Acl, CreatedBy> changed{};
+    };
     struct TemporaryPassword {
         std::string user;
         std::shared_ptr<SecurityState const> before;
     };
 
     void change_state(StateChange const& change);
-    StateChange change_acls(Action const& action);
+    void change_acls(std::uint32_t number, Action const& action);
+    void set_acls(std::map<Acl, CreatedBy> const& acls, bool are_present);
+    void restore_acls(AclChange ended);
     void restore_password(std::uint32_t number);
     // Returns the message if it is new.
     std::string fail(Context const& context, ConnectionSecurity const& connection,
@@ -69,7 +77,7 @@ private:
     std::shared_ptr<Expect const> expect_;
     std::shared_ptr<SecurityState const> state_;
     // These two are by the number of the step's change.
-    std::map<std::uint32_t, StateChange> undo_;
+    std::map<std::uint32_t, AclChange> temporary_acls_;
     std::map<std::uint32_t, TemporaryPassword> temporary_passwords_;
     std::set<std::string> changed_users_;
     AuthenticationChecker logins_;

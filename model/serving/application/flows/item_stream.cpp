@@ -8,6 +8,7 @@
 #include "model/base/messages/produce.h"
 #include "model/base/messages/share_fetch.h"
 #include "model/base/observations/controller.h"
+#include "model/scenario/passwords.h"
 #include "model/serving/programs/program_text.h"
 #include "sim/trace/digest.h"
 
@@ -133,8 +134,15 @@ void ItemStream::add(FlowItem item)
 
 void ItemStream::on_line(ObserverContext const& context, std::string_view line)
 {
-    for (LinePattern::Match& match : pattern_.find_all(line))
-        add({.id = std::move(match.id),
+    // An ID with a removed password is unknown. Asterisks would end it, so a word replaces them.
+    constexpr std::string_view stars = hidden_password;
+    constexpr std::string_view word = "_removed_password_";
+    bool const are_stars_masks = endpoint_.line.find(stars) == std::string::npos;
+    std::string text{line};
+    for (std::size_t at = 0; are_stars_masks && (at = text.find(stars, at)) != text.npos;)
+        text.replace(at, stars.size(), word);
+    for (LinePattern::Match& match : pattern_.find_all(text))
+        add({.id = match.id.find(word) == std::string::npos ? std::move(match.id) : "",
              .key = std::move(match.key),
              .written = {context.now, context.event},
              .client = context.origin.client,
