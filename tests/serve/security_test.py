@@ -102,13 +102,31 @@ class WrongClientTest(SecurityCase):
     def test_a_tls_probe_fails_the_run_only_if_no_client_follows(self):
         for has_client in (False, True):
             with self.subTest(has_client), Server(scenario(), "--tls") as server:
-                self.connect(server, trusting(server)).close()
+                self.connect(server, trusting(server)).socket.unwrap().close()
                 server.control("/v1/cluster")
                 if has_client:
                     self.assertEqual(produce(self.connect(server, trusting(server))), 0)
                     self.assertIn("tls-abandoned", json.dumps(self.finish(server)["notices"]))
                 else:
                     self.assert_login_failed(server, "never sent a request")
+
+    def test_a_silent_rejection_fails_the_run_although_another_client_works(self):
+        with Server(scenario(), "--tls") as server:
+            working = self.connect(server, trusting(server))
+            self.assertEqual(produce(working), 0)
+            self.connect(server, trusting(server)).close()
+            self.assertEqual(produce(working), 0)
+            self.assert_login_failed(server, "never sent a request")
+
+    def test_a_client_that_shuts_down_may_abandon_a_handshake(self):
+        for order in (1, -1):
+            with self.subTest(order), Server(scenario(), "--tls") as server:
+                connections = [self.connect(server, trusting(server)) for _ in range(2)]
+                self.assertEqual(produce(connections[0]), 0)
+                for connection in connections[::order]:
+                    connection.close()
+                server.control("/v1/cluster")
+                self.assertIn("tls-abandoned", json.dumps(self.finish(server)["notices"]))
 
 
 class TlsTest(SecurityCase):

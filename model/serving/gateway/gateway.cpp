@@ -133,12 +133,14 @@ void Gateway::apply(World const& world, ExternalInput const& input)
     } else if (input.kind == ExternalInput::Kind::open) {
         open(world, input);
     } else if (Connection* const known = find(input.connection); known && !known->closing) {
-        if (input.kind == ExternalInput::Kind::close)
+        if (input.kind == ExternalInput::Kind::close) {
+            security_.on_client_close(context(world, known->origin), known->security);
             close(world, *known);
-        else if (input.kind != ExternalInput::Kind::frame)
+        } else if (input.kind != ExternalInput::Kind::frame) {
             security_.on_transport_input(context(world, known->origin), known->security, input);
-        else if (!known->drops_requests)
+        } else if (!known->drops_requests) {
             receive(world, *known, input.bytes);
+        }
         log_security_warnings(input.connection);
         if (programs_ && security_.has_definite_failure())
             programs_->on_authentication_failure(program_context(world));

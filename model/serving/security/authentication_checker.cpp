@@ -9,6 +9,9 @@
 
 namespace odradek::kafka::wire {
 
+// A client that shuts down closes all of its connections within this time.
+constexpr sim::Duration max_shutdown_time{250'000'000};
+
 // An application that replaces its "producer-1" gets a "producer-2".
 static std::string client_id_without_digits(std::string id)
 {
@@ -27,31 +30,55 @@ void AuthenticationChecker::on_login(std::uint32_t client, std::string const& cl
     });
 }
 
-bool AuthenticationChecker::on_failure(Failure failure)
+void AuthenticationChecker::on_close(std::uint32_t client, sim::Instant time)
+{
+    last_closes_[client] = time;
+    std::erase_if(undecided_, [&](Failure const& failure) {
+        return failure.client == client && time - failure.time <= max_shutdown_time;
+    });
+}
+
+bool AuthenticationChecker::add(Failures& failures, Failure failure)
 {
     constexpr std::size_t max_messages = 100;
     std::pair key{failure.excuse, failure.message};
-    if (failures_.size() >= max_messages && !failures_.contains(key))
+    if (failures.size() >= max_messages && !failures.contains(key))
         key = {failure.excuse, {}};
-    Repeated& known = failures_[key];
+    Repeated& known = failures[key];
     if (known.count == 0)
         known.first = std::move(failure);
     return ++known.count == 1;
+}
+
+bool AuthenticationChecker::on_failure(Failure failure)
+{
+    if (failure.excuse != Excuse::shutdown)
+        return add(failures_, std::move(failure));
+    for (; !undecided_.empty() && failure.time - undecided_.front().time > max_shutdown_time;
+         undecided_.pop_front())
+        add(failures_, std::move(undecided_.front()));
+    if (auto const closed = last_closes_.find(failure.client);
+        closed == last_closes_.end() || failure.time - closed->second > max_shutdown_time)
+        undecided_.push_back(std::move(failure));
+    return true;
 }
 
 void AuthenticationChecker::finish(check::Verdicts& verdicts) const
 {
     constexpr std::size_t max_further_messages = 5;
     constexpr LawId invariant = law("authentication-failed");
+    Failures all = failures_;
+    for (Failure const& failure : undecided_)
+        add(all, failure);
     std::vector<Repeated> failures;
-    for (auto const& [key, one] : failures_)
+    for (auto const& [key, one] : all)
         if (one.first.excuse != Excuse::any_request || !active_clients_.contains(one.first.client))
             failures.push_back(one);
     verdicts.exercised(invariant, active_clients_.size() + failures.size());
     if (failures.empty())
         return;
     std::ranges::stable_sort(failures, {}, [](Repeated const& one) {
-        return std::pair{one.first.excuse == Excuse::any_request, one.first.time};
+        return std::pair{one.first.excuse >= Excuse::shutdown, one.first.time};
     });
     Failure const& first = failures.front().first;
     check::Violation violation{

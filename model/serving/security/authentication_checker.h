@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -16,7 +17,8 @@ public:
     enum class Excuse : std::uint8_t {
         none,
         later_login,  // The user's password has changed, and the client may still get the new one.
-        any_request,  // It may have been a probe, or a connection that the client gave up.
+        shutdown,     // A client that closes gives up its TLS handshakes too.
+        any_request,  // It may have been a probe.
     };
     struct Failure {
         std::uint32_t client{0};
@@ -29,8 +31,10 @@ public:
     };
 
     void on_request(std::uint32_t client) { active_clients_.insert(client); }
+    // The client has closed a connection on which it had sent a request.
+    void on_close(std::uint32_t client, sim::Instant time);
     void on_login(std::uint32_t client, std::string const& client_id, std::string const& user);
-    // Returns true for the first failure with this message.
+    // Returns false if the message is known to be a repetition.
     bool on_failure(Failure failure);
     bool has_definite_failure() const
     {
@@ -43,8 +47,13 @@ private:
         Failure first;
         std::uint64_t count{0};
     };
+    using Failures = std::map<std::pair<Excuse, std::string>, Repeated>;
 
-    std::map<std::pair<Excuse, std::string>, Repeated> failures_;
+    static bool add(Failures& failures, Failure failure);
+
+    Failures failures_;
+    std::deque<Failure> undecided_;  // Recent ones that a shutdown can still excuse.
+    std::map<std::uint32_t, sim::Instant> last_closes_;  // By client.
     std::set<std::uint32_t> active_clients_;
 };
 

@@ -151,13 +151,21 @@ void SecurityMonitor::on_transport_input(Context const& context, ConnectionSecur
         connection.user = input.bytes;
     else if (!input.bytes.empty())
         fail(context, connection, input.bytes, Excuse::none);
-    else if (std::string message = fail(
-                 context, connection,
-                 "began TLS, but never sent a request; unless it is only a probe, let it trust "
-                 "ca.pem or truststore.p12, and connect to a host that the certificate names",
-                 Excuse::any_request);
+    else if (std::string message =
+                 fail(context, connection,
+                      "began TLS, but never sent a request; let it trust ca.pem or truststore.p12, "
+                      "and connect to a host that the certificate names; a probe must end its "
+                      "TLS session with a close notice",
+                      input.kind == ExternalInput::Kind::tls_abandoned ? Excuse::shutdown
+                                                                       : Excuse::any_request);
              !message.empty())
         findings_.notice("tls-abandoned", connection.client_name, std::move(message));
+}
+
+void SecurityMonitor::on_client_close(Context const& context, ConnectionSecurity const& connection)
+{
+    if (connection.has_request)
+        logins_.on_close(context.origin.client, context.now);
 }
 
 void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connection,

@@ -37,7 +37,8 @@ inline constexpr std::array kinds{Kind::open,
                                   Kind::stream_close,
                                   Kind::peer_address,
                                   Kind::peer_certificate,
-                                  Kind::protocol_error};
+                                  Kind::protocol_error,
+                                  Kind::tls_abandoned};
 inline constexpr std::uint8_t abandoned_code = 255;
 
 constexpr bool is_from_program(Kind kind)

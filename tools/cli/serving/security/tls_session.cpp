@@ -74,6 +74,11 @@ void TlsSession::shut_down()
 
 std::string TlsSession::take_output() { return openssl::take_contents(*SSL_get_wbio(ssl_.get())); }
 
+bool TlsSession::has_close_notice() const
+{
+    return (SSL_get_shutdown(ssl_.get()) & SSL_RECEIVED_SHUTDOWN) != 0;
+}
+
 std::optional<std::string> TlsSession::peer_name() const
 {
     X509 const* const certificate = SSL_get0_peer_certificate(ssl_.get());

@@ -23,6 +23,7 @@ public:
 
     // Empty unless the session has failed. It continues a sentence about the client.
     std::string const& problem() const { return problem_; }
+    bool has_close_notice() const;  // From the client.
     // The subject of the client's verified certificate, as in RFC 2253.
     std::optional<std::string> peer_name() const;
 

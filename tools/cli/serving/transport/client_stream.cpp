@@ -83,12 +83,15 @@ void ClientStream::fail(std::string problem)
     cluster_.report(id_, ExternalInput::Kind::protocol_error, std::move(problem));
 }
 
-// Some clients reject a certificate without an alert.
+// Node.js rejects a certificate by closing the socket. A probe ends its session in good order.
 void ClientStream::close()
 {
     if (!std::exchange(is_closed_, true) && tls_ && has_input_ && !has_plaintext_ &&
         problem_.empty())
-        cluster_.report(id_, ExternalInput::Kind::protocol_error, {});
+        cluster_.report(id_,
+                        tls_->has_close_notice() ? ExternalInput::Kind::protocol_error
+                                                 : ExternalInput::Kind::tls_abandoned,
+                        {});
 }
 
 void ClientStream::write_frame(std::string& output, std::string const& frame)
