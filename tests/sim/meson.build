@@ -32,6 +32,7 @@ test_sources += files(
   'posix_verify_test.cpp',
   'queue_test.cpp',
   'rename_test.cpp',
+  'shared_map_test.cpp',
   'story_test.cpp',
   'tcp_test.cpp',
   'time_test.cpp',

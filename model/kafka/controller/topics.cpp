@@ -18,14 +18,6 @@ using TopicWish = words::TopicRefused::Wish;
 constexpr std::size_t name_length_max = 249;
 constexpr std::size_t records_max = max_records_per_operation;
 
-// '.' and '_' become the same character in metric names, so topics may not differ in them alone.
-std::string collision_key(std::string_view name)
-{
-    std::string key(name);
-    std::replace(key.begin(), key.end(), '.', '_');
-    return key;
-}
-
 Problem check_name(MetadataImage const& image, std::string const& name)
 {
     std::string problem = topic_name_problem(name);
@@ -33,13 +25,9 @@ Problem check_name(MetadataImage const& image, std::string const& name)
         return {Error::invalid_topic_exception, "Topic name is invalid: " + problem};
     if (image.topic(name))
         return {Error::topic_already_exists, fmt::format("Topic '{}' already exists.", name)};
-    std::string const key = collision_key(name);
-    if (key.find('_') != std::string::npos)
-        for (TopicView const& topic : image.topics())
-            if (collision_key(topic.name()) == key)
-                return {
-                    Error::invalid_topic_exception,
-                    fmt::format("Topic '{}' collides with existing topic: {}", name, topic.name())};
+    if (auto const other = image.colliding_topic(name))
+        return {Error::invalid_topic_exception,
+                fmt::format("Topic '{}' collides with existing topic: {}", name, other->name())};
     return {};
 }
 

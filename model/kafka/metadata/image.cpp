@@ -100,28 +100,34 @@ bool MetadataImage::is_active(BrokerId id) const
 std::vector<TopicView> MetadataImage::topics() const
 {
     std::vector<TopicView> views;
-    if (!state_ || !state_->topics)
-        return views;
-    for (Ref<TopicState> const& topic : state_->topics->by_id)
-        if (topic)
-            views.emplace_back(topic.get());
+    if (state_)
+        state_->topics.for_each([&](TopicState const& topic) { views.emplace_back(&topic); });
     return views;
+}
+
+static std::optional<TopicView> view_of_topic(TopicState const* topic)
+{
+    return topic != nullptr ? std::optional{TopicView(topic)} : std::nullopt;
 }
 
 std::optional<TopicView> MetadataImage::topic(TopicId id) const
 {
-    if (!state_ || !state_->topics || id.value < 1 || id.value > state_->topics->by_id.size())
-        return std::nullopt;
-    Ref<TopicState> const& topic = state_->topics->by_id[id.value - 1];
-    return topic ? std::optional<TopicView>(TopicView(topic.get())) : std::nullopt;
+    return view_of_topic(state_ ? state_->topics.find(id) : nullptr);
 }
 
 std::optional<TopicView> MetadataImage::topic(std::string_view name) const
 {
-    if (!state_ || !state_->names)
-        return std::nullopt;
-    auto const at = state_->names->ids.find(name);
-    return at != state_->names->ids.end() ? topic(at->second) : std::nullopt;
+    return view_of_topic(state_ ? state_->topics.find(name) : nullptr);
+}
+
+std::optional<TopicView> MetadataImage::colliding_topic(std::string_view name) const
+{
+    return view_of_topic(state_ ? state_->topics.find_colliding(name) : nullptr);
+}
+
+std::int64_t MetadataImage::partition_count() const
+{
+    return state_ ? state_->topics.partition_count() : 0;
 }
 
 ZkMigrationState MetadataImage::zk_migration() const
@@ -208,10 +214,8 @@ MetadataVersion MetadataImage::metadata_version() const
 ConfigMap const& MetadataImage::configs(std::string const& resource) const
 {
     static ConfigMap const none;
-    if (!state_ || !state_->configs)
-        return none;
-    auto const at = state_->configs->by_resource.find(resource);
-    return at != state_->configs->by_resource.end() ? at->second : none;
+    ConfigMap const* const found = state_ ? state_->configs.find(resource) : nullptr;
+    return found != nullptr ? *found : none;
 }
 
 ConfigMap const& MetadataImage::topic_configs(std::string_view topic) const
@@ -223,21 +227,21 @@ std::vector<std::string> MetadataImage::configured_groups() const
 {
     static constexpr std::string_view prefix = "group ";
     std::vector<std::string> groups;
-    if (!state_ || !state_->configs)
-        return groups;
-    auto const& all = state_->configs->by_resource;
-    for (auto at = all.lower_bound(prefix); at != all.end() && at->first.starts_with(prefix); ++at)
-        groups.push_back(at->first.substr(prefix.size()));
+    if (state_)
+        state_->configs.for_each_with_prefix(prefix, [&](std::string const& resource, auto const&) {
+            groups.push_back(resource.substr(prefix.size()));
+        });
     return groups;
 }
 
 std::vector<std::string> MetadataImage::configured_quotas() const
 {
     std::vector<std::string> entities;
-    if (state_ && state_->configs)
-        for (auto const& [resource, config] : state_->configs->by_resource)
+    if (state_)
+        state_->configs.for_each_with_prefix("", [&](std::string const& resource, auto const&) {
             if (is_quota_resource(resource))
                 entities.push_back(resource);
+        });
     return entities;
 }
 

@@ -145,6 +145,9 @@ public:
     std::vector<TopicView> topics() const;
     std::optional<TopicView> topic(TopicId id) const;
     std::optional<TopicView> topic(std::string_view name) const;
+    // A topic whose name differs from this one at most in '.' and '_'.
+    std::optional<TopicView> colliding_topic(std::string_view name) const;
+    std::int64_t partition_count() const;  // Of all topics.
     TopicId next_topic_id() const;
     PartitionRegistration const* partition(TopicPartition partition) const;
     // "orders-0" for people; the numbers if the topic is not known.

@@ -12,17 +12,15 @@ namespace odradek::kafka {
 std::vector<TopicPartition> MetadataState::with_elr(ClearElrRecord const& record) const
 {
     std::vector<TopicPartition> found;
-    if (!topics || !names)
-        return found;
-    auto const add = [&](sim::Ref<TopicState> const& topic) {
-        for (std::int32_t i = 0; topic && i < topic->count; ++i)
-            if (!topic->at(i).elr.empty() || !topic->at(i).last_known_elr.empty())
-                found.push_back({topic->id, i});
+    auto const add = [&](TopicState const& topic) {
+        for (std::int32_t i = 0; i < topic.count; ++i)
+            if (!topic.at(i).elr.empty() || !topic.at(i).last_known_elr.empty())
+                found.push_back({topic.id, i});
     };
     if (record.topic.empty())
-        std::ranges::for_each(topics->by_id, add);
-    else if (auto const named = names->ids.find(record.topic); named != names->ids.end())
-        add(topics->by_id[named->second.value - 1]);
+        topics.for_each(add);
+    else if (TopicState const* const named = topics.find(record.topic))
+        add(*named);
     return found;
 }
 
@@ -106,13 +104,11 @@ struct Fold {
                "a change of a broker names its registered epoch");
         return own(*at).registration;
     }
-    TopicState& topic(TopicId id)
+    std::int32_t partition_count(TopicId id) const
     {
-        ENSURE(id.value >= 1 && state.topics && id.value <= state.topics->by_id.size(),
-               "a partition belongs to a topic");
-        Ref<TopicState>& ref = own(state.topics).by_id[id.value - 1];
-        ENSURE(static_cast<bool>(ref), "a partition belongs to a topic that was not deleted");
-        return own(ref);
+        TopicState const* const topic = state.topics.find(id);
+        ENSURE(topic != nullptr, "a partition belongs to a topic that was not deleted");
+        return topic->count;
     }
 
     void operator()(RegisterBrokerRecord const& record)
@@ -149,41 +145,25 @@ struct Fold {
         ENSURE(record.topic == state.next_topic || (is_copied && record.topic > state.next_topic),
                "topic ids are consecutive");
         state.next_topic = record.topic.next();
-        if (is_copied)
-            own(state.topics).by_id.resize(record.topic.value - 1);
-        Ref<TopicState> ref;
-        TopicState& topic = own(ref);
-        topic.id = record.topic;
-        topic.name = record.name;
-        own(state.topics).by_id.push_back(std::move(ref));
-        bool const is_new = own(state.names).ids.emplace(record.name, record.topic).second;
-        ENSURE(is_new, "a topic's name is not taken");
+        state.topics.add(record.topic, record.name);
     }
     void operator()(PartitionRecord const& record)
     {
-        TopicState& owner = topic(record.partition.topic);
-        ENSURE(record.partition.partition == owner.count, "a topic's partitions are consecutive");
-        if (owner.count % static_cast<std::int32_t>(TopicState::chunk_size) == 0)
-            owner.chunks.push_back(share<TopicState::Chunk>());
-        ++owner.count;
+        ENSURE(record.partition.partition == partition_count(record.partition.topic),
+               "a topic's partitions are consecutive");
         Ref<PartitionNode> node = share<PartitionNode>(PartitionRegistration{
             record.replicas, record.isr, record.leader, record.leader_epoch, record.partition_epoch,
             record.recovery, record.adding_replicas, record.removing_replicas,
             record.eligible_leader_replicas, record.last_known_elr, record.directories});
         update(state.index, record.partition, nullptr, &node->registration);
-        own(owner.chunks.back()).partitions.push_back(std::move(node));
+        state.topics.partition(record.partition) = std::move(node);
     }
     void operator()(PartitionChangeRecord const& record)
     {
-        change(topic(record.partition.topic), record);
-    }
-    void change(TopicState& owner, PartitionChangeRecord const& record)
-    {
-        ENSURE(record.partition.partition >= 0 && record.partition.partition < owner.count,
+        ENSURE(record.partition.partition >= 0 &&
+                   record.partition.partition < partition_count(record.partition.topic),
                "a changed partition exists");
-        auto const index = static_cast<std::size_t>(record.partition.partition);
-        Ref<PartitionNode>& node = own(owner.chunks[index / TopicState::chunk_size])
-                                       .partitions[index % TopicState::chunk_size];
+        Ref<PartitionNode>& node = state.topics.partition(record.partition);
         Ref<PartitionNode> merged = share<PartitionNode>(merge(node->registration, record));
         update(state.index, record.partition, &node->registration, &merged->registration);
         node = std::move(merged);
@@ -195,7 +175,7 @@ struct Fold {
             cleared.partition = partition;
             cleared.eligible_leader_replicas.emplace();
             cleared.last_known_elr.emplace();
-            change(topic(partition.topic), cleared);
+            (*this)(cleared);
         }
     }
     void operator()(FeatureLevelRecord const& record)
@@ -208,28 +188,20 @@ struct Fold {
     }
     void operator()(RemoveTopicRecord const& record)
     {
-        TopicState const& removed = topic(record.topic);
-        std::string const name = removed.name;
-        for (std::int32_t i = 0; i < removed.count; ++i)
-            update(state.index, {record.topic, i}, &removed.at(i), nullptr);
-        own(state.topics).by_id[record.topic.value - 1] = {};
-        own(state.names).ids.erase(name);
-        if (state.configs && state.configs->by_resource.count(topic_resource(name)) != 0)
-            own(state.configs).by_resource.erase(topic_resource(name));
+        Ref<TopicState> const removed = state.topics.remove(record.topic);
+        for (std::int32_t i = 0; i < removed->count; ++i)
+            update(state.index, {record.topic, i}, &removed->at(i), nullptr);
+        state.configs.erase(topic_resource(removed->name));
     }
     void operator()(ConfigRecord const& record)
     {
-        Parts::Configs& configs = own(state.configs);
-        if (record.value) {
-            configs.by_resource[record.resource][record.key] = *record.value;
-            return;
-        }
-        auto const at = configs.by_resource.find(record.resource);
-        if (at == configs.by_resource.end())
-            return;
-        at->second.erase(record.key);
-        if (at->second.empty())
-            configs.by_resource.erase(at);
+        ConfigMap& configs = state.configs[record.resource];
+        if (record.value)
+            configs[record.key] = *record.value;
+        else
+            configs.erase(record.key);
+        if (configs.empty())
+            state.configs.erase(record.resource);
     }
     void operator()(ProducerIdsRecord const& record)
     {
@@ -254,10 +226,7 @@ struct Fold {
     {
         ENSURE(record.state >= state.zk_migration, "the migration state only advances");
         state.zk_migration = record.state;
-        if (record.next_topic > state.next_topic) {
-            state.next_topic = record.next_topic;
-            own(state.topics).by_id.resize(record.next_topic.value - 1);
-        }
+        state.next_topic = std::max(state.next_topic, record.next_topic);
     }
     // OffsetControlManager: what an aborted transaction has changed was never there.
     void operator()(BeginTransactionRecord const&)
@@ -318,15 +287,7 @@ void MetadataImage::remove_broker(BrokerId broker)
 void MetadataImage::put_topic(TopicId id, std::string const& name)
 {
     MetadataState& state = own(state_);
-    Parts::Topics& topics = own(state.topics);
-    if (topics.by_id.size() < id.value)
-        topics.by_id.resize(id.value);
-    ENSURE(!topics.by_id[id.value - 1], "topic ids are unique");
-    TopicState& topic = own(topics.by_id[id.value - 1]);
-    topic.id = id;
-    topic.name = name;
-    bool const is_new = own(state.names).ids.emplace(name, id).second;
-    ENSURE(is_new, "a topic's name is not taken");
+    state.topics.add(id, name);
     state.next_topic = std::max(state.next_topic, id.next());
 }
 
@@ -339,17 +300,8 @@ void MetadataImage::remove_topic(TopicId id)
 void MetadataImage::put_partition(TopicPartition partition, PartitionRegistration registration)
 {
     MetadataState& state = own(state_);
-    TopicState& owner = Fold{state, {}}.topic(partition.topic);
-    auto const index = static_cast<std::size_t>(partition.partition);
-    for (; owner.count <= partition.partition; ++owner.count) {
-        if (static_cast<std::size_t>(owner.count) % TopicState::chunk_size == 0)
-            owner.chunks.push_back(share<TopicState::Chunk>());
-        own(owner.chunks.back())
-            .partitions.push_back(share<PartitionNode>(PartitionRegistration{}));
-    }
-    Ref<PartitionNode>& node = own(owner.chunks[index / TopicState::chunk_size])
-                                   .partitions[index % TopicState::chunk_size];
-    bool const is_new = node->registration.replicas.empty();
+    Ref<PartitionNode>& node = state.topics.partition(partition);
+    bool const is_new = !node || node->registration.replicas.empty();
     Ref<PartitionNode> const now = share<PartitionNode>(std::move(registration));
     update(state.index, partition, is_new ? nullptr : &node->registration, &now->registration);
     node = now;

@@ -12,33 +12,10 @@
 #include <vector>
 
 #include "model/kafka/metadata/image.h"
+#include "model/kafka/metadata/topic_table.h"
 #include "sim/trace/digest.h"
 
 namespace odradek::kafka {
-
-struct PartitionNode final : sim::Shared {
-    explicit PartitionNode(PartitionRegistration r) : registration(std::move(r)) {}
-    PartitionRegistration registration;
-};
-
-struct TopicState final : sim::Shared {
-    // Partitions that are copied together when one of them changes.
-    static constexpr std::size_t chunk_size = 32;
-    struct Chunk final : sim::Shared {
-        std::vector<sim::Ref<PartitionNode>> partitions;
-    };
-
-    TopicId id;
-    std::string name;
-    std::int32_t count{0};
-    std::vector<sim::Ref<Chunk>> chunks;
-
-    PartitionRegistration const& at(std::int32_t index) const
-    {
-        auto const i = static_cast<std::size_t>(index);
-        return chunks[i / chunk_size]->partitions[i % chunk_size]->registration;
-    }
-};
 
 // Where that broker is in a list that ascends by id, or would be. Ids mostly follow each other.
 template <class T, class IdOf>
@@ -60,15 +37,6 @@ struct MetadataState final : sim::Shared {
             return place_among(list, id,
                                [](BrokerNode const& node) { return node.registration.id; });
         }
-    };
-    struct Topics final : sim::Shared {
-        std::vector<sim::Ref<TopicState>> by_id;  // Topic n at n - 1; empty when it was deleted.
-    };
-    struct NamedTopics final : sim::Shared {
-        std::map<std::string, TopicId, std::less<>> ids;
-    };
-    struct Configs final : sim::Shared {
-        std::map<std::string, ConfigMap, std::less<>> by_resource;
     };
     struct Features final : sim::Shared {
         std::map<std::string, std::int16_t, std::less<>> levels;
@@ -96,9 +64,8 @@ struct MetadataState final : sim::Shared {
     Epoch last_epoch{no_epoch};
     sim::Digest history;  // Of every batch applied: equal histories make equal images.
     sim::Ref<Brokers> brokers;
-    sim::Ref<Topics> topics;
-    sim::Ref<NamedTopics> names;
-    sim::Ref<Configs> configs;
+    TopicTable topics;
+    sim::SharedMap<ConfigMap> configs;  // By resource.
     sim::Ref<Features> features;
     sim::Ref<Index> index;
     TopicId next_topic{1};

@@ -5,6 +5,7 @@
 // registration without replicas.
 #include <algorithm>
 #include <cstddef>
+#include <set>
 #include <utility>
 
 #include "model/base/messages/zk/update_metadata.h"
@@ -133,62 +134,35 @@ struct Patch {
 
     void name_topic(NamedTopic const& named)
     {
-        Parts::NamedTopics& names = own(state.names);
-        auto const [at, is_new] = names.ids.emplace(named.name, named.topic);
-        if (!is_new && at->second == named.topic)
-            return;
-        if (!is_new) {  // Deleted and created again, unheard.
-            remove_topic(at->second);
-            own(state.names).ids[named.name] = named.topic;
+        if (TopicState const* const known = state.topics.find(named.name)) {
+            if (known->id == named.topic)
+                return;
+            remove_topic(known->id);  // Deleted and created again, unheard.
         }
-        Parts::Topics& topics = own(state.topics);
-        if (topics.by_id.size() < named.topic.value)
-            topics.by_id.resize(named.topic.value);
-        TopicState& topic = own(topics.by_id[named.topic.value - 1]);
-        topic.id = named.topic;
-        topic.name = named.name;
-        count(digest_of(topic), true);
+        state.topics.add(named.topic, named.name);
+        count(digest_of(*state.topics.find(named.topic)), true);
         state.next_topic = std::max(state.next_topic, named.topic.next());
         delta.topics_created.push_back(named.topic);
     }
 
     void remove_topic(TopicId id)
     {
-        Ref<TopicState> const gone = std::exchange(own(state.topics).by_id[id.value - 1], {});
+        Ref<TopicState> const gone = state.topics.remove(id);
         for (std::int32_t i = 0; i < gone->count; ++i)
             if (!gone->at(i).replicas.empty())
                 count(digest_of({id, i}, gone->at(i)), false);
         count(digest_of(*gone), false);
-        own(state.names).ids.erase(gone->name);
         delta.topics_deleted.push_back(id);
     }
 
-    bool knows(TopicId id) const
-    {
-        return state.topics && id.value >= 1 && id.value <= state.topics->by_id.size() &&
-               state.topics->by_id[id.value - 1];
-    }
-
-    Ref<PartitionNode>& place_in(TopicState& topic, std::int32_t index)
-    {
-        auto const place = static_cast<std::size_t>(index);
-        for (; topic.count <= index; ++topic.count) {
-            if (static_cast<std::size_t>(topic.count) % TopicState::chunk_size == 0)
-                topic.chunks.push_back(share<TopicState::Chunk>());
-            own(topic.chunks.back())
-                .partitions.push_back(share<PartitionNode>(PartitionRegistration{}));
-        }
-        return own(topic.chunks[place / TopicState::chunk_size])
-            .partitions[place % TopicState::chunk_size];
-    }
+    bool knows(TopicId id) const { return state.topics.find(id) != nullptr; }
 
     void set_partition(UpdateMetadataPartition const& told)
     {
         if (!knows(told.partition.topic))
             return;
-        TopicState& topic = own(own(state.topics).by_id[told.partition.topic.value - 1]);
-        Ref<PartitionNode>& node = place_in(topic, told.partition.partition);
-        if (!node->registration.replicas.empty())
+        Ref<PartitionNode>& node = state.topics.partition(told.partition);
+        if (node && !node->registration.replicas.empty())
             count(digest_of(told.partition, node->registration), false);
         PartitionRegistration is;
         if (told.leader != UpdateMetadataPartition::leader_during_delete) {
@@ -213,7 +187,7 @@ struct Patch {
                 !knows(id))
                 continue;
             last = id;
-            TopicState const& topic = *state.topics->by_id[id.value - 1];
+            TopicState const& topic = *state.topics.find(id);
             bool any = false;
             for (std::int32_t i = 0; i < topic.count && !any; ++i)
                 any = !topic.at(i).replicas.empty();
@@ -224,14 +198,10 @@ struct Patch {
 
     void remove_unnamed(std::vector<NamedTopic> const& named)
     {
-        if (!state.topics)
-            return;
-        std::vector<TopicId> unnamed;
-        for (Ref<TopicState> const& topic : state.topics->by_id)
-            if (topic && std::none_of(named.begin(), named.end(), [&](NamedTopic const& one) {
-                    return one.topic == topic->id;
-                }))
-                unnamed.push_back(topic->id);
+        std::set<TopicId> unnamed;
+        state.topics.for_each([&](TopicState const& topic) { unnamed.insert(topic.id); });
+        for (NamedTopic const& one : named)
+            unnamed.erase(one.topic);
         for (TopicId const id : unnamed)
             remove_topic(id);
     }
@@ -247,7 +217,6 @@ void MetadataImage::apply_update(MetadataUpdate const& update, bool full, Metada
         Parts& state = own(state_);
         state.brokers = known->after->brokers;
         state.topics = known->after->topics;
-        state.names = known->after->names;
         state.next_topic = known->after->next_topic;
         state.sum_low = known->after->sum_low;
         state.sum_high = known->after->sum_high;
@@ -279,12 +248,10 @@ void MetadataImage::apply_update(MetadataUpdate const& update, bool full, Metada
 void MetadataImage::set_configs(std::string const& resource, ConfigMap configs)
 {
     Parts& state = own(state_);
-    if (configs.empty()) {
-        if (state.configs)
-            own(state.configs).by_resource.erase(resource);
-        return;
-    }
-    own(state.configs).by_resource[resource] = std::move(configs);
+    if (configs.empty())
+        state.configs.erase(resource);
+    else
+        state.configs[resource] = std::move(configs);
 }
 
 void MetadataImage::set_features(std::map<std::string, std::int16_t, std::less<>> levels)

@@ -9,5 +9,6 @@ sources += files(
   'partition_set.cpp',
   'registration.cpp',
   'supported_features.cpp',
+  'topic_table.cpp',
   'zk_data.cpp',
 )

@@ -62,10 +62,9 @@ RangeSince simulated_config_range(std::string_view name)
 
 }  // namespace
 
-PartitionLimit::PartitionLimit(Call const& call) : call_(call)
+PartitionLimit::PartitionLimit(Call const& call)
+    : call_(call), total_(call.image().partition_count())
 {
-    for (TopicView const& topic : call.image().topics())
-        total_ += topic.partition_count();
 }
 
 Problem PartitionLimit::admit(kafka::CreateTopicsRequest const& creation)

@@ -177,10 +177,8 @@ Error auto_creation_status(Call const& call, MetadataTopicResult const& topic)
 
 bool has_room_for_auto_creation(Call const& call)
 {
-    std::int64_t partitions = call.broker().config().broker->num_partitions;
-    for (TopicView const& topic : call.image().topics())
-        partitions += topic.partition_count();
-    return partitions <= auto_creation_partition_limit;
+    return call.image().partition_count() + call.broker().config().broker->num_partitions <=
+           auto_creation_partition_limit;
 }
 
 // Selects the unknown topics to create, and sets their error codes.
