@@ -10,6 +10,8 @@ void Names::add_topic(TopicId id, std::string name)
 {
     if (topics_.size() <= id.value)
         topics_.resize(id.value + 1);
+    topics_by_name_.erase({topics_[id.value], id});
+    topics_by_name_.emplace(name, id);
     topics_[id.value] = std::move(name);
 }
 
@@ -54,10 +56,17 @@ std::string Names::record(RecordId record) const
 
 TopicId Names::topic_id(std::string const& name) const
 {
-    for (std::size_t id = 1; id < topics_.size(); ++id)
-        if (topics_[id] == name)
-            return TopicId{static_cast<std::uint32_t>(id)};
-    return metadata_topic;
+    std::vector<TopicId> const ids = topic_ids(name);
+    return ids.empty() ? metadata_topic : ids.front();
+}
+
+std::vector<TopicId> Names::topic_ids(std::string const& name) const
+{
+    std::vector<TopicId> ids;
+    for (auto entry = topics_by_name_.lower_bound({name, TopicId{}});
+         entry != topics_by_name_.end() && entry->first == name; ++entry)
+        ids.push_back(entry->second);
+    return ids;
 }
 
 }  // namespace odradek::kafka

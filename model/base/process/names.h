@@ -4,7 +4,9 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "model/base/protocol/types.h"
@@ -32,10 +34,13 @@ public:
     std::string record(RecordId record) const;              // "payments-0#41"
     // By name; the metadata topic's id when there is none of that name.
     TopicId topic_id(std::string const& name) const;
+    // A name has several IDs if its topic was deleted and created again.
+    std::vector<TopicId> topic_ids(std::string const& name) const;
     std::vector<std::string> const& topics() const { return topics_; }  // By id.
 
 private:
     std::vector<std::string> topics_{metadata_topic_name};
+    std::set<std::pair<std::string, TopicId>> topics_by_name_;
     std::vector<std::string> clients_;
     std::map<std::uint32_t, std::uint32_t> endpoints_;  // By external client.
 };

@@ -140,11 +140,9 @@ void OutageFigures::look(Situation const& cluster, LinkFaults const& links)
         return cluster.engine.state(node) != sim::ProcessState::running ||
                cluster.engine.process(node).as<Producer>()->finished();
     };
-    // A name has several IDs if its topic was deleted and created again.
-    auto const& names = cluster.names.topics();
-    for (std::uint32_t topic = 0; !changed_topics_.empty() && topic < names.size(); ++topic)
-        if (changed_topics_.contains(names[topic]))
-            for (TopicPartition id{TopicId{topic}, 0}; partitions_.has(id); ++id.partition)
+    for (std::string const& name : changed_topics_)
+        for (TopicId const topic : cluster.names.topic_ids(name))
+            for (TopicPartition id{topic, 0}; partitions_.has(id); ++id.partition)
                 changed_.push_back(id);
     changed_topics_.clear();
     if (std::exchange(all_changed_, false))

@@ -164,12 +164,9 @@ private:
     {
         std::vector<PartitionState> const changed = states_of(of_interest(delta));
         std::vector<TopicPartition> removed;
-        if (!delta.topics_deleted.empty())
-            for_each_replica([&](TopicPartition const partition) {
-                if (std::binary_search(delta.topics_deleted.begin(), delta.topics_deleted.end(),
-                                       partition.topic))
-                    removed.push_back(partition);
-            });
+        for (TopicId const topic : delta.topics_deleted)
+            for (TopicPartition const partition : replicas.partitions().ids_of(topic))
+                removed.push_back(partition);
         if (!changed.empty() || !removed.empty())
             replicas.apply(env, changed, removed, out);
     }

@@ -1,5 +1,7 @@
 #include "model/kafka/replica/partition_table.h"
 
+#include <algorithm>
+
 #include <utility>
 
 #include "model/kafka/replica/partition.h"
@@ -36,8 +38,26 @@ std::uint32_t PartitionTable::slot_of_file(sim::FileId file) const
     return none;
 }
 
+std::vector<TopicPartition> PartitionTable::ids_of(TopicId topic) const
+{
+    std::vector<TopicPartition> ids;
+    if (std::cmp_less(highest_partition_, size())) {
+        for (TopicPartition id{topic, 0}; id.partition <= highest_partition_; ++id.partition)
+            if (slot_of(id) != none)
+                ids.push_back(id);
+        return ids;
+    }
+    for_each_id([&](TopicPartition id) {
+        if (id.topic == topic)
+            ids.push_back(id);
+    });
+    std::sort(ids.begin(), ids.end());
+    return ids;
+}
+
 std::uint32_t PartitionTable::add(Partition partition)
 {
+    highest_partition_ = std::max(highest_partition_, partition.id().partition);
     TopicPartition const id = partition.id();
     ENSURE(slot_of(id) == none, "a partition is hosted once");
     ENSURE(id.partition >= 0, "partitions are numbered from 0");

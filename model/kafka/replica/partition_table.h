@@ -62,6 +62,7 @@ public:
             if (id.partition >= 0)
                 visit(id);
     }
+    std::vector<TopicPartition> ids_of(TopicId topic) const;  // Ascending.
     // The one whose log has that segment file, if any.
     std::uint32_t slot_of_file(sim::FileId file) const;
 
@@ -86,6 +87,7 @@ private:
     std::vector<TopicPartition> ids_;  // By slot; of a free one partition -1.
     std::vector<std::uint32_t> free_;
     SlotIndex index_;
+    std::int32_t highest_partition_{0};  // Of any topic that was ever hosted.
     std::set<TopicPartition> offline_;
     std::map<TopicPartition, Log> future_logs_;
     // By file: where it was found last. Only a hint.

@@ -112,16 +112,13 @@ void ReplicaManager::apply(Env const& env, std::vector<PartitionState> const& ch
 void ReplicaManager::on_topic_config(Env const& env, TopicId topic,
                                      sim::Ref<TopicConfig> const& config, Out& out)
 {
-    bool hosted = false;
-    partitions_.for_each_id([&](TopicPartition id) {
-        if (id.topic != topic)
-            return;
+    std::vector<TopicPartition> const hosted = partitions_.ids_of(topic);
+    if (hosted.empty())
+        return;
+    for (TopicPartition const id : hosted)
         partitions_.find(id)->set_topic_config(config);
-        hosted = true;
-    });
-    if (hosted)
-        update_codec(topic_codecs_, topic, *config);
-    if (hosted && config->cleanup_policy.compacts)
+    update_codec(topic_codecs_, topic, *config);
+    if (config->cleanup_policy.compacts)
         cleaner_.wake(context(env, out));
 }
 
