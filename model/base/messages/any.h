@@ -48,6 +48,7 @@
 #include "model/base/messages/requests.h"
 #include "model/base/messages/share_fetch.h"
 #include "model/base/messages/share_state.h"
+#include "model/base/messages/topic_batch.h"
 #include "model/base/messages/transactions/add_offsets_to_txn.h"
 #include "model/base/messages/transactions/add_partitions_to_txn.h"
 #include "model/base/messages/transactions/end_txn.h"
@@ -111,7 +112,7 @@ using AllMessages = sim::Kinds<
     ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse, ShareGroupAdminRequest,
     ShareGroupAdminResponse, ShareStateRequest, ShareStateResponse, AlterReplicaLogDirsRequest,
     AlterReplicaLogDirsResponse, ShareFetchRequest, ShareFetchResponse, ShareAcknowledgeRequest,
-    ShareAcknowledgeResponse>;
+    ShareAcknowledgeResponse, TopicBatchRequest, TopicBatchResponse>;
 
 // -- Who answers what (model/base/messages/requests.h) -------------------------------------------
 using TransactionRequests =
@@ -136,7 +137,7 @@ using ControllerRequests =
              DeleteTopicsRequest, CreatePartitionsRequest, IncrementalAlterConfigsRequest,
              ElectLeadersRequest, AlterPartitionReassignmentsRequest,
              ListPartitionReassignmentsRequest, UpdateFeaturesRequest, UnregisterBrokerRequest,
-             AlterClientQuotasRequest, FindTopicsRequest>;
+             AlterClientQuotasRequest, FindTopicsRequest, TopicBatchRequest>;
 // A Fetch is for the quorum if it is of the metadata log.
 using QuorumRequests =
     Requests<FetchRequest, VoteRequest, BeginQuorumEpochRequest, EndQuorumEpochRequest,

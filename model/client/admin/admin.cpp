@@ -280,7 +280,11 @@ struct Admin::Answers {
 
     void answered(asked::OfOne asked, Message const& answer) const
     {
-        if (is_current(asked.call))
+        if (!is_current(asked.call))
+            return;
+        if (auto const* const batch = get_if<TopicBatchResponse>(&answer))
+            admin.on_batch_response(at, *batch);
+        else
             admin.on_answer(at, answer);
     }
     // The next controller is asked: on_disconnected().
@@ -369,8 +373,50 @@ void Admin::on_disconnected(AdminTurn const& at, NetworkClient::Lost const& lost
     next_controller();
     if (calls_.empty() || lost.requests.empty() || !calls_.front().under_way)
         return;
-    calls_.front().maybe_done = true;
+    mark_batch_as_maybe_done();
     retry(at, lost.error());
+}
+
+void Admin::mark_batch_as_maybe_done()
+{
+    for (std::size_t i = 0; i < calls_.front().batch_size; ++i)
+        calls_[i].maybe_done = true;
+}
+
+// A few topics are created one by one, as with kafka-topics. Many come from a tool that batches.
+std::optional<TopicBatchRequest> Admin::batch_of_creations() const
+{
+    constexpr std::size_t min_size = 17;
+    constexpr std::size_t max_size = 100;
+    if (!config_.batches_creations || calls_.size() < min_size)
+        return std::nullopt;
+    TopicBatchRequest batch;
+    std::int64_t partitions = 0;
+    for (Call const& call : calls_) {
+        auto const* const creation = std::get_if<CreateTopicsRequest>(&call.request);
+        if (creation == nullptr || batch.creations.size() == max_size ||
+            (partitions += requested_partitions(*creation, 1)) > 10'000)
+            break;
+        batch.creations.push_back(*creation);
+    }
+    return batch.creations.size() > 1 ? std::optional{std::move(batch)} : std::nullopt;
+}
+
+void Admin::on_batch_response(AdminTurn const& at, TopicBatchResponse const& response)
+{
+    if (response.error != Error::none) {  // The controller may have resigned after a part of it.
+        mark_batch_as_maybe_done();
+        return on_answer(at, CreateTopicsResponse{response.error, {}});
+    }
+    for (std::size_t i = 0; i < response.creations.size(); ++i) {
+        std::size_t const waiting = calls_.size();
+        on_answer(at, response.creations[i]);
+        if (calls_.size() == waiting) {  // It is retried, and so are those behind it.
+            for (std::size_t later = i + 1; later < response.creations.size(); ++later)
+                calls_[later - i].maybe_done |= response.creations[later].error == Error::none;
+            return;
+        }
+    }
 }
 
 void Admin::on_answer(AdminTurn const& at, Message const& message)
@@ -483,7 +529,10 @@ void Admin::ask(AdminTurn const& at, Call& call)
     if (!network_.make_ready(at.env, node, at.out))
         return;
     call.under_way = true;
-    at.send(node, std::visit(RequestOf{}, call.request), asked::OfOne{call.number});
+    std::optional<TopicBatchRequest> batch = batch_of_creations();
+    call.batch_size = batch ? batch->creations.size() : 1;
+    at.send(node, batch ? Message{*std::move(batch)} : std::visit(RequestOf{}, call.request),
+            asked::OfOne{call.number});
 }
 
 // Does what can be done for the first call.

@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "model/base/messages/topic_batch.h"
 #include "model/base/network/network_client.h"
 #include "model/base/process/out.h"
 #include "model/client/admin/admin_brokers.h"
@@ -30,6 +31,7 @@ public:
         Duration retry_backoff_max{1'000'000'000};
         Duration reconnect_backoff{50'000'000};
         Duration reconnect_backoff_max{1'000'000'000};
+        bool batches_creations{false};  // Only a KRaft controller takes a TopicBatchRequest.
     };
 
     // `controllers`: the nodes to ask (bootstrap.controllers). One that answers NOT_CONTROLLER or
@@ -75,6 +77,7 @@ private:
         Instant retry_at;
         int failures{0};
         bool under_way{false};
+        std::size_t batch_size{1};  // The calls that its request in flight stands for.
         bool maybe_done{false};  // Some attempt went without an answer.
         std::optional<BrokerCall> of_brokers;
         std::optional<GroupCall> of_group;
@@ -89,6 +92,9 @@ private:
     void retry(AdminTurn const& at, Error error);
     void finish(AdminTurn const& at, AdminResult result);
     void on_answer(AdminTurn const& at, Message const& message);
+    void on_batch_response(AdminTurn const& at, TopicBatchResponse const& response);
+    std::optional<TopicBatchRequest> batch_of_creations() const;
+    void mark_batch_as_maybe_done();
     void on_disconnected(AdminTurn const& at, NetworkClient::Lost const& lost);
     void next_controller() { asked_ = (asked_ + 1) % controllers_.size(); }
 

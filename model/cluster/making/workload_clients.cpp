@@ -209,7 +209,8 @@ Process make_client(Scenario const& scenario, Workload const& workload, std::uin
 Process make_admin(Scenario const& scenario, std::uint32_t client,
                    std::vector<NodeId> const& controllers, std::vector<NodeId> const& brokers)
 {
-    Admin admin(client, "admin", Admin::Config{}, controllers, brokers);
+    Admin admin(client, "admin", {.batches_creations = !scenario.cluster.zookeeper}, controllers,
+                brokers);
     for (Topic const& topic : scenario.topics)
         admin.create_topic(create_request(topic));
     for (auto const& [name, config] : scenario.groups) {

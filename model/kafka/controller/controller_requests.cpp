@@ -116,6 +116,21 @@ struct Controller::Answers {
         decide(asked.options,
                [&](Out& notes) { return decide_create_partitions(view(), asked, draw(), notes); });
     }
+    void operator()(TopicBatchRequest const& batch) const
+    {
+        TopicBatchResponse response;
+        for (CreateTopicsRequest const& one : batch.creations)
+            response.creations.push_back(apply(decided(one.options, [&](Out& notes) {
+                return decide_create_topics(view(), one, draw(), notes);
+            })));
+        for (CreatePartitionsRequest const& one : batch.additions)
+            response.additions.push_back(apply(decided(one.options, [&](Out& notes) {
+                return decide_create_partitions(view(), one, draw(), notes);
+            })));
+        for (DeleteTopicsRequest const& one : batch.deletions)
+            response.deletions.push_back(apply(decide_delete_topics(view(), one, out)));
+        carry_out(Decision<TopicBatchResponse>{{}, std::move(response)});
+    }
     void operator()(IncrementalAlterConfigsRequest const& asked) const
     {
         decide(asked.options,
@@ -160,13 +175,26 @@ private:
     }
     // A validate-only request leaves neither records nor trace events.
     template <class Decide>
-    void decide(AdminOptions const& options, Decide const& make_decision) const
+    auto decided(AdminOptions const& options, Decide const& make_decision) const
+        -> std::invoke_result_t<Decide, Out&>
     {
         Out discarded;
         auto decision = make_decision(options.validate_only ? discarded : out);
         if (options.validate_only)
             decision.records.clear();
-        carry_out(std::move(decision));
+        return decision;
+    }
+    template <class Decide>
+    void decide(AdminOptions const& options, Decide const& make_decision) const
+    {
+        carry_out(decided(options, make_decision));
+    }
+    template <class Response>
+    Response apply(Decision<Response> decision) const
+    {
+        if (!decision.records.empty())
+            controller.append(env, std::move(decision.records), out);
+        return std::move(decision.response);
     }
     template <class Response>
     void carry_out(Decision<Response> decision) const

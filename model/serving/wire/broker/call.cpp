@@ -140,6 +140,8 @@ void Call::report_refused(Message request, Message response)
     state_.result.exchanges.push_back({std::move(refused), std::move(response)});
 }
 
+bool Call::can_batch() const { return !broker_.config().zookeeper; }
+
 void Call::decide(CallState::Next next)
 {
     ENSURE(state_.next == CallState::Next::undecided, "a wire handler takes one next step");

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/messages/topic_batch.h"
 #include "model/base/process/out.h"
 #include "model/serving/wire/messages.h"
 #include "model/serving/wire/payloads.h"
@@ -128,8 +129,28 @@ public:
         set_timeout_response<typename Request::Response>();
         dispatch_each(CallState::Next::forward, std::move(requests), std::move(then));
     }
+    // Like forward_each(), but in one round trip where the controller allows it.
+    template <class Request, class Then>
+    void forward_batch(std::vector<Request> requests, std::vector<Request> TopicBatchRequest::*list,
+                       std::vector<typename Request::Response> TopicBatchResponse::*results,
+                       Then then)
+    {
+        std::size_t const count = requests.size();
+        if (count < 2 || !can_batch())
+            return forward_each(std::move(requests), std::move(then));
+        TopicBatchRequest batch;
+        batch.*list = std::move(requests);
+        forward(std::move(batch), [count, results, next_step = std::move(then)](
+                                      Call& call, TopicBatchResponse response) mutable {
+            typename Request::Response failure;
+            failure.error = response.error;
+            (response.*results).resize(count, failure);
+            next_step(call, std::move(response.*results));
+        });
+    }
 
 private:
+    bool can_batch() const;
     void decide(CallState::Next next);
     Codec begin_response(ApiKey key);
 

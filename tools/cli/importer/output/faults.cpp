@@ -88,8 +88,11 @@ std::int64_t setup_delay_seconds(ClusterPlan const& plan)
     constexpr std::int64_t round_trip_millis = 10;  // Includes a margin.
     constexpr std::int64_t spare_seconds = 2;       // Before the first step of any scenario.
     std::int64_t requests = std::ssize(plan.groups) + std::ssize(plan.quotas);
+    std::int64_t topics = 0;
     for (PlannedTopic const& topic : plan.topics)
-        requests += topic.count;
+        topics += topic.count;
+    // A KRaft controller gets all but the last few topics in batches of 100.
+    requests += plan.target.zookeeper ? topics : std::min(topics, 17 + topics / 10);
     std::int64_t const linger =
         longest_controller_millis(plan, "controller.quorum.append.linger.ms");
     return std::max<std::int64_t>(requests * (linger + round_trip_millis) / 1000 - spare_seconds,

@@ -163,7 +163,8 @@ void handle(Call& call, CreateTopicsRequest const& request)
     if (partitions > max_records_per_operation)
         return respond_with_error(call, Error::policy_violation,
                                   "Excessively large number of partitions per request.");
-    call.forward_each(std::move(creations), std::move(pending));
+    call.forward_batch(std::move(creations), &TopicBatchRequest::creations,
+                       &TopicBatchResponse::creations, std::move(pending));
 }
 
 void handle(Call& call, CreatePartitionsRequest const& request)
@@ -196,11 +197,12 @@ void handle(Call& call, CreatePartitionsRequest const& request)
                 addition.assignments.push_back(to_broker_ids(assignment.broker_ids));
         additions.push_back(std::move(addition));
     }
-    call.forward_each(std::move(additions),
-                      [response](Call& resumed, auto const& outcomes) mutable {
-                          report_forwarded(response.results, outcomes);
-                          resumed.respond(std::move(response));
-                      });
+    call.forward_batch(std::move(additions), &TopicBatchRequest::additions,
+                       &TopicBatchResponse::additions,
+                       [response](Call& resumed, auto const& outcomes) mutable {
+                           report_forwarded(response.results, outcomes);
+                           resumed.respond(std::move(response));
+                       });
 }
 
 }  // namespace odradek::kafka::wire

@@ -126,11 +126,12 @@ void delete_resolved_topics(Call& call, DeleteTopicsRequest const& request,
         else
             deletions.push_back({name, options, {topics.by_name.at(name).id}});
     }
-    call.forward_each(std::move(deletions),
-                      [response](Call& resumed, auto const& outcomes) mutable {
-                          report_forwarded(response.responses, outcomes);
-                          resumed.respond(std::move(response));
-                      });
+    call.forward_batch(std::move(deletions), &TopicBatchRequest::deletions,
+                       &TopicBatchResponse::deletions,
+                       [response](Call& resumed, auto const& outcomes) mutable {
+                           report_forwarded(response.responses, outcomes);
+                           resumed.respond(std::move(response));
+                       });
 }
 
 }  // namespace
