@@ -108,6 +108,43 @@ kafka::ConfigMap declared_config(kafka::Scenario const& scenario, std::string co
             {"unclean.leader.election.enable", "false"}};
 }
 
+// A run of the search lasts minutes and writes a few kilobytes. If neither the topic's limit nor
+// the broker's default can be reached, the topic behaves as it would without the setting.
+bool can_affect_search(kafka::Scenario const& scenario, std::string const& topic,
+                       std::string const& key)
+{
+    constexpr sim::Duration longest_run = 3600_s;
+    constexpr std::int64_t most_bytes = std::int64_t{1} << 30;
+    auto const is_reachable = [&](kafka::TopicConfig const& config) {
+        auto const within = [&](sim::Duration limit) {
+            return limit >= 0_s && limit < longest_run;
+        };
+        if (key == "retention.ms")
+            return within(config.retention);
+        if (key == "delete.retention.ms")
+            return within(config.delete_retention);
+        if (key == "segment.ms")
+            return within(config.segment);
+        if (key == "retention.bytes")
+            return config.retention_bytes >= 0 && config.retention_bytes < most_bytes;
+        return key != "segment.bytes" || config.segment_bytes < most_bytes;
+    };
+    if (!key.starts_with("segment.") && key.find("retention.") == std::string::npos)
+        return true;
+    // Tiered storage compares the limits, and old timestamps reach them at once.
+    if (kafka::uses_tiered_storage(scenario) || !scenario.cluster.broker_config.empty() ||
+        std::ranges::any_of(scenario.workloads, [&](kafka::Workload const& workload) {
+            auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
+            return producer != nullptr && producer->behind != 0_s && writes_topic(workload, topic);
+        }))
+        return true;
+    auto const broker = kafka::resolve_broker_config(
+        scenario.run.kafka, scenario.cluster.config_of_broker(scenario.cluster.brokers.first_id));
+    return is_reachable(*broker.topic) ||
+           is_reachable(*kafka::resolve_topic_config(scenario.run.kafka,
+                                                     declared_config(scenario, topic), broker));
+}
+
 void remove_dangling_references(kafka::Scenario& scenario, std::string const& topic)
 {
     auto const is_removed = [&](std::string const& workload) {
@@ -236,7 +273,8 @@ std::string settings_key(kafka::Scenario const& scenario, std::string const& top
                            &kafka::MetricBound::labels) != 0;
     std::string key = has_own_expectations ? topic : "";
     for (auto const& [name, value] : declared_config(scenario, topic))
-        key += fmt::format("\n{}={}", name, value);
+        if (can_affect_search(scenario, topic, name))
+            key += fmt::format("\n{}={}", name, value);
     for (auto const& [settings, workload] : distinct_clients(scenario, topic)) {
         key += settings;
         if (kafka::ShareSpec const* const share = kafka::share_spec_of(*workload);
