@@ -10,5 +10,6 @@ sources += files(
   'record_life.cpp',
   'repeated_work.cpp',
   'saying.cpp',
+  'slowest_record.cpp',
   'waits.cpp',
 )

@@ -14,9 +14,6 @@
 #include "model/base/words/matter.h"
 #include "model/base/words/name.h"
 #include "model/cluster/process.h"
-#include "model/cluster/situation.h"
-#include "sim/engine/agenda.h"
-#include "sim/engine/event.h"
 
 namespace odradek::kafka::explain {
 
@@ -44,7 +41,6 @@ public:
     RecordLife tell()
     {
         for_each_event(cluster_, [this] {
-            remember_arrival();
             if (cluster_.engine().last().to_process)
                 for (Observation const& fact : cluster_.engine().observations())
                     visit(*this, fact);
@@ -70,8 +66,6 @@ public:
     {
         if (!place_in(*is.batch, life_.record))
             return;
-        if (!life_.sent)
-            life_.sent = cluster_.now();
         add("sends {it} to {}, in a batch of {}", cluster_.names().partition(is.partition),
             is.batch->record_count);
         attribute_to_producer(*is.batch);
@@ -88,13 +82,8 @@ public:
         holders_[is.broker] = offset;
         if (is.batch->transactional)
             producer_ = is.batch->producer_id;
-        bool const is_again = life_.written && !life_.acknowledged;
-        if (is.as_leader && !life_.acknowledged) {
-            life_.arrived = arrival();
-            life_.written = cluster_.now();
-            life_.leader = broker_name(is.broker);
-            life_.committed.reset();
-        }
+        bool const is_again = is_written_ && !is_acknowledged_;
+        is_written_ = is_written_ || is.as_leader;
         if (is.as_leader)
             add("as leader of {}, appends {it} at offset {} in epoch {}{}", name(), offset.value,
                 is.batch->leader_epoch.value,
@@ -110,8 +99,6 @@ public:
         if (!is.as_leader || is.partition != partition_ || holder == holders_.end() ||
             holder->second < is.from || is.to <= holder->second)
             return;
-        if (!life_.acknowledged && !life_.committed)
-            life_.committed = cluster_.now();
         add_routine("advances the high watermark from {} to {}: {it} is committed and can be read",
                     is.from.value, is.to.value);
     }
@@ -119,8 +106,7 @@ public:
     {
         if (!place_in(*is.batch, life_.record))
             return;
-        if (!life_.acknowledged)
-            life_.acknowledged = cluster_.now();
+        is_acknowledged_ = true;
         add("receives the acknowledgement for {record} (acks={})",
             is.acks == -1 ? "all" : std::to_string(is.acks));
         attribute_to_producer(*is.batch);
@@ -240,27 +226,6 @@ private:
         if (batch.external())
             life_.events.back().process = cluster_.names().client(batch.client);
     }
-    // Where machines work, a request reaches a process in one event, and is handled in a later one.
-    void remember_arrival()
-    {
-        sim::Happening const& last = cluster_.engine().last();
-        if (last.to_process || !cluster_.scenario().cluster.has_machines())
-            return;
-        if (times_.size() <= last.event.seq)
-            times_.resize(last.event.seq + 1);
-        times_[last.event.seq] = last.event.time;
-    }
-    // Of what is handled now.
-    sim::Instant arrival() const
-    {
-        sim::Event const& event = cluster_.engine().last().event;
-        std::uint64_t const cause = sim::cause_of(event);
-        bool const was_worked_on =
-            static_cast<sim::EventKind>(event.kind) == sim::EventKind::process;
-        return was_worked_on && cause < times_.size() && times_[cause] != sim::Instant{}
-                   ? times_[cause]
-                   : event.time;
-    }
     // An external client has no name before its first request.
     std::string record_name() const { return cluster_.names().record(life_.record); }
     std::string name() const { return cluster_.names().partition(*partition_); }
@@ -318,9 +283,10 @@ private:
         life_.events.back().routine = true;
     }
 
-    std::vector<sim::Instant> times_;  // By event: when something reached a process.
     Cluster& cluster_;
     RecordLife life_;
+    bool is_written_{false};
+    bool is_acknowledged_{false};
     std::optional<TopicPartition> partition_;
     std::map<BrokerId, Offset> holders_;  // Who has it, and where.
     std::map<RemoteSegmentId, Offset> remote_copies_;
@@ -358,43 +324,6 @@ std::optional<RecordId> find_sent_record(Cluster& cluster, std::string const& cl
             found = RecordId{sent->client, number};
     });
     return found;
-}
-
-std::optional<SlowRecord> slowest_record(Cluster& cluster)
-{
-    // The wire does not show when an external producer created a record.
-    if (cluster.scenario().external)
-        return std::nullopt;
-    std::optional<SlowRecord> slowest;
-    for_each_fact(cluster, [&](Observation const& fact) {
-        auto const* const acknowledged = get_if<RecordsAcknowledged>(&fact);
-        if (acknowledged == nullptr || !acknowledged->batch->synthetic())
-            return;
-        Engine& engine = cluster.engine();
-        sim::Happening const& last = engine.last();
-        // The producer's own measurement, which the result reports too.
-        LatencyHistogram const& all =
-            engine.process(last.node).as<Producer>()->statistics().latency;
-        sim::Duration const latency{static_cast<std::int64_t>(all.max_us()) * 1000};
-        RecordId const record = acknowledged->batch->record(0);
-        // One response can acknowledge several batches; the oldest record has waited longest.
-        if (slowest && latency <= slowest->latency &&
-            (slowest->event != last.event.seq || slowest->record.number < record.number))
-            return;
-        Situation const now = cluster.situation();
-        auto const* const workload = std::get_if<ProducerWorkload>(
-            &now.workload(now.roster.plans()[acknowledged->client]).is);
-        sim::Duration const in_batch =
-            (engine.wall(engine.host_of(last.node)) - acknowledged->batch->base_timestamp) -
-            (workload != nullptr ? workload->behind : sim::Duration{});
-        slowest = {cluster.names().record(record),
-                   cluster.names().partition(acknowledged->partition),
-                   last.event.seq,
-                   latency,
-                   record,
-                   std::clamp(latency - in_batch, {}, latency)};
-    });
-    return slowest;
 }
 
 RecordLife life_of(Cluster& cluster, RecordId record) { return Life(cluster, record).tell(); }

@@ -27,15 +27,6 @@ struct RecordLife {
     std::string name;  // "payments[0]#41"
     std::vector<LifeEvent> events;
     std::string end;  // Where it is when the run is over.
-
-    // On its way to its acknowledgement, if it came so far.
-    std::optional<sim::Instant> sent{};  // For the first time.
-    // At who led then; and when his machine had worked on it.
-    std::optional<sim::Instant> arrived{};
-    std::optional<sim::Instant> written{};
-    std::string leader{};
-    std::optional<sim::Instant> committed{};
-    std::optional<sim::Instant> acknowledged{};
 };
 
 // The records that ever stood at an offset of a partition ("orders-0"), in the order in which they
@@ -49,17 +40,5 @@ std::optional<RecordId> find_sent_record(Cluster& cluster, std::string const& cl
 
 // Runs a cluster from its beginning to its end.
 RecordLife life_of(Cluster& cluster, RecordId record);
-
-// Of all that were acknowledged, the one that took longest.
-struct SlowRecord {
-    std::string name;
-    std::string partition;
-    std::uint64_t event{0};  // In which its producer was told.
-    sim::Duration latency{};
-    RecordId record{};
-    sim::Duration blocked{};  // The part of its latency before send() had put it into a batch.
-};
-// Runs a cluster to its end. Nothing: none was acknowledged, or the run has external clients.
-std::optional<SlowRecord> slowest_record(Cluster& cluster);
 
 }  // namespace odradek::kafka::explain

@@ -4,6 +4,7 @@ sources += files(
   'json_text.cpp',
   'markdown.cpp',
   'paragraph.cpp',
+  'phase_progress.cpp',
   'plain_text.cpp',
   'screen.cpp',
   'table.cpp',

@@ -1,9 +1,14 @@
 #include "tools/cli/output/terminal.h"
 
+#include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <cstdlib>
+#include <new>
+#include <utility>
 
 #include <fmt/format.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 namespace odradek::cli {
@@ -35,7 +40,31 @@ std::string rounded(std::uint64_t number)
     return number >= 10'000 ? fmt::format("{}k", number / 1'000) : std::to_string(number);
 }
 
+// Null if there is no memory for it.
+std::atomic<std::int64_t>* shared_virtual_ns()
+{
+    using Counter = std::atomic<std::int64_t>;
+    static Counter* const counter = [] {
+        void* const memory = mmap(nullptr, sizeof(Counter), PROT_READ | PROT_WRITE,
+                                  MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+        return memory != MAP_FAILED ? new (memory) Counter{0} : nullptr;
+    }();
+    return counter;
+}
+
 }  // namespace
+
+void report_virtual_time(sim::Instant now)
+{
+    if (auto* const counter = shared_virtual_ns())
+        counter->store(now.ns, std::memory_order_relaxed);
+}
+
+std::string virtual_time_text()
+{
+    std::int64_t const ns = shared_virtual_ns() != nullptr ? shared_virtual_ns()->load() : 0;
+    return ns == 0 ? "" : fmt::format(", at {} s of virtual time", ns / 1'000'000'000);
+}
 
 bool shows_color(std::string_view when, std::FILE* stream)
 {
@@ -86,8 +115,9 @@ ProgressLine::ProgressLine(bool wanted)
     : wanted_(wanted),
       overwrites_(is_terminal(stderr) && environment("CI").empty() &&
                   environment("TERM") != "dumb"),
-      next_ms_(overwrites_ ? 500 : 30'000)
+      next_ms_(overwrites_ ? 500 : 5'000)
 {
+    shared_virtual_ns();  // Before any worker is forked.
 }
 
 ProgressLine::~ProgressLine() { clear(); }
@@ -107,8 +137,12 @@ void ProgressLine::show(Progress const& progress)
                              : fmt::format(" ({}/s)", rounded(tenths / 10));
     if (progress.failed != 0)
         line += fmt::format(", {} failed", progress.failed);
-    line += fmt::format(", {}x real time, {} events/s", progress.virtual_ns / 1'000'000 / elapsed,
-                        rounded(per_second));
+    // The virtual time says nothing while many short runs go by.
+    if (std::exchange(shown_runs_, progress.runs_done) == progress.runs_done)
+        line += virtual_time_text();
+    if (progress.events != 0)
+        line += fmt::format(", {}x real time, {} events/s",
+                            progress.virtual_ns / 1'000'000 / elapsed, rounded(per_second));
     if (progress.runs_done != 0 && progress.runs_done < progress.runs) {
         auto const done = static_cast<std::int64_t>(progress.runs_done);
         auto const left = static_cast<std::int64_t>(progress.runs - progress.runs_done);
@@ -121,7 +155,8 @@ void ProgressLine::say(std::string const& line)
 {
     if (!is_due())
         return;
-    next_ms_ = watch_.milliseconds() + (overwrites_ ? 200 : 30'000);
+    std::int64_t const elapsed = watch_.milliseconds();
+    next_ms_ = elapsed + (overwrites_ ? 200 : std::min<std::int64_t>(elapsed, 30'000));
     if (overwrites_)
         fmt::print(stderr, "\r\033[K{}", line.substr(0, 78));
     else

@@ -7,6 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "sim/time.h"
+
 namespace odradek::cli {
 
 // --color, NO_COLOR, CLICOLOR_FORCE and TERM, in this order, then whether it is a terminal.
@@ -47,8 +49,12 @@ struct Progress {
     std::int64_t virtual_ns{0};
 };
 
-// On a terminal one line that is overwritten; elsewhere, and where CI is set, a plain line every 30
-// s.
+// The virtual time of the run that reported last. Worker processes share it with their parent.
+void report_virtual_time(sim::Instant now);
+std::string virtual_time_text();  // ", at 42 s of virtual time", or nothing before a report.
+
+// On a terminal one line that is overwritten. Elsewhere, and where CI is set, a plain line after
+// 5 s, and then at intervals that grow to 30 s.
 class ProgressLine {
 public:
     explicit ProgressLine(bool wanted);
@@ -68,6 +74,7 @@ private:
     bool overwrites_;
     bool visible_{false};
     std::int64_t next_ms_;
+    std::uint64_t shown_runs_{0};
     Stopwatch watch_;
 };
 

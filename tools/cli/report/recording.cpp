@@ -12,6 +12,7 @@
 #include "model/analysis/explain/planned_end.h"
 #include "model/base/observations/controller.h"
 #include "model/base/versions/version.h"
+#include "tools/cli/output/terminal.h"
 #include "tools/cli/report/charts.h"
 #include "tools/cli/report/explanation/decoded_records.h"
 #include "tools/cli/report/groups_over_time.h"
@@ -60,16 +61,21 @@ public:
         bool const to_process = cluster_.last().to_process;
         if (to_process)
             for (kafka::Observation const& fact : cluster_.observations()) {
-                partitions_.see(cluster_, fact);
+                see_partition(fact);
                 charts_.see(fact);
                 groups_.see(cluster_, fact, partitions_);
-                if (auto const* const changed = get_if<kafka::PartitionChanged>(&fact);
-                    changed != nullptr && changed->leader_changed &&
-                    changed->leader_epoch.value > 0)
-                    elections_.insert(cluster_.last().event.seq);
             }
         messages_.see(cluster_, processes_, chronicle.last_was_sent(), importance);
         charts_.see(cluster_);
+    }
+
+    // Without the logs, groups, charts and messages.
+    void see_steps()
+    {
+        processes_.see(cluster_);
+        if (cluster_.last().to_process)
+            for (kafka::Observation const& observation : cluster_.observations())
+                see_partition(observation);
     }
 
     void finish(kafka::RunResult const& result, std::size_t moments, RecordedRun& run)
@@ -85,6 +91,14 @@ public:
     std::set<std::uint64_t> const& elections() const { return elections_; }
 
 private:
+    void see_partition(kafka::Observation const& observation)
+    {
+        partitions_.see(cluster_, observation);
+        if (auto const* const changed = get_if<kafka::PartitionChanged>(&observation);
+            changed != nullptr && changed->leader_changed && changed->leader_epoch.value > 0)
+            elections_.insert(cluster_.last().event.seq);
+    }
+
     Cluster& cluster_;
     ProcessesOverTime processes_;
     PartitionsOverTime partitions_;
@@ -121,7 +135,44 @@ cli::RunRecord find_out(RunToRecord const& run, std::atomic<bool> const& interru
     return cli::run_one(request, watch);
 }
 
+void finish_recorded_event(RunToRecord const& run, Cluster& cluster)
+{
+    if (cluster.events_handled() % 1024 == 0)
+        cli::report_virtual_time(cluster.now());
+    if (run.after_event)
+        run.after_event(cluster);
+}
+
 }  // namespace
+
+std::optional<RecordedRun> record_steps_if_passed(RunToRecord const& run, cli::RunRecord& record)
+{
+    record.seed = record.result.seed = run.seed;
+    std::optional<RecordedRun> recorded;
+    cli::keep_failure(record, [&] {
+        Cluster cluster(run.scenario, run.seed);
+        Recorder recorder(cluster);
+        Chronicle const chronicle(cluster, question_about(std::vector<cli::Complaint>{}),
+                                  [&](Chronicle const&) {
+                                      recorder.see_steps();
+                                      finish_recorded_event(run, cluster);
+                                      return cluster.violations().empty();
+                                  });
+        while (cluster.step())
+            finish_recorded_event(run, cluster);
+        cli::conclude(cluster, {}, record);
+        if (!cluster.violations().empty() || !cli::complaints_of(record).empty())
+            return;
+        cli::name_causes(record, {run.scenario, run.seed, run.until});
+        recorded.emplace();
+        recorded->end = cluster.now();
+        recorded->settling = cluster.settle_begin();
+        recorded->summary = summary_of(record, {});
+        add_steps(chronicle, {}, record, recorder.elections(), {}, recorder.processes(), *recorded);
+        recorder.finish(record.result, run.moments, *recorded);
+    });
+    return recorded;
+}
 
 RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrupted)
 {
@@ -137,6 +188,7 @@ RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrup
     cli::keep_failure(again, [&] {
         chronicle.emplace(cluster, question_about(complaints), [&](Chronicle const& so_far) {
             recorder.see(so_far);
+            finish_recorded_event(run, cluster);
             return !interrupted && (!run.until || cluster.next_event_time() <= *run.until);
         });
     });

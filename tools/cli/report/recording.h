@@ -5,6 +5,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -40,9 +41,14 @@ struct RunToRecord {
     // Of all logs together so many moments are kept; who shows several runs keeps fewer of each.
     std::size_t moments{20'000};
     std::vector<FoundOut> found_out{};
+    std::function<void(kafka::Cluster&)> after_event{};
 };
 
 // `interrupted` ends it where it is.
 RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrupted);
+
+// Runs it once, to its end, and sets `record`. If it has no finding, returns its summary, steps,
+// processes and outages. The steps of a finding need a second run, which knows what to look for.
+std::optional<RecordedRun> record_steps_if_passed(RunToRecord const& run, cli::RunRecord& record);
 
 }  // namespace odradek::report

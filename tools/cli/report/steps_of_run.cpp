@@ -167,10 +167,13 @@ RecordedFinding finding_of(cli::Complaint const& complaint, cli::RunRecord const
 // elected for one of a hundred partitions.
 std::size_t main_one(std::vector<kafka::explain::Saying> const& notes)
 {
+    if (notes.size() < 2)
+        return 0;
+    std::map<decltype(kafka::explain::Saying::gist), std::size_t> counts;
+    for (kafka::explain::Saying const& note : notes)
+        ++counts[note.gist];
     for (std::size_t i = notes.size(); i-- > 0;)
-        if (std::count_if(notes.begin(), notes.end(), [&](kafka::explain::Saying const& other) {
-                return other.gist == notes[i].gist;
-            }) == 1)
+        if (counts[notes[i].gist] == 1)
             return i;
     return 0;
 }

@@ -7,6 +7,7 @@
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
+#include "tools/cli/output/phase_progress.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/report/page.h"
 #include "tools/cli/report/traces.h"
@@ -56,6 +57,7 @@ void write_reports(std::vector<cli::ReportFile> const& files, ReportData data,
 {
     if (files.empty())
         return;
+    cli::PhaseProgress const progress(files.front().shows_progress, "recording for the report");
     record_runs(
         data, std::move(runs), [] {}, cli::interrupted_flag());
     if (cli::interrupted_flag())

@@ -14,6 +14,7 @@
 #include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/output/phase_progress.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/report/explanation/decoded_records.h"
 #include "tools/cli/report/explained.h"
@@ -79,7 +80,7 @@ ExplainWishes read_options(ExplainArguments const& arguments)
         options.futures = read_count("--branches", arguments.branches);
     options.jobs = read_jobs(arguments.jobs);
     options.quiet = arguments.quiet;
-    options.reports = read_reports(arguments.reports);
+    options.reports = read_reports(arguments.reports, arguments.quiet);
     return options;
 }
 
@@ -137,13 +138,21 @@ void find_complaint(ExplainedRun& start, ExplainArguments const& arguments, Expl
     Watch watch{interrupted_flag()};
     std::string const& wanted = arguments.violation;
     std::uint64_t const first = start.run.seed;
+    // Then the first run is recorded at once, which saves a second one if it passes.
+    bool const may_pass = start.names.empty() && !start.flaw && wanted.empty() &&
+                          !start.run.until && !start.run.scenario->external;
     auto const find = [&](bool one_of_them) {
         for (std::uint64_t i = 0; i < start.seeds; ++i) {
             RunRequest request;
             request.scenario = start.run.scenario;
             request.seed = first + i;
             request.until = start.run.until;
-            RunRecord const record = run_one(request, watch);
+            RunThatWentWell run{request.scenario, request.seed, {}, {}};
+            if (i == 0 && may_pass)
+                report.course = run_with_course(run);
+            else
+                run.record = run_one(request, watch);
+            RunRecord const& record = run.record;
             if (record.outcome == Outcome::broken)
                 throw UserError{ExitCode::internal, {}, record.error};
             if (!arguments.quiet)
@@ -160,6 +169,7 @@ void find_complaint(ExplainedRun& start, ExplainArguments const& arguments, Expl
             if (!chosen)
                 continue;
             report.chosen = *chosen;
+            report.course.reset();
             report.notices = record.result.notices;
             report.account = record.result.records;
             start.known = record;
@@ -256,8 +266,9 @@ void explain_programs(NamedRun const& run, bool full, ExplainReport& report)
 }
 
 void explain_complaint(ExplainedRun& start, ExplainWishes const& options, ExplainReport& report,
-                       RerunBudget& budget)
+                       RerunBudget& budget, PhaseProgress& phases)
 {
+    phases.set_phase("finding the cause");
     if (start.known && !start.flaw)
         name_causes(*start.known, {start.run.scenario, start.run.seed, start.run.until});
     if (start.known && start.known->causes && !start.flaw)
@@ -268,6 +279,7 @@ void explain_complaint(ExplainedRun& start, ExplainWishes const& options, Explai
             causes_of({start.run.scenario, start.run.seed, start.run.until}, {chosen.name});
     if (report.served)
         return explain_served_run(start.run, report);
+    phases.set_phase("recording the run");
     write_out(start, report);
     Complaint const& complaint = report.complaints[report.chosen];
     kafka::explain::Prospect run{
@@ -292,9 +304,12 @@ void explain_complaint(ExplainedRun& start, ExplainWishes const& options, Explai
         question.to_the_end = true;
         write_down();
     }
+    phases.set_phase({});
     ProgressLine progress(!options.quiet);
     Needed const needed = find_needed(run, kafka::explain::timeline_behind(*report.chronicle),
                                       options.jobs, progress, budget);
+    progress.clear();
+    phases.set_phase("finding the turning point");
     kafka::explain::Tried const& tried = needed.tried;
     report.steps = kafka::explain::explain(*report.chronicle, tried);
     if (flawed.fixed)
@@ -376,6 +391,7 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
     ExplainReport report;
     report.flaw = start.flaw;
     report.served = start.run.scenario->external != nullptr;
+    std::optional<PhaseProgress> progress(std::in_place, !options.quiet, "running the scenario");
     if (!arguments.record.empty())
         for (kafka::RecordId const record : read_records(arguments.record, start)) {
             Cluster cluster(start.run.scenario, start.run.seed);
@@ -391,16 +407,18 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
     report.title = start.run.title();
     report.repeat = start.run.alone.command();
     if (!report.complaints.empty())
-        explain_complaint(start, options, report, budget);
+        explain_complaint(start, options, report, budget, *progress);
     if (!report.complaints.empty() && start.run.scenario->has_program_workload())
         explain_programs(start.run, arguments.full, report);
     if (!report.complaints.empty())
         add_decoded_record(start.run.scenario, start.run.seed, report.complaints[report.chosen]);
-    if (start.known &&
+    progress->set_phase("recording the run");
+    if (start.known && !report.course &&
         (report.complaints.empty() ||
          asks_where_time_went(*start.run.scenario, report.complaints[report.chosen])))
         report.course =
             course_of({start.run.scenario, start.run.seed, start.run.until, *start.known});
+    progress.reset();
     Paint const paint{shows_color(arguments.color, stdout)};
     fmt::print("{}", options.format == "json"  ? explain_json(report)
                      : options.format == "dot" ? explain_dot(report)
@@ -410,7 +428,6 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
         fmt::print(stderr,
                    "odradek: the search ended without determining {}; use {} to search longer\n",
                    omission, budget.most_ms ? "a larger --time-budget" : "--time-budget 60s");
-    fmt::print(stderr, "repeat: {}\n", report.repeat);
     if (!options.reports.empty())
         report::write_reports(options.reports,
                               {.kind = "explain",
@@ -420,6 +437,7 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
                               {{.scenario = start.run.scenario,
                                 .seed = start.run.seed,
                                 .found_out = report::found_out_by(report)}});
+    fmt::print(stderr, "repeat: {}\n", report.repeat);
     return ExitCode::held;
 }
 

@@ -138,7 +138,7 @@ ExitCode explore_command(ExploreArguments const& arguments)
     choose("--format", arguments.format, formats);
     read_exit_code_style(arguments.exit_code_style);
     Paint const color{shows_color(arguments.color, stdout)};
-    std::vector<ReportFile> reports = read_reports(arguments.reports, formats);
+    std::vector<ReportFile> reports = read_reports(arguments.reports, arguments.quiet, formats);
     std::optional<kafka::Scenario> scenario = load_explored_scenario(arguments);
     if (!scenario)
         return ExitCode::invalid;

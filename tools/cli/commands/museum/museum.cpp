@@ -64,7 +64,7 @@ MuseumOptions read_museum_options(MuseumArguments const& arguments)
         options.fix_seeds = read_seed("--fix-seeds", arguments.fix_seeds);
     options.until_caught = arguments.until_caught || (arguments.all && !options.seeds);
     options.jobs = read_jobs(arguments.jobs);
-    options.reports = read_reports(arguments.reports);
+    options.reports = read_reports(arguments.reports, arguments.quiet);
     return options;
 }
 

@@ -320,7 +320,7 @@ static ExitCode diff(DiffArguments const& arguments)
             throw usage_error(fmt::format("{} is given {} times", option, values->size()),
                               "give it at most twice, once for each run");
     bool const json = is_json(arguments.format);
-    std::vector<ReportFile> const reports = read_reports(arguments.reports);
+    std::vector<ReportFile> const reports = read_reports(arguments.reports, arguments.quiet);
     std::optional<sim::Instant> until;
     if (!arguments.until.empty())
         until = read_time("--until", arguments.until);

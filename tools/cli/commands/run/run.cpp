@@ -83,7 +83,7 @@ RunOptions read_run_options(RunArguments const& arguments)
     if (!arguments.real.empty() && !arguments.reports.empty())
         throw usage_error("--report cannot be used with --real",
                           "reports are only available for simulated runs");
-    options.reports = read_reports(arguments.reports);
+    options.reports = read_reports(arguments.reports, arguments.quiet);
     options.story =
         read_story_choice(arguments.from, arguments.to, arguments.about, arguments.story);
     return options;
@@ -273,9 +273,9 @@ ExitCode run_and_print(Sweep const& sweep, RunArguments const& arguments, RunOpt
     print_run_result(report, arguments, arguments.story);
     if (!arguments.quiet)
         fmt::print(stderr, "{} {}\n", counted(report.runs.size(), "run"), runner.timing_text());
-    fmt::print(stderr, "repeat: {}\n", report.repeat());
     if (!options.reports.empty())
         entry_points.run_reports(options.reports, report, arguments, options.until);
+    fmt::print(stderr, "repeat: {}\n", report.repeat());
     return report.code;
 }
 

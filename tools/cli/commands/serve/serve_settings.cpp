@@ -176,7 +176,7 @@ ServeSettings read_serve_settings(ServeArguments const& arguments)
     settings.setup.max_stored_bytes = read_byte_limit("--max-stored-bytes", a.max_stored_bytes);
     kafka::wire::use_wire_protocol(settings.setup);
     settings.max_recorded_bytes = read_byte_limit("--max-recorded-bytes", a.max_recorded_bytes);
-    settings.reports = read_reports(a.reports);
+    settings.reports = read_reports(a.reports, a.quiet);
     return settings;
 }
 

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/situation.h"
+#include "tools/cli/output/terminal.h"
 #include "tools/cli/serving/transport/addresses.h"
 
 namespace odradek::cli {
@@ -63,6 +64,7 @@ bool ProgramCluster::advance(sim::Instant time)
     }
     if (!must_stop() && now() < limit)
         cluster_.run_until(limit);
+    report_virtual_time(now());
     if (now() >= until)
         state_ = State::stopped;
     return now() >= time;

@@ -71,7 +71,8 @@ std::vector<ReportFile> read_output_options(SweepArguments const& arguments)
     choose("--color", arguments.color, {"auto", "always", "never"});
     read_max_inconclusive(arguments);
     read_exit_code_style(arguments.exit_code_style);
-    return read_reports(arguments.reports, {"text", "json", "csv", "junit", "tap", "markdown"});
+    return read_reports(arguments.reports, arguments.quiet,
+                        {"text", "json", "csv", "junit", "tap", "markdown"});
 }
 
 bool reports_show_runs(SweepArguments const& arguments)

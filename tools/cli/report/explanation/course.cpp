@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "model/analysis/explain/record_life.h"
+#include "model/analysis/explain/slowest_record.h"
 #include "model/cluster/cluster.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/report/recorded_run.h"
@@ -120,17 +120,13 @@ sim::Duration leaderless_in(RecordedRun const& run, std::string const& partition
     return all;
 }
 
-std::optional<SlowestRecord> find_slowest(RunThatWentWell const& run, RecordedRun const& recorded)
+std::optional<SlowestRecord> describe_slowest(std::optional<kafka::explain::SlowRecord> const& slow,
+                                              RecordedRun const& recorded)
 {
-    kafka::Cluster first(run.scenario, run.seed);
-    auto const slow = kafka::explain::slowest_record(first);
     if (!slow)
         return std::nullopt;
-    kafka::Cluster second(run.scenario, run.seed);
-    kafka::explain::RecordLife const life = kafka::explain::life_of(second, slow->record);
-    if (!life.acknowledged)
-        return std::nullopt;
-    sim::Instant const told = in_us(*life.acknowledged);
+    kafka::explain::WriteStages const& life = slow->stages;
+    sim::Instant const told = in_us(slow->acknowledged);
     std::string const client = slow->name.substr(0, slow->name.rfind('#'));
     SlowestRecord slowest{slow->name, {slow->latency.ns / 1000 * 1000}, {}};
     SlowestRecord::Part leaderless{{}, "there was no leader for " + slow->partition};
@@ -147,13 +143,13 @@ std::optional<SlowestRecord> find_slowest(RunThatWentWell const& run, RecordedRu
          {Stage{std::min(from + slow->blocked, life.sent.value_or(told)),
                 "send() was blocked, waiting for metadata, buffer memory or earlier calls"},
           Stage{life.sent, "it waited in the accumulator of " + client},
-          Stage{life.arrived, "it was in flight to " + life.leader,
-                "it was retried or delayed until it reached " + life.leader +
+          Stage{life.arrived, "it was in flight to " + slow->leader,
+                "it was retried or delayed until it reached " + slow->leader +
                     " and could be written"},
-          Stage{life.written, fmt::format("it was queued and processed on {}", life.leader)},
+          Stage{life.written, fmt::format("it was queued and processed on {}", slow->leader)},
           Stage{life.committed, "it waited for replication to the ISR"},
           Stage{told, fmt::format("the response from {} waited for the disk or was in flight",
-                                  life.leader)}}) {
+                                  slow->leader)}}) {
         if (!stage.until || in_us(*stage.until) <= from)
             continue;
         sim::Instant const to = std::min(in_us(*stage.until), told);
@@ -179,11 +175,9 @@ bool asks_where_time_went(kafka::Scenario const& scenario, Complaint const& comp
            scenario.expect.metrics[*complaint.bound].metric == "produce.ack.latency";
 }
 
-Course course_of(RunThatWentWell const& run)
+static Course course_of(RunThatWentWell const& run, RecordedRun const& recorded,
+                        kafka::explain::SlowestRecordFinder const& finder)
 {
-    RecordedRun const recorded = report::record_run(
-        {.scenario = run.scenario, .seed = run.seed, .until = run.until, .known = &run.record},
-        interrupted_flag());
     Course course{recorded.summary, steps_that_matter(recorded), {}, {}};
     // These look at a run to its end.
     if (run.until || interrupted_flag())
@@ -194,8 +188,32 @@ Course course_of(RunThatWentWell const& run)
             course.repeated.push_back(
                 {group.name, group.repeated, kafka::explain::first_repeated(cluster, group.name)});
         }
-    course.slowest = find_slowest(run, recorded);
+    course.slowest = describe_slowest(finder.slowest(), recorded);
     return course;
+}
+
+Course course_of(RunThatWentWell const& run)
+{
+    kafka::explain::SlowestRecordFinder finder;
+    RecordedRun const recorded = report::record_run(
+        {.scenario = run.scenario,
+         .seed = run.seed,
+         .until = run.until,
+         .known = &run.record,
+         .after_event = [&](kafka::Cluster& cluster) { finder.after_event(cluster); }},
+        interrupted_flag());
+    return course_of(run, recorded, finder);
+}
+
+std::optional<Course> run_with_course(RunThatWentWell& run)
+{
+    kafka::explain::SlowestRecordFinder finder;
+    std::optional<RecordedRun> const recorded = report::record_steps_if_passed(
+        {.scenario = run.scenario,
+         .seed = run.seed,
+         .after_event = [&](kafka::Cluster& cluster) { finder.after_event(cluster); }},
+        run.record);
+    return recorded ? std::optional{course_of(run, *recorded, finder)} : std::nullopt;
 }
 
 }  // namespace odradek::cli

@@ -60,7 +60,9 @@ struct RunThatWentWell {
 // Is it a bound of a latency?
 bool asks_where_time_went(kafka::Scenario const& scenario, Complaint const& complaint);
 
-// Runs it again for each of these questions.
+// Runs it again.
 Course course_of(RunThatWentWell const& run);
+// Makes the first run, to its end, and sets `run.record`. Returns its course if it has no finding.
+std::optional<Course> run_with_course(RunThatWentWell& run);
 
 }  // namespace odradek::cli

@@ -6,6 +6,7 @@
 
 #include "model/analysis/explain/record_life.h"
 #include "model/analysis/explain/repeated_work.h"
+#include "model/analysis/explain/slowest_record.h"
 #include "model/base/words/name.h"
 
 namespace odradek::cli {

@@ -297,6 +297,7 @@ void Conductor::rerun_failures()
         }
         for (Processes::Done const& done : processes.wait(200))
             compare(done);
+        runner_.progress.say("rerunning failed seeds" + virtual_time_text());
     }
 }
 

@@ -26,7 +26,7 @@ void add_reports(Options& options, std::vector<std::string>& reports)
                   "for ui.perfetto.dev, or shiviz=run.log for ShiViz. May be repeated.");
 }
 
-std::vector<ReportFile> read_reports(std::vector<std::string> const& typed,
+std::vector<ReportFile> read_reports(std::vector<std::string> const& typed, bool quiet,
                                      std::vector<std::string_view> const& more)
 {
     std::vector<std::string_view> formats = more;
@@ -38,7 +38,7 @@ std::vector<ReportFile> read_reports(std::vector<std::string> const& typed,
             throw usage_error(fmt::format("--report: \"{}\" has no file name", report),
                               fmt::format("use the form --report {}",
                                           more.empty() ? "html=report.html" : "junit=sweep.xml"));
-        files.push_back({report.substr(0, equals), report.substr(equals + 1)});
+        files.push_back({report.substr(0, equals), report.substr(equals + 1), !quiet});
         choose("--report", files.back().format, formats);
     }
     for (ReportFile const& file : files)

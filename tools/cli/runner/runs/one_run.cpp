@@ -13,6 +13,7 @@
 #include "sim/trace/story.h"
 #include "tools/cli/host/cpu_time.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/output/terminal.h"
 #include "tools/cli/runner/runs/cause_search.h"
 
 namespace odradek::cli {
@@ -41,6 +42,7 @@ bool run_on(kafka::Cluster& cluster, RunRequest const& request, Watch& watch)
         watch.virtual_ns += (cluster.now() - told).ns;
         told_events = cluster.events_handled();
         told = cluster.now();
+        report_virtual_time(told);
         goes_on = goes_on && !has_violated_any(cluster, request.enough);
         if (goes_on && watch.interrupted)
             return false;

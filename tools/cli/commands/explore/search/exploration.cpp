@@ -61,7 +61,8 @@ RunRecord survey_cluster(Exploration& all)
     for (unsigned events = 0; cluster.step(); ++events)
         if (events % 4096 == 0) {
             all.context.check_budget();
-            all.context.progress("running the scenario without faults");
+            report_virtual_time(cluster.now());
+            all.context.progress("running the scenario without faults" + virtual_time_text());
         }
     cluster.image().for_each_partition([&](kafka::TopicPartition id, auto const& partition) {
         std::string const topic = cluster.names().topic(id.topic);
