@@ -132,6 +132,16 @@ void LogIncidents::finish(check::ClusterEnd const& end)
                                 writer.appended),
                     "lost-write unseen lost-processing");
         explain_unaware_leader(end, last);
+        for (check::NodeEnd const& node : end.nodes)
+            if (node.is_absent && contains(last.replicas, node.broker))
+                add({Cause::Kind::setting, "broker-removed-with-replicas",
+                     "Kafka does not move the replicas of a broker that is removed. Reassign them "
+                     "first, to as many other brokers as the replication factor needs."},
+                    fmt::format("{} was removed with a replica of {}", node.name,
+                                names_.partition(id)),
+                    last.leader == no_broker
+                        ? "lost-write unseen replicas-identical-after-settle hanging-transaction"
+                        : "replicas-identical-after-settle");
         if (last.leader != no_broker || explain_replaced_disk(end, last) ||
             partition.leader == no_broker)
             continue;

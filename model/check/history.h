@@ -102,6 +102,7 @@ struct NodeEnd {
     std::string state;     // In words: "is RECOVERY and fenced, at metadata offset 7".
     MetadataImage image;   // Everything it knows to be committed.
     bool reads_log{true};  // Its image is of the metadata log.
+    bool is_absent{false};  // A spare or removed broker.
 };
 
 struct ClusterEnd {

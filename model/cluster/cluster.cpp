@@ -83,6 +83,8 @@ Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
       end_(settle_begin_ + scenario_->run.settle)
 {
     connect_links(*engine_, situation());
+    for (std::int32_t const id : scenario_->cluster.brokers.spare)
+        parts_->steps.processes[*roster_.broker_node(BrokerId{id})].excluded = true;
     result_.scenario = scenario_->name;
     result_.variant = scenario_->variant;
     result_.seed = seed;
@@ -111,7 +113,10 @@ Cluster::~Cluster() = default;
 
 sim::Instant Cluster::now() const { return engine_->now(); }
 std::string Cluster::digest() const { return engine_->digest().text(); }
-Situation Cluster::situation() const { return {*scenario_, *engine_, roster_, names_}; }
+Situation Cluster::situation() const
+{
+    return {*scenario_, *engine_, roster_, names_, &parts_->steps.processes};
+}
 
 MetricSource Cluster::metrics() const
 {
@@ -266,7 +271,7 @@ void Cluster::begin()
     for (NodeId const node : roster_.servers())
         if (scenario_->cluster.zookeeper && roster_.number_of(Roster::Role::controller, node))
             parts_->steps.processes[node].excluded = true;  // Until a step starts it.
-        else
+        else if (!parts_->steps.processes[node].excluded)
             engine_->start(node);
     sim::Instant const zero;
     // Whoever creates the topics waits until the brokers are there, but not for ever.
@@ -452,6 +457,12 @@ void Cluster::on_tick(sim::Event const& event)
             break;  // The rest of a staggered bounce would disturb the drain phase.
         [[fallthrough]];
     case TickKind::restart:
+        Actions(*this).sequencer.on_event(event);
+        break;
+    case TickKind::scaling:
+        if (Scaling::Phase const phase = parts_->steps.scalings.current()->phase;
+            phase == Scaling::Phase::starting || phase == Scaling::Phase::stopping)
+            parts_->last_restart = now();
         Actions(*this).sequencer.on_event(event);
         break;
     case TickKind::restart_in_order:

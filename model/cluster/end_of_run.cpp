@@ -7,6 +7,7 @@
 #include "model/cluster/outcome/machine_results.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/parts.h"
+#include "model/cluster/scaling/scaling_report.h"
 
 namespace odradek::kafka {
 
@@ -29,6 +30,12 @@ static void add_step_work(TimelineState const& steps, Operator const& operators,
                             2 * shutdown_timeout + round.how.down + round.how.readiness_delay,
                             -std::ssize(round.left)});
         }
+    // Replicas that are being copied report their own progress.
+    if (Scaling const* const step = steps.scalings.current()) {
+        std::string const text = step_label(steps.script, step->by) + " is in progress";
+        work.push_back({PendingWork::Kind::background, text + " " + progress_text(*step), text,
+                        2 * admin_timeout});
+    }
     for (NodeId const node : cluster.roster.servers())
         if (steps.processes[node].stopping && cluster.engine.running(node))
             work.push_back({PendingWork::Kind::background, cluster.name(node),
@@ -136,6 +143,9 @@ void Cluster::finish(check::ClusterEnd const& end)
     }
     for (auto const& monitor : parts_->figures.monitors())
         monitor->report(end, cluster, judges(), result_);
+    if (!parts_->steps.scalings.all().empty())
+        result_.sections.push_back(
+            scaling_section(parts_->steps.scalings, ScalingDetail::simulated));
     parts_->extension.report(cluster, result_);
     auto const read = [&](MetricBound const& bound) {
         return final_reading(bound, cluster, parts_->figures, result_.clients);

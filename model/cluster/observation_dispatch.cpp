@@ -244,6 +244,8 @@ void Cluster::give_observations(NodeId node)
         if (!gateway_ || !parts.figures.see_external(time, observation, names_))
             parts.figures.see(time, observation, result_);
         parts.availability.see(time, observation);
+        if (parts.steps.scalings.current() != nullptr)
+            parts.steps.scalings.observe(time, observation);
         docket_.add(node, observation, *engine_, names_);
         for (auto& monitor : parts.figures.monitors())
             monitor->see(
@@ -295,7 +297,7 @@ void Cluster::start_admin_when_ready()
     BrokerList const registered =
         scenario_->cluster.zookeeper ? engine_->process(*controller).as<Broker>()->image().brokers()
                                      : image().brokers();
-    bool const ready = registered.size() == brokers().size() &&
+    bool const ready = registered.size() == situation().present_brokers().size() &&
                        std::all_of(registered.begin(), registered.end(),
                                    [](BrokerRegistration const& broker) { return !broker.fenced; });
     if (ready)

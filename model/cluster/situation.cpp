@@ -1,5 +1,6 @@
 #include "model/cluster/situation.h"
 
+#include "model/cluster/faults/process_states.h"
 #include "model/cluster/process.h"
 
 namespace odradek::kafka {
@@ -22,6 +23,17 @@ ExternalWorkload const* Situation::program(Roster::Client const& client) const
 {
     auto const* const external = std::get_if<ExternalWorkload>(&workload(client).is);
     return external != nullptr && external->is_program ? external : nullptr;
+}
+
+bool Situation::is_absent(NodeId node) const
+{
+    return processes != nullptr && (*processes)[node].excluded && roster.is_broker(node);
+}
+
+std::vector<NodeId> Situation::present(std::vector<NodeId> nodes) const
+{
+    std::erase_if(nodes, [this](NodeId node) { return is_absent(node); });
+    return nodes;
 }
 
 std::size_t Situation::node_count() const { return engine.node_count(); }

@@ -15,12 +15,14 @@ namespace odradek::kafka {
 
 class Log;
 class Partition;
+class ProcessStates;
 
 struct Situation {
     Scenario const& scenario;
     Engine const& engine;
     Roster const& roster;
     Names const& names;
+    ProcessStates const* processes{nullptr};  // Null: no broker is absent.
 
     sim::Instant now() const;
     Controllers controllers() const { return {engine, roster}; }
@@ -28,6 +30,10 @@ struct Situation {
     // A broker's replica; null when there is no such broker, or it has none.
     Partition const* replica(BrokerId broker, TopicPartition id) const;
     Log const* log(BrokerId broker, TopicPartition id) const;  // That replica's log, or null.
+    // A broker that is spare or has been removed.
+    bool is_absent(NodeId node) const;
+    std::vector<NodeId> present(std::vector<NodeId> nodes) const;
+    std::vector<NodeId> present_brokers() const { return present(roster.brokers()); }
     std::size_t node_count() const;
     std::string const& name(NodeId node) const;
     Workload const& workload(Roster::Client const& client) const

@@ -23,6 +23,7 @@ enum class TickKind : std::uint8_t {
     gateway_flush,
     programs,    // A deadline of the program lifecycle.
     supervisor,  // [node]
+    scaling,
 };
 
 inline void schedule(sim::Agenda& agenda, sim::Instant at, TickKind kind, std::uint64_t payload = 0)

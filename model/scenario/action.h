@@ -66,6 +66,8 @@ enum class Verb : std::uint8_t {
     change_password,
     grant_acl,
     revoke_acl,
+    add_broker,
+    decommission,
 };
 
 std::string_view to_string(Verb verb);  // As in the file: "power-loss".
@@ -216,6 +218,15 @@ struct ReassignDetails {
 
     bool operator==(ReassignDetails const&) const = default;
 };
+// Of add-broker and decommission.
+struct ScalingDetails {
+    std::vector<ReassignDetails::Partition> partitions;  // Empty: the plan is generated.
+    std::optional<Bandwidth> throttle;
+    bool reassign{true};
+    bool force{false};
+
+    bool operator==(ScalingDetails const&) const = default;
+};
 struct UpdateFeaturesDetails {
     std::map<std::string, std::int16_t> levels;
     std::string type{"upgrade"};  // Or safe-downgrade, unsafe-downgrade.
@@ -346,7 +357,7 @@ using Details = std::variant<
     UpdateFeaturesDetails, UnregisterBrokerDetails, SetWorkloadDetails, NoteDetails, SeekDetails,
     BounceDetails, ResetOffsetsDetails, DeleteOffsetsDetails, DeleteGroupDetails,
     CleanRestartDetails, MigrateDetails, DropDetails, RemoteStoreDetails, MoveReplicaDetails,
-    ChangePasswordDetails, AclSpec>;
+    ChangePasswordDetails, AclSpec, ScalingDetails>;
 
 // What is done to whom, for how long; shared by timeline steps and chaos faults.
 struct Action {

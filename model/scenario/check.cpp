@@ -9,6 +9,7 @@
 #include "model/base/config/server_config.h"
 #include "model/base/text/spelling.h"
 #include "model/scenario/check_labels.h"
+#include "model/scenario/check_scaling.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/selector.h"
@@ -34,6 +35,7 @@ void Decoder::check_all()
     check_programs();
     check_sizes();
     check_expectation_labels(*this);
+    check_scaling(*this, root_);
 }
 
 Topic const* Decoder::topic_named(std::string_view name) const
@@ -71,7 +73,10 @@ void Decoder::check_topics()
 
 void Decoder::check_topic(Topic const& topic, Node const& at)
 {
-    std::int32_t const brokers = scenario_.cluster.brokers.count;
+    // A step can create its topic after the spare brokers have joined.
+    std::int32_t const brokers = at.pointer.starts_with("/topics")
+                                     ? scenario_.cluster.brokers.initial_count()
+                                     : scenario_.cluster.brokers.count;
     Member const* const factor = at.member("replicationFactor");
     if (brokers > 0 && topic.replication_factor > brokers && topic.assignment.empty()) {
         error(factor == nullptr ? at : factor->value,

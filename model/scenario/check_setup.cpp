@@ -82,7 +82,7 @@ void Decoder::check_collisions()
 void Decoder::check_groups()
 {
     std::int32_t const factor = broker_config()->offsets_topic_replication_factor;
-    std::int32_t const brokers = scenario_.cluster.brokers.count;
+    std::int32_t const brokers = scenario_.cluster.brokers.initial_count();
     if (brokers == 0 || factor <= brokers || expects("nothing-received"))
         return;
     for (Workload const& workload : scenario_.workloads) {

@@ -3,6 +3,7 @@ sources += files(
   'check.cpp',
   'check_extensions.cpp',
   'check_labels.cpp',
+  'check_scaling.cpp',
   'check_setup.cpp',
   'check_sizes.cpp',
   'compatibility.cpp',

@@ -252,6 +252,11 @@ std::string rack_at(std::vector<std::string> const& racks, std::int32_t index)
 
 }  // namespace
 
+bool ClusterSpec::Brokers::is_spare(std::int32_t id) const
+{
+    return std::find(spare.begin(), spare.end(), id) != spare.end();
+}
+
 ConfigMap ClusterSpec::config_of_broker(std::int32_t id) const
 {
     return overlaid(config, broker_config, id);

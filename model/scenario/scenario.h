@@ -97,7 +97,13 @@ struct ClusterSpec {
         std::int32_t first_id{1};
         std::vector<std::string> racks;
         std::optional<MachineSpec> machine;
+        std::vector<std::int32_t> spare{};  // They are among `count`, and wait for add-broker.
 
+        bool is_spare(std::int32_t id) const;
+        std::int32_t initial_count() const
+        {
+            return count - static_cast<std::int32_t>(spare.size());
+        }
         bool operator==(Brokers const&) const = default;
     };
 

@@ -149,6 +149,12 @@ constexpr std::array rows{
             "changes the password of a SASL user; open sessions continue until they expire"},
     VerbRow{Verb::grant_acl, "grant-acl", special, no_target, "admin", undoable, "creates ACLs"},
     VerbRow{Verb::revoke_acl, "revoke-acl", special, no_target, "admin", undoable, "deletes ACLs"},
+    VerbRow{Verb::add_broker, "add-broker", scaling, optional_brokers, "admin", reconfigures | real,
+            "starts spare brokers, by default all of them, and moves replicas to them"},
+    VerbRow{Verb::decommission, "decommission", scaling, VerbTargets{Kind::brokers}, "admin",
+            reconfigures | real,
+            "moves all replicas off brokers, and then stops and unregisters them",
+            "an operator decommissions {}"},
 };
 
 constexpr bool is_in_order()
@@ -177,8 +183,6 @@ std::vector<Word> known_verbs()
     for (VerbRow const& row : verb_rows())
         words.push_back({row.name, row.description});
     words.push_back({"zk-expire-session", "expires a ZooKeeper session", false});
-    words.push_back({"add-broker", "adds a broker to the cluster", false});
-    words.push_back({"decommission", "removes a broker from the cluster", false});
     return words;
 }
 

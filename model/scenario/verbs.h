@@ -16,6 +16,7 @@ namespace odradek::kafka {
 enum class Mechanism : std::uint8_t {
     process,     // Sequencer::apply_to_process()
     rollout,     // RollingRestarts::begin(). The step ends when the last server has restarted.
+    scaling,     // ScalingSteps::begin(). The step ends when its brokers have joined or left.
     host,        // SimulatedFaults::inject_on_host()
     links,       // LinkFaults::add()
     admin,       // admin_plan()
@@ -61,6 +62,10 @@ struct VerbRow {
     std::string_view plural{};  // For several targets, if it differs.
 
     bool has(Trait trait) const { return (traits & trait) != 0; }
+    bool ends_by_itself() const
+    {
+        return mechanism == Mechanism::rollout || mechanism == Mechanism::scaling;
+    }
 };
 
 std::span<VerbRow const> verb_rows();

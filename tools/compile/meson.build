@@ -11,9 +11,9 @@ units = [
     'model/kafka/metadata', 'model/kafka/replica', 'model/kafka/server']],
   # It has all files of this level that include partition.h, so that an edit there spares the rest.
   ['outcome', 'model', '1', ['model/check/tiered', 'model/cluster/actions', 'model/cluster/faults',
-    'model/cluster/making', 'model/cluster/moves', 'model/cluster/outcome', 'model/cluster/share',
-    'model/cluster/tiered', 'model/kafka/broker/broker_control.cpp', 'model/kafka/broker/moves',
-    'model/kafka/broker/share', 'model/kafka/broker/tiered']],
+    'model/cluster/making', 'model/cluster/moves', 'model/cluster/outcome', 'model/cluster/scaling',
+    'model/cluster/share', 'model/cluster/tiered', 'model/kafka/broker/broker_control.cpp',
+    'model/kafka/broker/moves', 'model/kafka/broker/share', 'model/kafka/broker/tiered']],
   ['check', 'model', '1', ['model/base/catalog', 'model/causes', 'model/check']],
   ['controller', 'model', '1', ['model/base', 'model/kafka/controller', 'model/kafka/kraft',
     'model/kafka/zk']],

@@ -339,6 +339,8 @@ std::string sentence(Action const& action, Cluster const& cluster)
             break;
         }
         return "the cluster is migrated from ZooKeeper to KRaft";
+    case Verb::add_broker:
+        return "an operator adds " + (who.empty() ? "the spare brokers" : who);
     case Verb::remote_store: {
         auto const& store = std::get<RemoteStoreDetails>(action.with);
         std::string const state = store.outage  ? "is unavailable"

@@ -11,8 +11,9 @@ Nodes without(Nodes nodes, Nodes const& removed)
     return nodes;
 }
 
-Nodes Targets::one_of(Nodes const& candidates) const
+Nodes Targets::one_of(Nodes const& nodes) const
 {
+    Nodes const candidates = cluster.present(nodes);
     if (candidates.empty())
         return {};
     std::optional<NodeId> leader;
@@ -26,6 +27,12 @@ Nodes Targets::one_of(Nodes const& candidates) const
                           (node == focus.peer ? bonus : 0) + (node == leader ? bonus : 0) +
                           (node == controller ? bonus : 0));
     return {candidates[random.weighted(weights)]};
+}
+
+Nodes Targets::broker() const
+{
+    Nodes const present = one_of(cluster.roster.brokers());
+    return present.empty() ? Nodes{cluster.roster.brokers().front()} : present;
 }
 
 Nodes Targets::server() const

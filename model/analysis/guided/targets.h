@@ -15,8 +15,8 @@ struct Targets {
     Focus const& focus;
     Random& random;
 
-    Nodes one_of(Nodes const& candidates) const;
-    Nodes broker() const { return one_of(cluster.roster.brokers()); }
+    Nodes one_of(Nodes const& nodes) const;
+    Nodes broker() const;  // Never empty.
     Nodes server() const;
     Nodes servers() const;  // Usually one.
     Nodes client() const;   // A running one.

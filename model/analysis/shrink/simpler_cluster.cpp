@@ -98,6 +98,7 @@ Scenario without_broker(Scenario scenario, std::int32_t id)
     std::int32_t const left = --scenario.cluster.brokers.count;
     renumber(scenario.cluster.broker_config);
     renumber(scenario.storage.brokers);
+    renumber(scenario.cluster.brokers.spare);
     auto const is_its = [id](auto const& one) { return one.broker == id; };
     drop_replica_moves(scenario, is_its);
     std::erase_if(scenario.storage.directories, is_its);
@@ -120,6 +121,9 @@ Scenario without_broker(Scenario scenario, std::int32_t id)
                     one.log_dirs.erase(one.log_dirs.begin() + (place - one.replicas.begin()));
                 renumber(one.replicas);
             }
+        if (auto* scaling = std::get_if<ScalingDetails>(&step.action.with))
+            for (ReassignDetails::Partition& one : scaling->partitions)
+                renumber(one.replicas);
         if (auto* move = std::get_if<MoveReplicaDetails>(&step.action.with); move && move->broker)
             move->broker = renumber(*move->broker);
         if (auto* config = std::get_if<ConfigDetails>(&step.action.with); config && config->broker)

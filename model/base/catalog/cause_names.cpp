@@ -11,6 +11,7 @@ constexpr std::string_view causes_without_switch[] = {
     "acks-1",
     "auto-commit-retries-deleted-topic",
     "batch-from-the-last-transaction",
+    "broker-removed-with-replicas",
     "clean-restart-forgets-sequences",
     "commit-before-processing",
     "compaction-hides-divergence",

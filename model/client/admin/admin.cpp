@@ -44,6 +44,8 @@ struct Describe {
     std::string operator()(IncrementalAlterConfigsRequest const& request) const
     {
         std::string text = "configure";
+        if (request.resources.size() > 3)
+            return fmt::format("configure {} topics and brokers", request.resources.size());
         for (AlterConfigsResource const& resource : request.resources)
             text += " " + (resource.resource == "broker " ? "all brokers" : resource.resource);
         return text;

@@ -97,6 +97,10 @@ public:
     // Applies an action that the Sequencer does not: network, disk, clock and admin actions.
     virtual void apply(ResolvedStep& step, Deed& record) = 0;
     virtual void rejected(Asked step, std::string const& reason) = 0;
+    // For the later phases of a step: admin actions, which run in order, and story lines.
+    virtual void submit(Asked step, std::vector<Action> const& actions) = 0;
+    virtual bool has_requests_in_flight() = 0;
+    virtual void announce(Asked step, std::string const& progress) = 0;
     virtual void after_step(ResolvedStep const& /*step*/) {}
 
     virtual void fault_expired(ActiveFault const& fault, Deed const& record) = 0;

@@ -16,6 +16,7 @@ public:
 
     bool is_running(NodeId node) const { return driver_.is_running(node); }
     bool is_stopping(NodeId node) const { return states_[node].stopping; }
+    bool is_excluded(NodeId node) const { return states_[node].excluded; }
     void before_change() { driver_.before_change(); }
 
     // Each keep_down() or crash() prevents a start until the matching release().

@@ -30,6 +30,8 @@ void RollingRestarts::advance(std::size_t number)
     NodeId const node = round.left.front();
     bool const is_strimzi = round.how.policy == RestartPolicy::strimzi;
     sim::Duration wait = Restarts::poll_interval;
+    if (!round.migrates && migration.roster.is_broker(node) && processes.is_excluded(node))
+        return next_server(number);  // It has been decommissioned meanwhile.
     switch (round.phase) {
     case Phase::due:
         if (round.waits && !migration.may_begin(*round.migrates, node))

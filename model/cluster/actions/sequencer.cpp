@@ -47,6 +47,13 @@ Sequencer::Sequencer(TimelineState& state, Situation const& layout, sim::Agenda&
                 drivers.restarts,
                 {layout.roster, processes, drivers.migration}}
 {
+    layout_.processes = &state.processes;
+}
+
+ScalingSteps Sequencer::scaling_steps()
+{
+    return {state_.scalings, layout_,    state_.processes, state_.script,    agenda_,
+            random_,         processes_, drivers_.steps,   drivers_.restarts};
 }
 
 void Sequencer::on_event(sim::Event const& event)
@@ -62,6 +69,8 @@ void Sequencer::on_event(sim::Event const& event)
         processes_.start(node);
     else if (tick == TickKind::restart_in_order)
         restarts_.advance(event.payload);
+    else if (tick == TickKind::scaling)
+        scaling_steps().poll();
     else if (tick == TickKind::close_client || tick == TickKind::kill_client)
         processes_.bounce(node, tick == TickKind::kill_client,
                           sim::Duration{1'000'000} *
@@ -76,6 +85,10 @@ void Sequencer::perform(sim::Timeline::Due due)
     Selection selection(due.step, source.there, source.requester);
     ResolvedStep step{action, script.is_chaos(due.step), {}, {}, {due, {}, {}}};
     step.targets = drivers_.steps.resolve(action.target, selection, due.step);
+    // A network fault also applies to a broker that joins while it lasts.
+    if (VerbRow const& row = verb_row(action.verb);
+        row.category != "network" && row.mechanism != Mechanism::scaling)
+        step.targets = layout_.present(std::move(step.targets));
     for (Selector const& side : action.between)
         step.sides.push_back(drivers_.steps.resolve(side, selection, due.step));
     step.fault.impact = impact_of(action, step.targets, step.sides, layout_.roster);
@@ -111,6 +124,8 @@ void Sequencer::apply(ResolvedStep& step)
         }
         return restarts_.begin(action, step.targets, by);
     }
+    if (mechanism == Mechanism::scaling)
+        return scaling_steps().begin(action, step.targets, by);
     switch (action.verb) {
     case Verb::heal:
         return heal_network(step);
@@ -294,6 +309,22 @@ void Sequencer::revert(ActiveFault const& fault)
             drivers_.steps.revert(change);
 }
 
+// Stopping and unregistering a broker removes it for good. That is no fault to heal.
+void Sequencer::keep_unregistered_brokers_down()
+{
+    for (Deed const& step : state_.applied) {
+        auto const* const details = std::get_if<UnregisterBrokerDetails>(&step.action.with);
+        if (details == nullptr || step.chaos)
+            continue;
+        BrokerId const id{details->broker};
+        std::optional<NodeId> const node = layout_.roster.broker_node(id);
+        if (node && !processes_.is_running(*node) && !layout_.roster.is_in_quorum(*node) &&
+            !state_.processes[*node].supervision.restart_at &&
+            drivers_.restarts.image().broker(id) == nullptr)
+            processes_.set_excluded(*node, true);
+    }
+}
+
 void Sequencer::heal()
 {
     state_.script.timeline().close();
@@ -302,6 +333,7 @@ void Sequencer::heal()
         revert(fault);
     // Faults without a duration end too.
     drivers_.steps.heal_network({}, std::nullopt);
+    keep_unregistered_brokers_down();
     processes_.heal(layout_.roster);
 }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "model/cluster/actions/rolling_restarts.h"
+#include "model/cluster/scaling/scaling_steps.h"
 #include "model/cluster/steps/settings.h"
 #include "model/cluster/steps/watches.h"
 
@@ -28,6 +29,7 @@ struct TimelineState {
     ProcessStates processes;
     Settings settings;
     Restarts restarts;
+    Scalings scalings;
     std::vector<ActiveFault> active_faults;
     std::vector<Deed> applied;
 
@@ -63,6 +65,8 @@ private:
     void scale(Roster::Client const& client, bool wanted);
     void expire(sim::Timeline::Due due);
     void revert(ActiveFault const& fault);
+    void keep_unregistered_brokers_down();
+    ScalingSteps scaling_steps();
 
     TimelineState& state_;
     Situation layout_;

@@ -74,7 +74,7 @@ bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFaul
     std::vector<NodeId> nodes = impact.impaired;
     for (ActiveFault const& fault : active)
         nodes.insert(nodes.end(), fault.impact.impaired.begin(), fault.impact.impaired.end());
-    for (NodeId const node : cluster.roster.brokers())
+    for (NodeId const node : cluster.present_brokers())
         if (!cluster.engine.running(node) || has_lost_disk(node, cluster))  // For any reason.
             nodes.push_back(node);
     if (cluster.scenario.cluster.supervisor)
@@ -164,7 +164,7 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
     std::vector<NodeId> held_back = impact.touched;
     bool const takes_power = verb == Verb::power_loss || verb == Verb::disk_wipe;
     std::vector<BrokerId> forgetful;
-    for (NodeId const node : roster.brokers())
+    for (NodeId const node : cluster.present_brokers())
         if ((has_lost_power_[node.value] && !is_registered(node, cluster)) ||
             (takes_power && in(held_back, node)))
             forgetful.push_back(roster.broker_id(node));
@@ -174,7 +174,7 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
         held_back.insert(held_back.end(), fault.impact.touched.begin(), fault.impact.touched.end());
     sim::Duration const session = session_of_brokers(cluster.scenario);
     // Who was cut off may not have been heard again, and be fenced for it within a session.
-    for (NodeId const node : roster.brokers()) {
+    for (NodeId const node : cluster.present_brokers()) {
         BrokerRegistration const* const known = cluster.image().broker(roster.broker_id(node));
         std::optional<sim::Instant> const healed = disturbed_[node.value];
         if (!is_registered(node, cluster) || known->fenced || (healed && now - *healed < session))

@@ -26,8 +26,8 @@ public:
     struct State {
         std::uint32_t down_faults{0};
         std::uint32_t pauses{0};
-        // A KRaft controller before a migration or after its rollback, or a program instance before
-        // its first start or after its final exit.
+        // A spare or removed broker, a KRaft controller before a migration or after its rollback,
+        // or a program instance before its first start or after its final exit.
         bool excluded{false};
         bool stopping{false};  // It was asked to stop and has not been started since.
         Supervision supervision{};

@@ -267,6 +267,10 @@ void add_clients(Engine& engine, Names& names, Scenario const& scenario, sim::St
     if (auto const directory = client_directory(scenario))
         ENSURE(directory->first.value == engine.node_count(),
                "clients are numbered after the servers");
+    std::vector<NodeId> bootstrap = roster.brokers();
+    std::erase_if(bootstrap, [&](NodeId node) {
+        return scenario.cluster.brokers.is_spare(roster.broker_id(node).value);
+    });
     std::uint32_t index = 0;
     for (std::uint32_t w = 0; w < scenario.workloads.size(); ++w) {
         Workload const& workload = scenario.workloads[w];
@@ -275,7 +279,7 @@ void add_clients(Engine& engine, Names& names, Scenario const& scenario, sim::St
             HostId const host = engine.add_host(name, workload.rack, any_disk, storage);
             Roster::Client client;
             client.node = engine.add_process(
-                host, name, make_client(scenario, workload, index, name, roster.brokers(), i));
+                host, name, make_client(scenario, workload, index, name, bootstrap, i));
             client.workload = w;
             client.start = begin_of_run + workload.start;
             client.later = i >= workload.count;

@@ -106,6 +106,7 @@ void describe_servers(Situation const& cluster, check::ClusterEnd& end)
         check::NodeEnd& one = end.nodes.emplace_back();
         one.name = cluster.name(node);
         one.running = cluster.engine.running(node);
+        one.is_absent = cluster.is_absent(node);
         one.image = *process.image();
         one.reads_log = process.as<KafkaServer>() == nullptr;
         auto const* const broker = process.as<Broker>();

@@ -136,7 +136,10 @@ std::optional<FinalState::Lack> find_shortfalls(std::string const& state, Finish
 
 bool can_reassign(Scenario const& scenario)
 {
-    auto const reassigns = [](auto const& step) { return step.action.verb == Verb::reassign; };
+    auto const reassigns = [](auto const& step) {
+        return step.action.verb == Verb::reassign ||
+               std::holds_alternative<ScalingDetails>(step.action.with);
+    };
     return scenario.external || std::ranges::any_of(scenario.timeline, reassigns) ||
            (scenario.chaos && std::ranges::any_of(scenario.chaos->faults, reassigns));
 }

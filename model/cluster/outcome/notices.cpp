@@ -14,6 +14,7 @@
 #include "model/cluster/external/initial_state.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/process.h"
+#include "model/cluster/scaling/scaling_report.h"
 
 namespace odradek::kafka {
 
@@ -266,6 +267,12 @@ void add_step_notices(TimelineState const& steps, Situation const& layout,
         notices.push_back({"step-unfinished", "",
                            step_label(steps.script, one.by) + one.text(layout.name(one.node)),
                            one.skips_work});
+    for (Scaling const& one : steps.scalings.all())
+        if (!one.is_over())
+            notices.push_back({"step-unfinished", "",
+                               fmt::format("{} was still {} when the run ended",
+                                           step_label(steps.script, one.by), progress_text(one)),
+                               true});
     for (Restarts::Round const& round : steps.restarts.rounds())
         if (!round.reconciliation.first_failure.empty())
             notices.push_back({"reconciliation-failed", "",

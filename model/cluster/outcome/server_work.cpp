@@ -53,7 +53,7 @@ public:
     void run()
     {
         inspect_controllers();
-        for (NodeId const node : cluster_.roster.brokers())
+        for (NodeId const node : cluster_.present_brokers())
             inspect_broker(node);
         cluster_.image().for_each_partition(
             [&](TopicPartition id, PartitionRegistration const& state) {
@@ -159,6 +159,14 @@ void ServerInspection::inspect_partition(TopicPartition id, PartitionRegistratio
         std::string const text = name + " " + problem;
         work_.push_back({kind, text, text, timeout_, progress, {name, {}}});
     };
+    // No time can bring back a replica on a removed broker.
+    for (BrokerId const broker : state.replicas)
+        if (auto const node = cluster_.roster.broker_node(broker);
+            node && cluster_.is_absent(*node) && !state.reassigning()) {
+            report(Kind::outage, "has a replica on the removed " + cluster_.name(*node));
+            work_.back().timeout = {};
+            return;
+        }
     Partition const* const leader = running_replica(state.leader, id);
     if (leader == nullptr || !leader->is_leader())
         return report(Kind::outage, "has no leader");

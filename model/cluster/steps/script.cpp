@@ -33,7 +33,7 @@ sim::TimelineStep timeline_step(Step const& step, Scenario const& scenario)
     }
     if (step.action.lasts)
         made.lasts = step.action.lasts->distribution();
-    made.open_end = verb_row(step.action.verb).mechanism == Mechanism::rollout;
+    made.open_end = verb_row(step.action.verb).ends_by_itself();
     return made;
 }
 

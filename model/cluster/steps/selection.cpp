@@ -82,7 +82,7 @@ std::vector<NodeId> partition_nodes(SelectorTerm const& term, Situation const& c
 // drawn from the seed. Combined nodes are split as controllers first, so that both are minorities.
 void Selection::split_servers(bool third, Situation const& cluster, sim::Chance& chance)
 {
-    std::vector<NodeId> order = cluster.roster.brokers();
+    std::vector<NodeId> order = cluster.present_brokers();
     chance.shuffle(pick_site, 1'000'000 + step_, order);
     std::size_t const brokers_max =
         third ? std::max<std::size_t>(order.size() / 3, 1) : (order.size() - 1) / 2;
@@ -235,8 +235,10 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
             nodes.push_back(*there_);
         break;
     }
-    if (term.count)
+    if (term.count) {
         take = static_cast<std::size_t>(*term.count);
+        nodes = cluster.present(std::move(nodes));
+    }
     if (take < nodes.size()) {
         chance.shuffle(pick_site, step_, nodes);
         nodes.resize(take);

@@ -5,6 +5,7 @@
 #include <limits>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -38,10 +39,33 @@ constexpr std::array broker_fields{
         "machine",
         "Hardware and JVM settings of each broker. If omitted, processing takes no simulated time.")
         .as(machine_shape),
+    field<&BrokersSpec::spare>("spare", "IDs of the brokers that do not run until an `add-broker` "
+                                        "step starts them. They are included in `count`.")
+        .within(0, 1'001'000)
+        .quiet(),
 };
+
+void check_spare_ids(Decoder& decoder, Node const& node, BrokersSpec& brokers)
+{
+    std::int32_t const last = brokers.first_id + brokers.count - 1;
+    for (std::int32_t const id : std::exchange(brokers.spare, {}))
+        if (id < brokers.first_id || id > last)
+            decoder.error(
+                node, fmt::format("broker {} does not exist", id),
+                fmt::format(R"("count" includes the spare brokers, so the IDs range from {} to {})",
+                            brokers.first_id, last));
+        else if (brokers.is_spare(id))
+            decoder.error(node, fmt::format("broker {} is listed twice", id));
+        else
+            brokers.spare.push_back(id);
+    if (brokers.initial_count() == 0)
+        decoder.error(node, "every broker is spare", "keep at least one in the cluster");
+}
 
 bool check_brokers(Decoder& decoder, Fields& fields, BrokersSpec& brokers)
 {
+    if (Node const* const spare = fields.get("spare"); spare != nullptr && brokers.count > 0)
+        check_spare_ids(decoder, *spare, brokers);
     decoder.has_machine(brokers.machine.has_value());
     if (brokers.count > 0)
         check_rack_count(decoder, fields, brokers.racks, brokers.count, "broker");

@@ -371,6 +371,55 @@ constexpr Shape reassign_shape =
         .schema(R"({"oneOf": [ {"required": ["partitions"]}, {"required": ["random"]},
     {"required": ["cancel"]} ]})");
 
+// -- add-broker, decommission
+
+constexpr FieldType version_of_scaling_plan{version_of_reassignment.read,
+                                            [](FieldRow const&, void const*) { return Node{}; },
+                                            version_of_reassignment.schema};
+
+constexpr std::array decommission_fields{
+    field<&ScalingDetails::throttle>(
+        "throttle", "Limit on each broker's replication traffic for the moving replicas, such as "
+                    "\"50MB/s\", like --throttle of kafka-reassign-partitions.sh. Default: none."),
+    field<&ScalingDetails::partitions>(
+        "partitions", "Your own plan, as in the reassignment file of kafka-reassign-partitions.sh. "
+                      "Default: a rack-aware plan that moves few replicas.")
+        .as(moved_partition_shape)
+        .quiet(),
+    several("version", "Format version of the reassignment file. Must be 1.",
+            version_of_scaling_plan),
+    field<&ScalingDetails::reassign>("reassign", "If false, no replica is moved.").quiet(),
+    field<&ScalingDetails::force>(
+        "force", "If true, the brokers are removed even if they still have replicas.")
+        .quiet(),
+};
+
+bool check_scaling_plan(Decoder& decoder, Fields& fields, ScalingDetails& details)
+{
+    if (details.throttle && details.throttle->bits_per_second < 8)
+        decoder.error(*fields.get("throttle"), "the throttle must be at least 1B/s");
+    for (char const* const name : {"partitions", "throttle"})
+        if (Node const* const given = fields.get(name); given != nullptr && !details.reassign)
+            decoder.error(*given, fmt::format(R"("{}" has no effect with "reassign": false)", name),
+                          "remove one of them");
+    Node const* const partitions = fields.get("partitions");
+    if (partitions == nullptr)
+        return true;
+    if (partitions->kind == Node::Kind::array && partitions->items.empty())
+        decoder.error(*partitions, "\"partitions\" must not be empty");
+    refuse_twice(decoder, partitions, details.partitions, "reassigned");
+    if (std::ranges::any_of(details.partitions,
+                            [](MovedPartition const& one) { return !one.log_dirs.empty(); }))
+        decoder.error(*partitions, "this step cannot choose log directories",
+                      R"(use "any" in "log_dirs", or a separate "reassign" step)");
+    return true;
+}
+
+constexpr Shape decommission_shape =
+    shape<ScalingDetails, check_scaling_plan>("a decommission step", decommission_fields);
+constexpr Shape add_broker_shape = shape<ScalingDetails, check_scaling_plan>(
+    "an add-broker step", std::span{decommission_fields}.first(decommission_fields.size() - 1));
+
 // -- elect-leaders
 
 constexpr std::array elect_leaders_fields{
@@ -411,6 +460,8 @@ constexpr std::array partition_rows{
     DetailsRow{Verb::reassign, alternative<Details, ReassignDetails>(reassign_shape),
                "use the contents of a Kafka reassignment file, or { \"topic\": \"orders\", "
                "\"random\": true }"},
+    DetailsRow{Verb::add_broker, alternative<Details, ScalingDetails>(add_broker_shape)},
+    DetailsRow{Verb::decommission, alternative<Details, ScalingDetails>(decommission_shape)},
 };
 
 }  // namespace

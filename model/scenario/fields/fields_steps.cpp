@@ -164,7 +164,7 @@ bool check_fault(Decoder& decoder, Fields& fields, Fault& fault)
     fault.source = decoder.source_of(fields.node());
     refuse_no_interval(decoder, fields, fault.every);
     Verb const verb = fault.action.verb;
-    if (verb_row(verb).mechanism == Mechanism::rollout)
+    if (verb_row(verb).ends_by_itself())
         decoder.error(fields.node(),
                       fmt::format("\"{}\" is allowed only in \"timeline\"", to_string(verb)),
                       "in \"chaos\", use \"shutdown\" with \"for\" to restart servers");

@@ -33,7 +33,7 @@ bool all_brokers_serve_topics(Cluster const& cluster)
     std::vector<std::string> topics;
     for (Topic const& topic : cluster.scenario().topics)
         topics.push_back(topic.name);
-    return std::all_of(cluster.brokers().begin(), cluster.brokers().end(), [&](NodeId node) {
+    return std::ranges::all_of(cluster.situation().present_brokers(), [&](NodeId node) {
         Broker const& broker = cluster.broker(cluster.broker_id(node));
         return broker.accepts_clients() && has_topics(topics, cluster.scenario(), broker.image());
     });

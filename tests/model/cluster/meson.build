@@ -16,6 +16,7 @@ test_sources += files(
   'parking_test.cpp',
   'quorum_test.cpp',
   'quotas_test.cpp',
+  'reassignment_plan_test.cpp',
   'reckoning_test.cpp',
   'record_events_test.cpp',
   'replication_test.cpp',

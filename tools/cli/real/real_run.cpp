@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/cluster/figures/availability.h"
+#include "model/cluster/scaling/scaling_report.h"
 #include "model/scenario/extensions.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -165,9 +166,9 @@ private:
                                    !kafka::tracks_log_directories(*scenario_);
         while (!interrupted_flag() && clock_.now() < std::min(deadline, latest)) {
             poll_cluster(sim::Instant::never());
-            if (!processes_->all_serve())
+            if (!processes_->all_serve(stage_->absent_brokers()))
                 deadline = std::max(deadline, clock_.now() + scenario_->run.settle);
-            else if (traffic_.is_flowing(clock_.now()))
+            else if (traffic_.is_flowing(clock_.now()) || stage_->scalings().current() != nullptr)
                 deadline = std::max(deadline, clock_.now() + 2_s);
             else if (may_end_early && recovery_problem().empty() && is_drained())
                 break;
@@ -190,7 +191,7 @@ private:
         }
         if (!serving_controller())
             return "there was no active controller";
-        if (std::string problem = health_problem(tail_.image(), scenario_->cluster);
+        if (std::string problem = health_problem(tail_.image(), stage_->present_brokers());
             !problem.empty())
             return problem;
         if (auto const client = traffic_.stalled_producer(healed_, journal_.facts().gone))
@@ -253,7 +254,7 @@ private:
         }
         RealClock const since;
         while (!interrupted_flag() && since.now() - sim::Instant{} < timeout &&
-               !health_problem(tail_.image(), scenario_->cluster).empty())
+               !health_problem(tail_.image(), stage_->present_brokers()).empty())
             poll_cluster(sim::Instant::never());
     }
 
@@ -353,6 +354,9 @@ private:
         kafka::AvailabilityResult const availability = availability_until(end.at);
         ClusterOnDisk disks(folders(servers_, false), tail_.zero_ms());
         Evaluation evaluation = evaluate_run(journal_, disks, end);
+        if (!stage_->scalings().all().empty())
+            evaluation.record.result.sections.push_back(
+                scaling_section(stage_->scalings(), kafka::ScalingDetail::real));
         if (!interrupted_flag()) {
             std::vector<kafka::Notice> const of_steps = stage_->notices();
             notices_.insert(notices_.end(), of_steps.begin(), of_steps.end());

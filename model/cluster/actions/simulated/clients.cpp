@@ -39,6 +39,12 @@ void SimulatedClients::submit(AdminPlan plan)
         send(context_.cluster.roster.admin(), std::move(request));
 }
 
+bool SimulatedClients::has_admin_work() const
+{
+    NodeId const node = context_.cluster.roster.admin();
+    return queued_.any_for(node) || !context_.engine.process(node).as<Admin>()->done();
+}
+
 void SimulatedClients::reset_offsets(ResetOffsetsDetails const& details)
 {
     HostId const host = context_.engine.host_of(context_.cluster.roster.admin());

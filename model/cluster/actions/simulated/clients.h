@@ -21,9 +21,13 @@ public:
     void submit(AdminPlan plan);
     void reset_offsets(ResetOffsetsDetails const& details);
     void advance_resets();
+    bool has_admin_work() const;
 
     // Requests and rejections from now on belong to this step.
-    void attribute_to(std::optional<Asked> step) { admin_.attribute_to(step); }
+    std::optional<Asked> attribute_to(std::optional<Asked> step)
+    {
+        return admin_.attribute_to(step);
+    }
     void reject(std::string const& reason) { admin_.reject(reason); }
     std::size_t request_count() const { return admin_.count() + queued_.size(); }
 

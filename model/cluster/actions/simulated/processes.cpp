@@ -99,7 +99,8 @@ bool SimulatedProcesses::any_needs_repair()
     for (std::size_t i = 0; i < engine_.node_count(); ++i) {
         NodeId const node{static_cast<std::uint16_t>(i)};
         if (!has_power(node) || engine_.state(node) == sim::ProcessState::paused ||
-            (context_.cluster.roster.is_server(node) && !is_running(node)) ||
+            (context_.cluster.roster.is_server(node) && !is_running(node) &&
+             !context_.cluster.is_absent(node)) ||
             has_offline_directory(node))
             return true;
     }

@@ -115,6 +115,52 @@ void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
     }
 }
 
+void SimulatedSteps::rejected(Asked step, std::string const& reason)
+{
+    if (admission_.timeline.script.is_chaos(step.step))
+        return;
+    std::optional<Asked> const current = clients_.attribute_to(step);
+    clients_.reject(reason);
+    clients_.attribute_to(current);
+    if (!current)
+        announce(step, "is refused: " + reason);
+}
+
+// Kafka's tool changes the configs of many topics in one request.
+static void add_merged_request(AdminRequest request, std::vector<AdminRequest>& requests)
+{
+    constexpr std::size_t max_resources = 1'000;
+    auto const* const next = std::get_if<IncrementalAlterConfigsRequest>(&request);
+    auto* const last =
+        requests.empty() ? nullptr : std::get_if<IncrementalAlterConfigsRequest>(&requests.back());
+    if (next != nullptr && last != nullptr && last->resources.size() < max_resources)
+        last->resources.insert(last->resources.end(), next->resources.begin(),
+                               next->resources.end());
+    else
+        requests.push_back(std::move(request));
+}
+
+void SimulatedSteps::submit(Asked step, std::vector<Action> const& actions)
+{
+    AdminPlan all;
+    for (Action const& action : actions) {
+        AdminPlan plan = admin_plan(action, {}, context_.cluster, context_.engine.chance());
+        all.refusals.insert(all.refusals.end(), plan.refusals.begin(), plan.refusals.end());
+        for (AdminRequest& request : plan.requests)
+            add_merged_request(std::move(request), all.requests);
+    }
+    context_.observer.before_change();
+    clients_.attribute_to(step);
+    clients_.submit(std::move(all));
+    clients_.attribute_to(std::nullopt);
+}
+
+void SimulatedSteps::announce(Asked step, std::string const& progress)
+{
+    context_.observer.trace(
+        "", std::string{to_string(admission_.timeline.script.action(step.step).verb)}, {progress});
+}
+
 void SimulatedSteps::after_step(ResolvedStep const& step)
 {
     clients_.attribute_to(std::nullopt);

@@ -28,7 +28,10 @@ public:
     bool admits(ResolvedStep const& step) override;
     void before_step(ResolvedStep const& step, Deed const& record) override;
     void apply(ResolvedStep& step, Deed& record) override;
-    void rejected(Asked /*step*/, std::string const& reason) override { clients_.reject(reason); }
+    void rejected(Asked step, std::string const& reason) override;
+    void submit(Asked step, std::vector<Action> const& actions) override;
+    bool has_requests_in_flight() override { return clients_.has_admin_work(); }
+    void announce(Asked step, std::string const& progress) override;
     void after_step(ResolvedStep const& step) override;
     void fault_expired(ActiveFault const& fault, Deed const& record) override;
     void revert(Undo const& change) override { faults_.revert(change); }

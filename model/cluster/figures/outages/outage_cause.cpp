@@ -99,7 +99,8 @@ Relevance relevance_of(Deed const& deed, Outage const& outage, std::string const
     Action const& action = deed.action;
     if (deed.undone && outage.from - *deed.undone > aftermath)
         return Relevance::none;
-    if (action.verb == Verb::migrate)
+    if (action.verb == Verb::migrate || action.verb == Verb::add_broker ||
+        action.verb == Verb::decommission)
         return Relevance::slows;
     if (action.target.empty() && action.between.empty())
         return relevance_of_request(action, topic, outage.from - deed.at);

@@ -142,6 +142,19 @@ void add_storage(RunMetricWriter& figures, kafka::RunResult const& result)
     }
 }
 
+void add_scaling(RunMetricWriter& figures, kafka::RunResult const& result)
+{
+    for (KeyedRow const& row : keyed_rows(result, "scaling/steps")) {
+        figures.about(std::get<std::string>(row.at("action")) + " " +
+                      std::get<std::string>(row.at("brokers")));
+        add_cell(figures, "moved replicas", row.at("replicas"), Is::count);
+        if (auto const* const time = std::get_if<sim::Duration>(&row.at("copyNs")))
+            figures.add("copy time", Is::time, time->ns);
+        add_cell(figures, "stranded partitions", row.at("stranded"), Is::count);
+        add_cell(figures, "offline partitions", row.at("offline"), Is::count);
+    }
+}
+
 void add_share_groups(RunMetricWriter& figures, kafka::RunResult const& result)
 {
     auto const number = [](KeyedRow const& row, char const* key) {
@@ -191,6 +204,7 @@ std::vector<RunMetric> run_metrics(RunRecord const& run,
     add_workloads(figures, run.result);
     add_groups(figures, run.result);
     add_storage(figures, run.result);
+    add_scaling(figures, run.result);
     add_share_groups(figures, run.result);
     return figures.take();
 }

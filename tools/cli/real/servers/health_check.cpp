@@ -6,10 +6,11 @@
 
 namespace odradek::cli {
 
-std::string health_problem(kafka::MetadataImage const& image, kafka::ClusterSpec const& cluster)
+std::string health_problem(kafka::MetadataImage const& image,
+                           std::vector<kafka::BrokerId> const& brokers)
 {
-    for (std::int32_t i = 0; i < cluster.brokers.count; ++i)
-        if (kafka::BrokerId const id{cluster.brokers.first_id + i}; !image.is_active(id))
+    for (kafka::BrokerId const id : brokers)
+        if (!image.is_active(id))
             return fmt::format("broker-{} had not rejoined the cluster", id.value);
     std::string problem;
     image.for_each_partition(

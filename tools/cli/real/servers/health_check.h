@@ -18,7 +18,8 @@
 namespace odradek::cli {
 
 // Of the brokers and their partitions: "broker-2 is not in sync with orders-0"; empty: all is well.
-std::string health_problem(kafka::MetadataImage const& image, kafka::ClusterSpec const& cluster);
+std::string health_problem(kafka::MetadataImage const& image,
+                           std::vector<kafka::BrokerId> const& brokers);
 
 // Adds the notice, and makes the run inconclusive unless it has failed.
 void mark_inconclusive(RunRecord& record, kafka::Notice const& notice);

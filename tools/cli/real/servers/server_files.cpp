@@ -140,6 +140,7 @@ std::vector<PlannedServer> planned_servers(kafka::Scenario const& scenario,
         PlannedServer& server = servers.emplace_back(plan_server(
             scenario, folder, fmt::format("broker-{}", id), id, cluster.config_of_broker(id)));
         server.is_broker = true;
+        server.is_spare = cluster.brokers.is_spare(id);
         if (kafka::uses_tiered_storage(scenario))
             server.store_config = store_config(scenario, folder);
         server.sasl_users = sasl_users(scenario);

@@ -27,6 +27,7 @@ struct PlannedServer {
     bool is_broker{false};
     bool is_controller{false};
     bool is_zookeeper{false};
+    bool is_spare{false};
     bool votes{false};   // From the beginning.
     std::string folder;  // Everything of it is below.
     std::vector<std::string> log_dirs;

@@ -165,7 +165,8 @@ void Servers::start()
     for (auto const& server : servers_)
         if (server->plan.is_zookeeper)
             first.push_back(server->plan.name);
-        else if (server->metadata == MetadataFrom::log || server->plan.is_broker)
+        else if (!server->plan.is_spare &&
+                 (server->metadata == MetadataFrom::log || server->plan.is_broker))
             then.push_back(server->plan.name);
     start_and_await(first);
     start_and_await(then);
@@ -195,7 +196,9 @@ std::string Servers::bootstrap() const
 {
     std::vector<std::string> brokers;
     for (auto const& server : servers_)
-        if (server->server_ports.sasl != 0)
+        if (server->plan.is_spare)
+            continue;
+        else if (server->server_ports.sasl != 0)
             brokers.push_back(
                 fmt::format("SASL_PLAINTEXT://127.0.0.1:{}", server->server_ports.sasl_relay));
         else if (server->plan.is_broker)

@@ -190,11 +190,12 @@ std::vector<nlohmann::json> RealProcesses::heard()
     return facts;
 }
 
-bool RealProcesses::all_serve()
+bool RealProcesses::all_serve(std::vector<std::string> const& removed)
 {
     std::vector<std::string> const& names = servers_.names();
-    return std::all_of(names.begin(), names.end(), [this](std::string const& name) {
-        return !servers_.was_started(name) || servers_.is_ready(name);
+    return std::all_of(names.begin(), names.end(), [&](std::string const& name) {
+        return !servers_.was_started(name) || servers_.is_ready(name) ||
+               std::ranges::count(removed, name) != 0;
     });
 }
 

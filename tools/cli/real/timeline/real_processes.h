@@ -59,7 +59,7 @@ public:
     std::vector<nlohmann::json> heard();
     // Takes note of servers that have come to serve since they were started.
     void look();
-    bool all_serve();
+    bool all_serve(std::vector<std::string> const& removed);
     std::vector<RealRun::ServerStart> const& starts() const { return starts_; }
     // How the cluster went from ZooKeeper to KRaft, by now. `zero_ms`: MetadataTail::zero_ms()
     MigrationHistory migration(std::int64_t zero_ms) const;

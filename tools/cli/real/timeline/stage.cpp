@@ -105,6 +105,30 @@ Stage::Stage(std::shared_ptr<kafka::Scenario const> const& scenario,
 {
     for (kafka::NodeId const node : process_roster.roster().controllers())
         lifecycle_.set_excluded(node, scenario->cluster.zookeeper.has_value());
+    for (std::int32_t const id : scenario->cluster.brokers.spare)
+        lifecycle_.set_excluded(*process_roster.roster().broker_node(kafka::BrokerId{id}), true);
+}
+
+kafka::Situation Stage::layout() const
+{
+    kafka::Situation current = process_roster_.situation();
+    current.processes = &state_.processes;
+    return current;
+}
+
+std::vector<kafka::BrokerId> Stage::present_brokers() const
+{
+    std::vector<kafka::BrokerId> brokers;
+    for (kafka::NodeId const node : layout().present_brokers())
+        brokers.push_back(process_roster_.roster().broker_id(node));
+    return brokers;
+}
+
+std::vector<std::string> Stage::absent_brokers() const
+{
+    Nodes nodes = process_roster_.roster().brokers();
+    std::erase_if(nodes, [this](kafka::NodeId node) { return !state_.processes[node].excluded; });
+    return process_roster_.names(nodes);
 }
 
 void Stage::begin()
@@ -131,6 +155,7 @@ void Stage::see(sim::Instant now, kafka::Observation const& fact, kafka::Names c
 {
     go_on(now);
     state_.watches.see(fact, names);
+    state_.scalings.observe(now, fact);
     if (auto const* event = get_if<kafka::ShareConsumerEvent>(&fact);
         event != nullptr && there && event->kind == kafka::ShareConsumerEvent::Kind::crashed)
         crash_client(*there);
@@ -191,7 +216,7 @@ Stage::Nodes Stage::resolve(kafka::Selector const& selector, kafka::Selection& s
     return selection.resolve(process_roster_.resolve_selector(
                                  with_internal_leaders(selector, metadata_), metadata_.image,
                                  metadata_.controller(), metadata_.ensemble_leader, step, random_),
-                             process_roster_.situation(), random_);
+                             layout(), random_);
 }
 
 void Stage::before_step(kafka::ResolvedStep const& step, kafka::Deed const& record)
@@ -332,7 +357,22 @@ void Stage::revert(kafka::Undo const& change)
 
 void Stage::send_admin_request(std::uint32_t step, nlohmann::json order)
 {
-    kafka::Asked const sent{step, agenda_.now()};
+    send_admin_request(kafka::Asked{step, agenda_.now()}, std::move(order));
+}
+
+void Stage::submit(kafka::Asked step, std::vector<kafka::Action> const& actions)
+{
+    for (kafka::Action const& action : actions)
+        send_admin_request(step, admin_command(action).value());
+}
+
+void Stage::announce(kafka::Asked step, std::string const& progress)
+{
+    trace_(fmt::format("{}: {}", to_string(state_.script.action(step.step).verb), progress));
+}
+
+void Stage::send_admin_request(kafka::Asked sent, nlohmann::json order)
+{
     in_flight_.push_back(sent);
     actors_.order(std::move(order), [this, sent](nlohmann::json const& response) {
         in_flight_.erase(std::find(in_flight_.begin(), in_flight_.end(), sent));

@@ -36,6 +36,9 @@ public:
 
     // Whether the server has exited although no step stopped it.
     bool gave_up(kafka::NodeId server);
+    std::vector<kafka::BrokerId> present_brokers() const;
+    std::vector<std::string> absent_brokers() const;
+    kafka::Scalings const& scalings() const { return state_.scalings; }
     // How often each `sometimes` condition has become true.
     std::vector<std::uint64_t> sometimes() const;
     // Topics that steps have created and deleted.
@@ -56,6 +59,9 @@ private:
     void before_step(kafka::ResolvedStep const& step, kafka::Deed const& record) override;
     void apply(kafka::ResolvedStep& step, kafka::Deed& record) override;
     void rejected(kafka::Asked step, std::string const& reason) override;
+    void submit(kafka::Asked step, std::vector<kafka::Action> const& actions) override;
+    bool has_requests_in_flight() override { return !in_flight_.empty(); }
+    void announce(kafka::Asked step, std::string const& progress) override;
     void fault_expired(kafka::ActiveFault const& fault, kafka::Deed const& record) override;
     void revert(kafka::Undo const& change) override;
     void heal_network(Nodes const& nodes, std::optional<std::uint32_t> step) override;
@@ -65,6 +71,8 @@ private:
     void crash_client(kafka::NodeId client);
     void apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node);
     void send_admin_request(std::uint32_t step, nlohmann::json order);
+    void send_admin_request(kafka::Asked sent, nlohmann::json order);
+    kafka::Situation layout() const;
     void check_conditions(std::optional<kafka::NodeId> there);
 
     ProcessRoster const& process_roster_;

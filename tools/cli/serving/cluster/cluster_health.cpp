@@ -28,7 +28,8 @@ std::string unfinished_fault(kafka::TimelineState const& timeline)
 }
 
 std::string partition_health_problem(kafka::Cluster const& cluster, kafka::TopicPartition id,
-                                     kafka::PartitionRegistration const& partition)
+                                     kafka::PartitionRegistration const& partition,
+                                     std::vector<sim::NodeId> const& brokers)
 {
     auto const leader = kafka::view::replica(cluster, partition.leader, id);
     if (!leader || !leader->is_leader)
@@ -37,7 +38,7 @@ std::string partition_health_problem(kafka::Cluster const& cluster, kafka::Topic
         return "is being reassigned";
     if (partition.isr.size() < partition.replicas.size())
         return "is under-replicated";
-    for (sim::NodeId const node : cluster.brokers()) {
+    for (sim::NodeId const node : brokers) {
         auto const* const known = kafka::view::server(cluster, node).broker->image->partition(id);
         if (known == nullptr || known->leader != partition.leader ||
             known->isr.size() != partition.isr.size())
@@ -79,22 +80,25 @@ std::string health_problem(kafka::Cluster const& cluster)
     if (!layout.controllers().any_has_taken_over())
         return "there is no active controller";
     kafka::MetadataImage const& image = cluster.image();
-    for (sim::NodeId const node : cluster.brokers()) {
+    std::vector<sim::NodeId> const brokers = layout.present_brokers();
+    for (sim::NodeId const node : brokers) {
         kafka::BrokerId const id = cluster.broker_id(node);
         if (!image.is_active(id))
             return layout.name(node) + " is fenced or not registered";
-        for (sim::NodeId const other : cluster.brokers())
+        for (sim::NodeId const other : brokers)
             if (!kafka::view::server(cluster, other).broker->image->is_active(id))
                 return layout.name(other) + " has stale metadata";
     }
     for (kafka::TopicView const& topic : image.topics())
         for (std::int32_t i = 0; i < topic.partition_count(); ++i)
             if (auto const problem =
-                    partition_health_problem(cluster, {topic.id(), i}, topic.partition(i));
+                    partition_health_problem(cluster, {topic.id(), i}, topic.partition(i), brokers);
                 !problem.empty())
                 return fmt::format("{}-{} {}", topic.name(), i, problem);
     if (kafka::view::client(cluster, layout.roster.admin()).pending_admin_requests != 0)
         return "an administrative request is in progress";
+    if (kafka::Scaling const* const step = cluster.timeline().scalings.current())
+        return fmt::format("{} is in progress", to_string(step->verb));
     return unfinished_fault(cluster.timeline());
 }
 

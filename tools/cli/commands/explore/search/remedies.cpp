@@ -64,7 +64,8 @@ std::string settings_change_text(SettingsChange const& change, Subject const& su
 Replicas spread_replicas(Replicas candidates, std::size_t count, kafka::ClusterSpec const& cluster)
 {
     for (std::int32_t i = 0; i < cluster.brokers.count; ++i)
-        candidates.push_back(cluster.brokers.first_id + i);
+        if (!cluster.brokers.is_spare(cluster.brokers.first_id + i))
+            candidates.push_back(cluster.brokers.first_id + i);
     Replicas chosen;
     std::map<std::string, int> used;
     while (chosen.size() < count && !candidates.empty()) {

@@ -72,7 +72,7 @@ std::vector<Server> servers_of(kafka::Cluster const& cluster)
     kafka::ClusterSpec const& spec = cluster.scenario().cluster;
     kafka::Storage const& storage = cluster.scenario().storage;
     std::vector<Server> servers;
-    for (kafka::NodeId const node : roster.servers()) {
+    for (kafka::NodeId const node : cluster.situation().present(roster.servers())) {
         Server& server = servers.emplace_back();
         server.voter = roster.is_in_quorum(node);
         if (auto const index = roster.number_of(Role::zookeeper, node)) {
@@ -110,7 +110,8 @@ std::vector<Server> servers_of(kafka::Cluster const& cluster)
 
 std::optional<std::size_t> active_controller(kafka::Cluster const& cluster)
 {
-    std::vector<kafka::NodeId> const& servers = cluster.situation().roster.servers();
+    kafka::Situation const layout = cluster.situation();
+    std::vector<kafka::NodeId> const servers = layout.present(layout.roster.servers());
     std::optional<kafka::NodeId> const active = cluster.active_controller();
     if (!active)
         return {};

@@ -1,0 +1,1 @@
+sources += files('reassignment_plan.cpp', 'scaling.cpp', 'scaling_report.cpp', 'scaling_steps.cpp')
