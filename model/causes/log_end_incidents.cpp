@@ -132,6 +132,10 @@ void LogIncidents::finish(check::ClusterEnd const& end)
                                 writer.appended),
                     "lost-write unseen lost-processing");
         explain_unaware_leader(end, last);
+        char const* const effects =
+            last.leader == no_broker
+                ? "lost-write unseen replicas-identical-after-settle hanging-transaction"
+                : "replicas-identical-after-settle";
         for (check::NodeEnd const& node : end.nodes)
             if (node.is_absent && contains(last.replicas, node.broker))
                 add({Cause::Kind::setting, "broker-removed-with-replicas",
@@ -139,9 +143,14 @@ void LogIncidents::finish(check::ClusterEnd const& end)
                      "first, to as many other brokers as the replication factor needs."},
                     fmt::format("{} was removed with a replica of {}", node.name,
                                 names_.partition(id)),
-                    last.leader == no_broker
-                        ? "lost-write unseen replicas-identical-after-settle hanging-transaction"
-                        : "replicas-identical-after-settle");
+                    effects);
+            else if (node.is_in_probe_loop && contains(last.replicas, node.broker))
+                add({Cause::Kind::setting, "probe-restart-loop",
+                     "A probe stops the broker before it has started, so its log recovery begins "
+                     "again. Allow more time in a startup probe."},
+                    fmt::format("{} has a replica of {}, and its probe keeps restarting it",
+                                node.name, names_.partition(id)),
+                    effects);
         if (last.leader != no_broker || explain_replaced_disk(end, last) ||
             partition.leader == no_broker)
             continue;

@@ -103,6 +103,7 @@ struct NodeEnd {
     MetadataImage image;   // Everything it knows to be committed.
     bool reads_log{true};  // Its image is of the metadata log.
     bool is_absent{false};  // A spare or removed broker.
+    bool is_in_probe_loop{false};  // A probe stops it before it has started.
 };
 
 struct ClusterEnd {

@@ -273,6 +273,9 @@ void Cluster::begin()
             parts_->steps.processes[node].excluded = true;  // Until a step starts it.
         else if (!parts_->steps.processes[node].excluded)
             engine_->start(node);
+    if (scenario_->cluster.supervisor)
+        for (NodeId const node : situation().present_brokers())
+            Actions(*this).processes.supervisor().begin_probes(node);
     sim::Instant const zero;
     // Whoever creates the topics waits until the brokers are there, but not for ever.
     schedule(engine_->agenda(), zero + sim::Duration{30'000'000'000}, TickKind::start_admin);

@@ -148,7 +148,7 @@ void Cluster::restart_after_exit(NodeId node)
     // Once all is healed a server that gives up all the same is started again, as its host would.
     if (healed_ && parts_->steps.restarts.is_taking_down(node))
         return;
-    if (healed_)
+    if (healed_ && !parts_->steps.processes[node].supervision.stops_for_probe)
         Actions(*this).lifecycle.start_later(node, sim::Duration{1'000'000'000});
     else if (auto const line = Actions(*this).processes.supervisor().exited(node))
         tell(engine_->name_of_node(node), "supervisor", {*line});

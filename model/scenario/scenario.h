@@ -69,6 +69,19 @@ struct ZooKeeperSpec {
     bool operator==(ZooKeeperSpec const&) const = default;
 };
 
+// A Kubernetes probe of a broker, with the defaults of Kubernetes.
+struct ProbeSpec {
+    enum class Check : std::uint8_t { port, request };
+
+    Check check{Check::port};
+    sim::Duration initial_delay{};
+    sim::Duration period{10'000'000'000};
+    sim::Duration timeout{1'000'000'000};
+    std::int32_t failure_threshold{3};
+
+    bool operator==(ProbeSpec const&) const = default;
+};
+
 // The process manager of the servers. The defaults are those of Kubernetes.
 struct SupervisorSpec {
     bool restart{true};
@@ -76,6 +89,8 @@ struct SupervisorSpec {
     sim::Duration max_backoff{300'000'000'000};
     sim::Duration reset_after{600'000'000'000};
     sim::Duration termination_grace_period{30'000'000'000};
+    std::optional<ProbeSpec> startup_probe{};
+    std::optional<ProbeSpec> liveness_probe{};
 
     bool operator==(SupervisorSpec const&) const = default;
 };

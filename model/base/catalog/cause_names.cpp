@@ -44,6 +44,7 @@ constexpr std::string_view causes_without_switch[] = {
     "offsets-min-insync-replicas-1",
     "offsets-replication-factor-1",
     "offsets-retention-too-short",
+    "probe-restart-loop",
     "read-uncommitted",
     "reenabled-tiering-leaves-gap",
     "remote-deletion-blocks-metadata",

@@ -20,6 +20,7 @@ void ProcessLifecycle::release(NodeId node)
 void ProcessLifecycle::shut_down(NodeId node)
 {
     states_[node].supervision.restart_at.reset();
+    states_[node].supervision.stops_for_probe = false;
     if (!is_running(node))
         return;
     driver_.shut_down(node);

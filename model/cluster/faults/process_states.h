@@ -19,6 +19,12 @@ struct Supervision {
     std::optional<sim::Instant> restart_at{};
     std::optional<sim::Instant> kill_at{};
     std::optional<std::size_t> crash{};  // Index of the applied action that the restart ends.
+
+    std::optional<sim::Instant> probe_at{};
+    std::optional<sim::Instant> probe_began{};  // Of a probe that waits for a response.
+    std::int32_t probe_failures{0};             // Consecutive ones.
+    bool passed_startup_probe{false};
+    bool stops_for_probe{false};
 };
 
 class ProcessStates {
@@ -29,7 +35,8 @@ public:
         // A spare or removed broker, a KRaft controller before a migration or after its rollback,
         // or a program instance before its first start or after its final exit.
         bool excluded{false};
-        bool stopping{false};  // It was asked to stop and has not been started since.
+        bool stopping{false};          // It was asked to stop and has not been started since.
+        bool is_in_probe_loop{false};  // A probe ended its last start.
         Supervision supervision{};
 
         bool must_stay_down() const { return down_faults != 0 || excluded; }

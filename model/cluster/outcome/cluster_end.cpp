@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/faults/process_states.h"
 #include "model/cluster/process.h"
 #include "model/kafka/replica/partition.h"
 
@@ -107,6 +108,8 @@ void describe_servers(Situation const& cluster, check::ClusterEnd& end)
         one.name = cluster.name(node);
         one.running = cluster.engine.running(node);
         one.is_absent = cluster.is_absent(node);
+        one.is_in_probe_loop =
+            cluster.processes != nullptr && (*cluster.processes)[node].is_in_probe_loop;
         one.image = *process.image();
         one.reads_log = process.as<KafkaServer>() == nullptr;
         auto const* const broker = process.as<Broker>();

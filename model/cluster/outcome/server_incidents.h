@@ -23,6 +23,11 @@ public:
     void stopped(NodeId node, Situation const& cluster);
     void ran_out_of_memory(NodeId node, Situation const& cluster);
     void lost_directory(NodeId node, std::string const& directory, Situation const& cluster);
+    void failed_probe(NodeId node, std::string const& probe, std::string const& reason,
+                      Situation const& cluster)
+    {
+        add("probe-failed", node, "was stopped by its " + probe, reason, cluster);
+    }
     // Kafka's broker would have exited for this reason.
     void retried_startup(NodeId node, std::string const& reason, Situation const& cluster)
     {

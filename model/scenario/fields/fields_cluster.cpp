@@ -76,6 +76,31 @@ constexpr Shape brokers_shape = shape<BrokersSpec, check_brokers>("cluster.broke
 
 // -- cluster.supervisor
 
+constexpr std::array probe_fields{
+    field<&ProbeSpec::check>(
+        "check", "\"port\" opens a TCP connection, which also succeeds while the broker is paused. "
+                 "\"request\" needs a response. Both fail until the broker has started.")
+        .words("port request"),
+    field<&ProbeSpec::initial_delay>("initialDelay",
+                                     "Time from the broker's start until the first probe."),
+    field<&ProbeSpec::period>("period", "Time between probes."),
+    field<&ProbeSpec::timeout>("timeout", "Time that a \"request\" probe waits for its response."),
+    field<&ProbeSpec::failure_threshold>(
+        "failureThreshold", "Number of consecutive failures after which the broker is restarted.")
+        .within(1, 1'000'000),
+};
+
+bool check_probe(Decoder& decoder, Fields& fields, ProbeSpec& probe)
+{
+    for (auto const& [name, time] : {std::pair{"period", probe.period}, {"timeout", probe.timeout}})
+        if (time < sim::Duration{1'000'000'000})
+            decoder.error(*fields.get(name), fmt::format(R"("{}" must be at least 1s)", name),
+                          "Kubernetes has the same limit");
+    return true;
+}
+
+constexpr Shape probe_shape = shape<ProbeSpec, check_probe>("a probe", probe_fields);
+
 constexpr std::array supervisor_fields{
     field<&SupervisorSpec::restart>(
         "restart",
@@ -88,6 +113,11 @@ constexpr std::array supervisor_fields{
         "resetAfter", "Uptime after which a server's next restart counts as its first again."),
     field<&SupervisorSpec::termination_grace_period>(
         "terminationGracePeriod", "Time that a server has to shut down before it is killed."),
+    field<&SupervisorSpec::startup_probe>(
+        "startupProbe", "Probe of each broker until it first succeeds. The liveness probe waits.")
+        .as(probe_shape),
+    field<&SupervisorSpec::liveness_probe>("livenessProbe", "Probe of each running broker.")
+        .as(probe_shape),
 };
 
 bool check_supervisor(Decoder& decoder, Fields& fields, SupervisorSpec& spec)

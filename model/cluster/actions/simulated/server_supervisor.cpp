@@ -1,7 +1,9 @@
 #include "model/cluster/actions/simulated/server_supervisor.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "model/cluster/outcome/amount_text.h"
 #include "model/cluster/ticks.h"
 #include "model/scenario/units.h"
 
@@ -23,6 +25,74 @@ sim::Instant ServerSupervisor::schedule_deadline(NodeId node, sim::Duration dela
 void ServerSupervisor::started(NodeId node)
 {
     states[node].supervision = {.started_at = context.engine.now()};
+    begin_probes(node);
+}
+
+ProbeSpec const* ServerSupervisor::current_probe(NodeId node) const
+{
+    SupervisorSpec const* const spec = spec_for(node);
+    if (spec == nullptr || !context.cluster.roster.is_broker(node))
+        return nullptr;
+    if (spec->startup_probe && !states[node].supervision.passed_startup_probe)
+        return &*spec->startup_probe;
+    return spec->liveness_probe ? &*spec->liveness_probe : nullptr;
+}
+
+// Each probe's initial delay counts from the start of the process.
+void ServerSupervisor::begin_probes(NodeId node)
+{
+    Supervision& state = states[node].supervision;
+    sim::Duration const uptime = context.engine.now() - state.started_at.value_or(sim::Instant{});
+    if (ProbeSpec const* const spec = current_probe(node))
+        state.probe_at =
+            schedule_deadline(node, std::max(spec->initial_delay - uptime, sim::Duration{}));
+}
+
+void ServerSupervisor::probe(NodeId node, ProcessLifecycle& lifecycle, ServerIncidents& incidents)
+{
+    Supervision& state = states[node].supervision;
+    state.probe_at.reset();
+    if (!lifecycle.is_running(node) || lifecycle.is_stopping(node))
+        return;
+    ProbeSpec const& spec = *current_probe(node);
+    bool const is_startup = spec_for(node)->startup_probe && !state.passed_startup_probe;
+    // A broker binds its port only when it is ready for requests (KAFKA-14658).
+    bool const listens = context.engine.process(node).as<Broker>()->accepts_clients();
+    bool const hangs = listens && spec.check == ProbeSpec::Check::request &&
+                       context.engine.state(node) == sim::ProcessState::paused;
+    sim::Instant const now = context.engine.now();
+    if (hangs && !state.probe_began) {
+        state.probe_began = now;
+        state.probe_at = schedule_deadline(node, spec.timeout);
+        return;
+    }
+    sim::Duration const waited = now - std::exchange(state.probe_began, {}).value_or(now);
+    state.probe_failures = listens && !hangs ? 0 : state.probe_failures + 1;
+    if (listens || state.probe_failures >= spec.failure_threshold)
+        states[node].is_in_probe_loop = !listens;
+    if (state.probe_failures == 0 && is_startup) {
+        state.passed_startup_probe = true;
+        return begin_probes(node);
+    }
+    if (state.probe_failures < spec.failure_threshold) {
+        state.probe_at = schedule_deadline(node, std::max(spec.period - waited, sim::Duration{}));
+        return;
+    }
+    std::string const name = is_startup ? "startupProbe" : "livenessProbe";
+    std::string const reason =
+        listens ? "it did not respond to " + count_text(spec.failure_threshold, "probe")
+                : "it was still starting after " +
+                      duration_text(now - state.started_at.value_or(sim::Instant{}));
+    context.observer.trace(context.cluster.name(node), "supervisor",
+                           {"is stopped by its " + name + ": " + reason});
+    incidents.failed_probe(node, name,
+                           reason + (listens || is_startup
+                                         ? "; raise its failureThreshold"
+                                         : "; add a startupProbe that allows more"),
+                           context.cluster);
+    lifecycle.before_change();
+    lifecycle.shut_down(node);
+    state.stops_for_probe = true;
 }
 
 void ServerSupervisor::shutdown_began(NodeId node)
@@ -37,7 +107,8 @@ std::optional<std::string> ServerSupervisor::exited(NodeId node)
     constexpr sim::Duration detection_time{1'000'000'000};  // The kubelet's polling interval.
     SupervisorSpec const* const spec = spec_for(node);
     Supervision& state = states[node].supervision;
-    if (spec == nullptr || !spec->restart || states[node].stopping || state.restart_at)
+    if (spec == nullptr || !spec->restart || state.restart_at ||
+        (states[node].stopping && !state.stops_for_probe))
         return std::nullopt;
     if (state.started_at && context.engine.now() - *state.started_at > spec->reset_after)
         state.backoff.reset();
@@ -70,6 +141,8 @@ void ServerSupervisor::on_deadline(NodeId node, ProcessLifecycle& lifecycle,
                                    TimelineState& timeline, ServerIncidents& incidents)
 {
     Supervision const& state = states[node].supervision;
+    if (state.probe_at == context.engine.now())
+        return probe(node, lifecycle, incidents);
     if (state.restart_at == context.engine.now())
         return restart(node, lifecycle, timeline);
     if (state.kill_at != context.engine.now() || !lifecycle.is_running(node))
@@ -83,6 +156,8 @@ void ServerSupervisor::on_deadline(NodeId node, ProcessLifecycle& lifecycle,
     incidents.stopped(node, context.cluster);
     lifecycle.crash(node);
     lifecycle.release(node);
+    if (state.stops_for_probe)
+        exited(node);
 }
 
 }  // namespace odradek::kafka

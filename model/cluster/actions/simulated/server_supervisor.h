@@ -1,5 +1,6 @@
 // Implements cluster.supervisor: restarts a server that exited, with the kubelet's crash-loop
-// back-off (doBackOff, flowcontrol.Backoff), and kills a server whose shutdown takes too long.
+// back-off (doBackOff, flowcontrol.Backoff), kills a server whose shutdown takes too long, and
+// probes the brokers (prober.worker).
 #pragma once
 
 #include <optional>
@@ -17,6 +18,7 @@ struct ServerSupervisor {
     ProcessStates& states;
 
     void started(NodeId node);
+    void begin_probes(NodeId node);
     void shutdown_began(NodeId node);
     // Schedules a restart and returns its story line, unless the process is to stay down.
     std::optional<std::string> exited(NodeId node);
@@ -27,6 +29,8 @@ struct ServerSupervisor {
 private:
     SupervisorSpec const* spec_for(NodeId node) const;
     sim::Instant schedule_deadline(NodeId node, sim::Duration delay);
+    ProbeSpec const* current_probe(NodeId node) const;
+    void probe(NodeId node, ProcessLifecycle& lifecycle, ServerIncidents& incidents);
     void restart(NodeId node, ProcessLifecycle& lifecycle, TimelineState& timeline);
 };
 
