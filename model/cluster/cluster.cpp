@@ -13,6 +13,7 @@
 #include "model/cluster/making/populate.h"
 #include "model/cluster/outcome/cluster_end.h"
 #include "model/cluster/outcome/expectations.h"
+#include "model/cluster/outcome/network_results.h"
 #include "model/cluster/ticks.h"
 #include "model/scenario/extensions.h"
 
@@ -83,6 +84,9 @@ Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
       end_(settle_begin_ + scenario_->run.settle)
 {
     connect_links(*engine_, situation());
+    set_idle_timeouts(*engine_, situation());
+    if (has_several_racks(scenario_->cluster))
+        engine_->network().count_link_traffic();
     for (std::int32_t const id : scenario_->cluster.brokers.spare)
         parts_->steps.processes[*roster_.broker_node(BrokerId{id})].excluded = true;
     result_.scenario = scenario_->name;
@@ -294,6 +298,7 @@ void Cluster::begin()
             schedule(engine_->agenda(), *client.stop, TickKind::stop_client, i);
     }
     schedule(engine_->agenda(), settle_begin_, TickKind::settle);
+    close_idle_connections();
     if (has_programs_)
         for (sim::Instant const at : {zero, heal_time_})
             schedule(engine_->agenda(), at, TickKind::programs);
@@ -307,6 +312,20 @@ void Cluster::begin()
         if (chaos.rotate)
             schedule(engine_->agenda(), zero + chaos.from, TickKind::rotate);
     }
+}
+
+// connections.max.idle.ms. Like Kafka's network threads, it looks at most every 300 ms.
+void Cluster::close_idle_connections()
+{
+    constexpr sim::Duration poll_interval{300'000'000};
+    sim::Network::IdleConnections const idle = engine_->network().idle_connections(now());
+    for (auto const& expired : idle.expired)
+        if (engine_->call(expired.first, "closes an idle connection",
+                          [&](Process&, Env const&, Out& out) { out.hang_up(expired.second); }))
+            after_event();
+    if (idle.next != sim::Instant::never())
+        schedule(engine_->agenda(), std::max(idle.next, now() + poll_interval),
+                 TickKind::idle_connections);
 }
 
 void Cluster::take_samples()
@@ -461,6 +480,9 @@ void Cluster::on_tick(sim::Event const& event)
         [[fallthrough]];
     case TickKind::restart:
         Actions(*this).sequencer.on_event(event);
+        break;
+    case TickKind::idle_connections:
+        close_idle_connections();
         break;
     case TickKind::scaling:
         if (Scaling::Phase const phase = parts_->steps.scalings.current()->phase;

@@ -226,6 +226,7 @@ private:
     void heal();
     void begin_settle(std::string const& reason = {});
     void take_samples();
+    void close_idle_connections();
 
     // end_of_run.cpp
     bool extend_settle(std::optional<check::ClusterEnd>& final_state);

@@ -5,6 +5,7 @@
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/outcome/machine_results.h"
+#include "model/cluster/outcome/network_results.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/parts.h"
 #include "model/cluster/scaling/scaling_report.h"
@@ -146,6 +147,8 @@ void Cluster::finish(check::ClusterEnd const& end)
     if (!parts_->steps.scalings.all().empty())
         result_.sections.push_back(
             scaling_section(parts_->steps.scalings, ScalingDetail::simulated));
+    if (has_several_racks(scenario_->cluster))
+        add_cross_rack_traffic(cluster, result_);
     parts_->extension.report(cluster, result_);
     auto const read = [&](MetricBound const& bound) {
         return final_reading(bound, cluster, parts_->figures, result_.clients);

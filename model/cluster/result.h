@@ -254,6 +254,14 @@ struct ExternalResult {
     std::optional<std::set<std::vector<std::string>>> required_acls{};
 };
 
+// The bytes of requests and responses between hosts in different racks.
+struct CrossRackTraffic {
+    std::int64_t producing{0};
+    std::int64_t replication{0};  // All traffic between brokers.
+    std::int64_t consuming{0};
+    std::int64_t other{0};  // Mostly metadata.
+};
+
 struct RunResult {
     enum class Verdict : std::uint8_t {
         held,
@@ -286,6 +294,7 @@ struct RunResult {
     AvailabilityResult availability;
     std::vector<MachineResult> machines;  // Of processes that have one.
     std::vector<ResultSection> sections;  // Of optional features.
+    std::optional<CrossRackTraffic> cross_rack;  // If the brokers are in several racks.
 
     // What happened, counted.
     std::uint64_t elections{0};

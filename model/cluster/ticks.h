@@ -24,6 +24,7 @@ enum class TickKind : std::uint8_t {
     programs,    // A deadline of the program lifecycle.
     supervisor,  // [node]
     scaling,
+    idle_connections,
 };
 
 inline void schedule(sim::Agenda& agenda, sim::Instant at, TickKind kind, std::uint64_t payload = 0)

@@ -68,6 +68,7 @@ enum class Verb : std::uint8_t {
     revoke_acl,
     add_broker,
     decommission,
+    unreachable_address,
 };
 
 std::string_view to_string(Verb verb);  // As in the file: "power-loss".
@@ -116,6 +117,15 @@ struct PowerLossDetails {
 struct LinkDetails {
     LinkSettings is;
     bool operator==(LinkDetails const&) const = default;
+};
+struct AddressDetails {
+    enum class From : std::uint8_t { clients, servers, all };
+    enum class Failure : std::uint8_t { timeout, refused, unresolved };
+
+    From from{From::clients};
+    Failure failure{Failure::timeout};
+
+    bool operator==(AddressDetails const&) const = default;
 };
 struct DiskDetails {
     DiskSettings is;
@@ -357,7 +367,7 @@ using Details = std::variant<
     UpdateFeaturesDetails, UnregisterBrokerDetails, SetWorkloadDetails, NoteDetails, SeekDetails,
     BounceDetails, ResetOffsetsDetails, DeleteOffsetsDetails, DeleteGroupDetails,
     CleanRestartDetails, MigrateDetails, DropDetails, RemoteStoreDetails, MoveReplicaDetails,
-    ChangePasswordDetails, AclSpec, ScalingDetails>;
+    ChangePasswordDetails, AclSpec, ScalingDetails, AddressDetails>;
 
 // What is done to whom, for how long; shared by timeline steps and chaos faults.
 struct Action {

@@ -158,9 +158,18 @@ struct LinkRule {
     bool operator==(LinkRule const&) const = default;
 };
 
+// Between all clients and the brokers.
+struct LoadBalancerSpec {
+    sim::Duration idle_timeout{};
+    bool reset{false};
+
+    bool operator==(LoadBalancerSpec const&) const = default;
+};
+
 struct Network {
     LinkSettings by_default{usual_link()};  // Complete: latency and so on are always set.
     std::vector<LinkRule> links;
+    std::optional<LoadBalancerSpec> load_balancer{};
 
     bool operator==(Network const&) const = default;
 };

@@ -155,6 +155,11 @@ constexpr std::array rows{
             reconfigures | real,
             "moves all replicas off brokers, and then stops and unregisters them",
             "an operator decommissions {}"},
+    VerbRow{Verb::unreachable_address, "unreachable-address", special, servers, "network",
+            fault | undoable | persists,
+            "makes new connections to a server fail, like a wrong advertised address or a DNS "
+            "outage; open connections keep working",
+            "the address of {} cannot be reached", "the addresses of {} cannot be reached"},
 };
 
 constexpr bool is_in_order()

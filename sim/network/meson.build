@@ -3,6 +3,7 @@ sources += files(
   'card.cpp',
   'limits.cpp',
   'link.cpp',
+  'middlebox.cpp',
   'network.cpp',
   'parked.cpp',
   'retransmission.cpp',

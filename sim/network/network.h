@@ -33,7 +33,9 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/containers/numbered.h"
@@ -85,6 +87,32 @@ struct AcceptRules {
     bool operator==(AcceptRules const&) const = default;
 };
 
+// A load balancer or NAT in front of a client. It forgets idle connections without telling anyone.
+struct LoadBalancer {
+    Duration idle_timeout;
+    bool resets{false};  // It then responds to the client with a reset, instead of silence.
+};
+
+// New connections from one host to another fail. Open ones keep working.
+struct AddressFault {
+    HostId from;
+    HostId to;
+    bool fails_at_once{false};  // Otherwise nothing responds.
+
+    auto operator<=>(AddressFault const&) const = default;
+};
+
+struct FailedConnections {
+    std::int64_t count{0};
+    Instant first;
+};
+
+struct LinkTraffic {
+    HostId from;
+    HostId to;
+    std::uint64_t bytes{0};
+};
+
 class Network {
 public:
     static constexpr std::uint32_t no_handle = Segment::no_handle;
@@ -122,6 +150,28 @@ public:
         std::uint32_t open{0};  // So many it has.
     };
     std::vector<Unheard>& unheard() { return unheard_; }
+
+    // -- Idle connections and addresses (middlebox.cpp) ------------------------------------------
+    void set_load_balancer(NodeId client, LoadBalancer balancer);
+    // The connections that were used after the client's load balancer had forgotten them.
+    FailedConnections dropped_connections(NodeId client) const
+    {
+        return nodes_[client.value].dropped_connections;
+    }
+    void set_idle_timeout(NodeId server, Duration timeout);
+    struct IdleConnections {
+        std::vector<std::pair<NodeId, RequestId>> expired;  // For their servers to close.
+        Instant next{Instant::never()};                     // No other one expires earlier.
+    };
+    IdleConnections idle_connections(Instant now) const;
+    void add_address_fault(AddressFault fault);
+    void remove_address_fault(AddressFault fault);
+    // Whether the client has no connection to the server, and cannot open one.
+    bool lacks_address(NodeId client, NodeId server) const;
+    FailedConnections missed_connections(NodeId server) const
+    {
+        return nodes_[server.value].missed_connections;
+    }
 
     // -- What processes ask for. `earliest` is when the request may leave (after disk writes). ---
     // Starts a connection; the answer is an input connected or disconnected. Connecting again over
@@ -223,6 +273,9 @@ public:
     // checks.
     void list_handles(std::vector<std::uint32_t>& handles) const;
     std::uint64_t bytes_sent() const;
+    // Counts messages from this call on, like bytes_sent().
+    void count_link_traffic() { counts_links_ = true; }
+    std::vector<LinkTraffic> const& link_traffic() const { return link_traffic_; }
 
 private:
     static constexpr std::uint32_t nil = SegmentList::nil;
@@ -270,6 +323,9 @@ private:
         int retransmissions{0};
         // The last one was sent while it was not made: nobody has said yet what it is.
         bool unnamed{false};
+        // These two are of the client's lane: its load balancer no longer knows the connection.
+        bool is_forgotten{false};
+        bool has_lost_message{false};
         Instant unnamed_left;
         Window window;
         Duration latency;  // Of the last message.
@@ -342,6 +398,10 @@ private:
         std::vector<BufferRule> buffers;
         AcceptRules accepts;
         std::vector<Waiting> waiting;  // Whom nobody has accepted yet, in order.
+        std::optional<LoadBalancer> balancer;
+        std::optional<Duration> idle_timeout;
+        FailedConnections dropped_connections;
+        FailedConnections missed_connections;
     };
 
     static constexpr End other(End end) { return end == End::client ? End::server : End::client; }
@@ -408,6 +468,14 @@ private:
     void hold_back(Instant now, std::uint32_t index, End sender, Segment& segment,
                    std::uint64_t bytes);
 
+    // middlebox.cpp
+    static Instant last_traffic(Connection const& connection);
+    bool drops_at_load_balancer(std::uint32_t index, End sender, Segment& segment);
+    std::optional<AddressFault> address_fault(HostId from, HostId to) const;
+    bool misses_address(Agenda&, Chance&, std::uint32_t index);
+
+    void add_link_traffic(Connection const& connection, End sender, std::uint64_t bytes);
+
     // admission.cpp
     bool is_heard(std::uint32_t index) const;
     bool has_place(NodeId server) const;
@@ -473,6 +541,10 @@ private:
     bool parking_allowed_{true};
     std::size_t waiting_{0};  // At all servers.
     std::vector<Unheard> unheard_;
+    bool has_load_balancers_{false};
+    bool counts_links_{false};
+    std::multiset<AddressFault> address_faults_;
+    std::vector<LinkTraffic> link_traffic_;  // By link.
 };
 
 }  // namespace odradek::sim

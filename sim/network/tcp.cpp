@@ -81,7 +81,11 @@ void Network::send_segment(Agenda& agenda, Chance& chance, std::uint32_t index, 
     if (parked_ != 0 && lane.link != Topology::loopback)
         catch_up(agenda.now(), chance, index);
     Link& link = topology_.link(lane.link);
-    if (lane.link == Topology::loopback || lane.is_limited || !link.is_plain()) {
+    if (counts_links_)
+        add_link_traffic(connection, sender, bytes);
+    if (has_load_balancers_ && drops_at_load_balancer(index, sender, segment)) {
+        // It never reaches the link.
+    } else if (lane.link == Topology::loopback || lane.is_limited || !link.is_plain()) {
         cross_with_care(agenda.now(), chance, index, sender, segment, bytes);
     } else {
         segment.left = link.leave(agenda.now(), segment.departure, bytes);
@@ -91,6 +95,17 @@ void Network::send_segment(Agenda& agenda, Chance& chance, std::uint32_t index, 
     segment.arrival = later(segment.arrival, lane.last_arrival);
     lane.last_arrival = segment.arrival;
     put_under_way(agenda, connection, index, sender, segment, place);
+}
+
+void Network::add_link_traffic(Connection const& connection, End sender, std::uint64_t bytes)
+{
+    std::size_t const link = connection.lanes[at(sender)].link.value;
+    if (link >= link_traffic_.size())
+        link_traffic_.resize(link + 1);
+    LinkTraffic& traffic = link_traffic_[link];
+    if (traffic.bytes == 0)
+        traffic = {host_at(connection, sender), host_at(connection, other(sender))};
+    traffic.bytes += bytes;
 }
 
 void Network::cross_with_care(Instant now, Chance& chance, std::uint32_t index, End sender,
@@ -372,6 +387,8 @@ void Network::on_syn(Agenda& agenda, Chance& chance, std::uint32_t index)
 {
     Connection& connection = connections_[index];
     if (connection.ends[at(End::client)] != EndState::opening)
+        return;
+    if (misses_address(agenda, chance, index))
         return;
     if (!is_heard(index))
         return schedule_connect_retry(agenda, index);

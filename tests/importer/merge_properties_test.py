@@ -11,7 +11,7 @@ from merge_test import dynamic, effective, node, topic
 
 SIMULATED = ("message.max.bytes", "log.retention.bytes", "log.cleaner.backoff.ms", "log.roll.ms")
 OTHERS = ("background.threads=4", "num.io.threads=12", "vendor.option=hunter2",
-          "ssl.key.password=hunter2", "connections.max.idle.ms=1000", "zookeeper.set.acl=true")
+          "ssl.key.password=hunter2", "max.connection.creation.rate=9", "zookeeper.set.acl=true")
 
 
 def draw_settings(rng):

@@ -409,8 +409,6 @@ std::vector<ConfigProblem> check_client_limits(KafkaVersion version, ConfigMap c
     compare("max.request.size", "socket.request.max.bytes",
             "a real broker closes the connection on an oversized request, but a simulated broker "
             "accepts it");
-    compare("connections.max.idle.ms", "connections.max.idle.ms",
-            "a real broker closes the idle connection, but a simulated broker keeps it open");
     return problems;
 }
 

@@ -295,7 +295,7 @@ max.connections.per.ip.overrides BC string "" refuse dynamic
     Per-address overrides of max.connections.per.ip.
 max.connection.creation.rate BC int 2147483647 >=0 refuse dynamic
     How many connections a server accepts per second.
-connections.max.idle.ms BC long 600000 refuse
+connections.max.idle.ms BC long 600000 sim
     How long an idle connection stays open.
 connection.failed.authentication.delay.ms BC int 100 >=0 none
     The delay before a connection is closed after failed authentication.

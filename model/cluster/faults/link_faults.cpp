@@ -20,6 +20,10 @@ LinkFaults::Fault LinkFaults::add(Engine& engine, Action const& by, std::uint32_
         fault.kind = Fault::Kind::hold;
         fault.silent = true;
         engine.network().hold(from, to);
+    } else if (auto const* const address = std::get_if<AddressDetails>(&by.with)) {
+        bool const fails_at_once = address->failure != AddressDetails::Failure::timeout;
+        fault.kind = fails_at_once ? Fault::Kind::failing_address : Fault::Kind::silent_address;
+        engine.network().add_address_fault({from, to, fails_at_once});
     } else {
         ENSURE(by.verb == Verb::partition || by.verb == Verb::isolate,
                "every link action has a case here");
@@ -45,6 +49,11 @@ void LinkFaults::mend(Engine& engine, Fault const& fault)
     case Fault::Kind::bad:
         engine.network().remove_fault(fault.number);
         break;
+    case Fault::Kind::silent_address:
+    case Fault::Kind::failing_address:
+        engine.network().remove_address_fault(
+            {fault.from, fault.to, fault.kind == Fault::Kind::failing_address});
+        break;
     }
 }
 
@@ -64,7 +73,8 @@ void LinkFaults::heal(Engine& engine, std::vector<HostId> const& of,
         return std::find(of.begin(), of.end(), host) != of.end();
     };
     // Cuts first: what was held back finds its way.
-    for (Fault::Kind const kind : {Fault::Kind::cut, Fault::Kind::hold, Fault::Kind::bad})
+    for (Fault::Kind const kind : {Fault::Kind::cut, Fault::Kind::hold, Fault::Kind::bad,
+                                   Fault::Kind::silent_address, Fault::Kind::failing_address})
         std::erase_if(faults_, [&](Fault const& fault) {
             bool const is_meant = fault.kind == kind && (!step || *step == fault.step) &&
                                   (of.empty() || is_of(fault.from) || is_of(fault.to));

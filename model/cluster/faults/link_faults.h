@@ -18,7 +18,7 @@ class LinkFaults {
 public:
     // One of them, in one direction.
     struct Fault {
-        enum class Kind : std::uint8_t { cut, hold, bad } kind{};
+        enum class Kind : std::uint8_t { cut, hold, bad, silent_address, failing_address } kind{};
         std::uint32_t step{0};
         HostId from;
         HostId to;
@@ -28,7 +28,7 @@ public:
         bool operator==(Fault const&) const = default;
     };
 
-    // `by`: partition, isolate, hold or link.
+    // `by`: partition, isolate, hold, link or unreachable-address.
     Fault add(Engine& engine, Action const& by, std::uint32_t step, HostId from, HostId to);
     // Its time is over. Somebody may have mended it before.
     void end(Engine& engine, Fault const& fault);

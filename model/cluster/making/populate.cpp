@@ -1,5 +1,6 @@
 #include "model/cluster/making/populate.h"
 
+#include "model/base/config/values.h"
 #include "model/cluster/making/kraft_servers.h"
 #include "model/cluster/making/machines.h"
 #include "model/cluster/making/qualities.h"
@@ -48,11 +49,39 @@ Roster populate(Engine& engine, Names& names, Scenario const& scenario, std::uin
     return roster;
 }
 
+// The default does not apply to real clients, whose recordings must replay as they were made.
+static void set_idle_timeout(NodeId server, ConfigMap const& config, Scenario const& scenario,
+                             sim::Network& network)
+{
+    constexpr std::string_view key = "connections.max.idle.ms";
+    ConfigValues const values{scenario.run.kafka, Scope::broker, config};
+    if (sim::Duration const timeout = values[key].time();
+        timeout < scenario.run.duration + scenario.run.settle &&
+        (values.is_set(key) || !scenario.has_external_workload()))
+        network.set_idle_timeout(server, timeout);
+}
+
+void set_idle_timeouts(Engine& engine, Situation const& cluster)
+{
+    ClusterSpec const& spec = cluster.scenario.cluster;
+    for (NodeId const node : cluster.roster.servers())
+        if (cluster.roster.is_broker(node))
+            set_idle_timeout(node, spec.config_of_broker(cluster.roster.broker_id(node).value),
+                             cluster.scenario, engine.network());
+        else if (auto const index = cluster.roster.number_of(Roster::Role::controller, node))
+            set_idle_timeout(node, spec.config_of_controller(*index), cluster.scenario,
+                             engine.network());
+}
+
 void connect_links(Engine& engine, Situation const& cluster)
 {
     sim::Network& network = engine.network();
     sim::LinkQuality const by_default = link_quality(cluster.scenario.network.by_default);
     network.set_default_quality(by_default);
+    if (auto const& balancer = cluster.scenario.network.load_balancer)
+        for (Roster::Client const& client : cluster.roster.plans())
+            if (cluster.workload(client).service() == nullptr)
+                network.set_load_balancer(client.node, {balancer->idle_timeout, balancer->reset});
     Selection selection;
     for (LinkRule const& rule : cluster.scenario.network.links) {
         std::vector<NodeId> const from = selection.resolve(rule.from, cluster, engine.chance());

@@ -17,5 +17,6 @@ namespace odradek::kafka {
 Roster populate(Engine& engine, Names& names, Scenario const& scenario, std::uint64_t seed,
                 sim::Storage* storage);
 void connect_links(Engine& engine, Situation const& cluster);
+void set_idle_timeouts(Engine& engine, Situation const& cluster);
 
 }  // namespace odradek::kafka

@@ -5,6 +5,7 @@ sources += files(
   'expectations.cpp',
   'final_states.cpp',
   'machine_results.cpp',
+  'network_results.cpp',
   'notices.cpp',
   'notices_of_records.cpp',
   'replica_comparison.cpp',

@@ -12,6 +12,7 @@
 #include "model/base/external/setup.h"
 #include "model/cluster/differences.h"
 #include "model/cluster/external/initial_state.h"
+#include "model/cluster/outcome/network_results.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/process.h"
 #include "model/cluster/scaling/scaling_report.h"
@@ -205,6 +206,7 @@ std::vector<Notice> Notices::all()
     notice_unfired_faults();
     notice_protocol();
     add_workload_notices(result_, cluster_, notices_);
+    add_connection_notices(past_.steps.applied, cluster_, notices_);
     for (auto const& more : {past_.incidents.notices(), past_.saturation.notices(cluster_),
                              difference_notices(past_, cluster_)})
         notices_.insert(notices_.end(), more.begin(), more.end());

@@ -108,6 +108,17 @@ constexpr Shape rolling_restart_shape = shape<CleanRestartDetails, check_rolling
 
 // -- Links
 
+constexpr std::array address_fields{
+    field<&AddressDetails::from>("from", "Processes that cannot reach the address.")
+        .words("clients servers all"),
+    field<&AddressDetails::failure>(
+        "failure", "\"timeout\": nothing responds. \"refused\": nothing listens there. "
+                   "\"unresolved\": the name does not resolve. The last two fail at once.")
+        .words("timeout refused unresolved"),
+};
+constexpr Shape address_shape =
+    shape<AddressDetails>("an unreachable-address step", address_fields);
+
 constexpr std::array link_step_fields{among<&LinkDetails::is>(link_shape)};
 
 bool check_link_step(Decoder& decoder, Fields& fields, LinkDetails&)
@@ -228,6 +239,7 @@ constexpr std::array fault_rows{
                "for example, \"with\": { \"latency\": \"400ms\" }"},
     DetailsRow{Verb::disk, alternative<Details, DiskDetails>(disk_step_shape),
                "for example, \"with\": { \"fsync\": \"250ms\" }"},
+    DetailsRow{Verb::unreachable_address, alternative<Details, AddressDetails>(address_shape)},
     DetailsRow{Verb::disk_full, alternative<Details, DiskFullDetails>(disk_full_shape)},
     DetailsRow{Verb::disk_corrupt, alternative<Details, DiskCorruptDetails>(disk_corrupt_shape)},
     DetailsRow{Verb::clock, alternative<Details, ClockDetails>(clock_shape),

@@ -117,12 +117,36 @@ bool check_rule(Decoder& decoder, Fields& fields, LinkRule& rule)
 
 constexpr Shape rule_shape = shape<LinkRule, check_rule>("a link", rule_fields);
 
+constexpr std::array load_balancer_fields{
+    field<&LoadBalancerSpec::idle_timeout>(
+        "idleTimeout", "Time without traffic after which it silently forgets a connection.")
+        .needed("for example, \"4m\""),
+    field<&LoadBalancerSpec::reset>("reset",
+                                    "If true, a request on a forgotten connection gets a TCP "
+                                    "reset. Otherwise it gets no response at all."),
+};
+
+bool check_load_balancer(Decoder& decoder, Fields& fields, LoadBalancerSpec& balancer)
+{
+    if (Node const* const timeout = fields.get("idleTimeout");
+        timeout != nullptr && fields.is_sound() &&
+        balancer.idle_timeout < sim::Duration{1'000'000'000})
+        decoder.error(*timeout, "the idle timeout must be at least 1s");
+    return true;
+}
+
+constexpr Shape load_balancer_shape =
+    shape<LoadBalancerSpec, check_load_balancer>("a load balancer", load_balancer_fields);
+
 constexpr std::array network_fields{
     field<&Network::by_default>("default", "Default settings for all network links.")
         .as(link_shape),
     field<&Network::links>("links", "Overrides for specific links. If several entries match a "
                                     "link, the last one takes precedence.")
         .as(rule_shape),
+    field<&Network::load_balancer>("loadBalancer",
+                                   "Load balancer or NAT between the clients and the brokers.")
+        .as(load_balancer_shape),
 };
 
 // -- A disk

@@ -365,9 +365,8 @@ TEST_CASE("a topic that could never be compacted in time is refused")
 
 TEST_CASE("what a client may do and servers do not is told")
 {
-    ConfigMap const server{{"connections.max.idle.ms", "1000"}};
-    CHECK(check_client_limits(v40, {{"connections.max.idle.ms", "1000"}}, server).empty());
-    CHECK(check_client_limits(v40, {{"connections.max.idle.ms", "-1"}}, server).size() == 1);
+    ConfigMap const server;
+    CHECK(check_client_limits(v40, {{"max.request.size", "1000"}}, server).empty());
     CHECK(check_client_limits(v40, {{"max.request.size", "200000000"}}, server).size() == 1);
 }
 

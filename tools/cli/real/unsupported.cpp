@@ -148,6 +148,8 @@ public:
         if (scenario_.chaos)
             refuse("/chaos", "random faults are not supported with --real",
                    "write the faults as timeline steps");
+        if (scenario_.network.load_balancer)
+            refuse("/network/loadBalancer", "a load balancer is not supported with --real", "");
         if (scenario_.cluster.supervisor)
             refuse("/cluster/supervisor", "a supervisor is not supported with --real",
                    R"(remove it, and give each crash a "for")");

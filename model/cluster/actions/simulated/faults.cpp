@@ -13,6 +13,23 @@ void SimulatedFaults::inject_on_links(ResolvedStep& step)
         step.fault.undo.emplace_back(links.add(engine, step.action, step.number(), from, to));
 }
 
+void SimulatedFaults::inject_on_addresses(ResolvedStep& step)
+{
+    using From = AddressDetails::From;
+    Engine& engine = context.engine;
+    Roster const& roster = context.cluster.roster;
+    From const from = std::get<AddressDetails>(step.action.with).from;
+    std::vector<NodeId> callers = from != From::servers ? roster.clients() : std::vector<NodeId>{};
+    if (from != From::clients)
+        callers.insert(callers.end(), roster.servers().begin(), roster.servers().end());
+    for (NodeId const server : step.targets)
+        for (NodeId const caller : callers)
+            if (caller != server && roster.is_server(server))
+                step.fault.undo.emplace_back(links.add(engine, step.action, step.number(),
+                                                       engine.host_of(caller),
+                                                       engine.host_of(server)));
+}
+
 void SimulatedFaults::inject_on_host(Action const& action, NodeId node, std::vector<Undo>& undo)
 {
     Engine& engine = context.engine;

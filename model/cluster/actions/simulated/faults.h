@@ -15,6 +15,7 @@ struct SimulatedFaults {
     ProcessLifecycle& lifecycle;
 
     void inject_on_links(ResolvedStep& step);
+    void inject_on_addresses(ResolvedStep& step);
     void inject_on_host(Action const& action, NodeId node, std::vector<Undo>& undo);
     void inject_on_remote_store(ResolvedStep& step);
     void revert(Undo const& change);

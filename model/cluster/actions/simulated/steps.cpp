@@ -85,6 +85,8 @@ void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
         return clients_.submit(std::move(plan));
     }
     switch (action.verb) {
+    case Verb::unreachable_address:
+        return faults_.inject_on_addresses(step);
     case Verb::remote_store:
         return faults_.inject_on_remote_store(step);
     case Verb::drop_request:

@@ -76,7 +76,8 @@ Relevance relevance_of_fault(Action const& action, Suspects const& suspects, Ros
                 std::any_of(side.terms.begin(), side.terms.end(), names_client));
     };
     VerbRow const& row = verb_row(action.verb);
-    bool const on_links = row.mechanism == Mechanism::links;
+    bool const on_links =
+        row.mechanism == Mechanism::links || action.verb == Verb::unreachable_address;
     auto const sides = std::count_if(action.between.begin(), action.between.end(), is_on_path);
     if (on_links ? sides >= 2 || is_on_path(action.target) : names_suspect(action.target)) {
         if (action.verb == Verb::heal || action.verb == Verb::resume || action.verb == Verb::clock)

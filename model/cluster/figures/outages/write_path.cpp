@@ -33,7 +33,8 @@ bool WritePath::connected(NodeId a, NodeId b) const
         return !engine.network().is_blocked(from, to) && !silent_links_.contains({from, to});
     };
     return passes(engine.host_of(a), engine.host_of(b)) &&
-           passes(engine.host_of(b), engine.host_of(a));
+           passes(engine.host_of(b), engine.host_of(a)) &&
+           !(any_link_fault_ && engine.network().lacks_address(a, b));
 }
 
 bool WritePath::has_stalled_disk(NodeId node, Partition const& replica) const

@@ -33,6 +33,11 @@ Json row_json(Tuning const& tuning, TunedRow const& row)
         {"p50", row.p50_us}, {"p99", row.p99_us}, {"p999", row.p999_us}, {"max", row.max_us}};
     if (row.read_p50_us)
         json["endToEndUs"] = {{"p50", *row.read_p50_us}, {"p99", *row.read_p99_us}};
+    if (row.cross_rack)
+        json["crossRackBytes"] = {{"producing", row.cross_rack->producing},
+                                  {"replication", row.cross_rack->replication},
+                                  {"consuming", row.cross_rack->consuming},
+                                  {"other", row.cross_rack->other}};
     json["bottleneck"] = row.bottleneck;
     if (!row.broken.empty())
         json["notKept"] = row.broken;

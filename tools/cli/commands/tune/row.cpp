@@ -66,6 +66,7 @@ TunedRow row_of(Trial const& trial, kafka::Scenario const& scenario, RunRecord c
     row.trial = trial;
     row.error = run.error;
     kafka::RunResult const& result = run.result;
+    row.cross_rack = result.cross_rack;
     row.broken = laws_broken(result);
     for (kafka::ClientResult const& client : result.clients) {
         if (client.producer)

@@ -33,6 +33,7 @@ struct TunedRow {
     std::int64_t max_us{0};
     std::optional<std::int64_t> read_p50_us;  // From send() to the consumer, of the slowest.
     std::optional<std::int64_t> read_p99_us;
+    std::optional<kafka::CrossRackTraffic> cross_rack;
     std::vector<HostUse> hosts;
     std::string bottleneck;  // In words.
 

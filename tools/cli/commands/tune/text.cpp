@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/outcome/amount_text.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/commands/tune/table.h"
 #include "tools/cli/output/paragraph.h"
@@ -155,6 +156,11 @@ std::string tuning_text(Tuning const& tuning, bool verbose, Paint const& paint)
         if (row.read_p50_us)
             text += fmt::format("  end-to-end latency p50 {} ms, p99 {} ms\n",
                                 ms_text(*row.read_p50_us), ms_text(*row.read_p99_us));
+        if (row.cross_rack)
+            text += fmt::format("  between racks: producing {}, replication {}, consuming {}\n",
+                                kafka::byte_text(row.cross_rack->producing),
+                                kafka::byte_text(row.cross_rack->replication),
+                                kafka::byte_text(row.cross_rack->consuming));
         if (verbose)
             text += hosts_text(row) + "    " + tuning.command(row) + "\n";
     }

@@ -113,8 +113,12 @@ std::vector<std::string> places_of_key(std::string const& key, kafka::Scenario c
         places.push_back(fmt::format("/workloads/{}/{}/{}", pointer_step(workload.name), config,
                                      pointer_step(key)));
     };
-    bool const of_producers = kafka::find_key(key, Scope::producer) != nullptr;
+    kafka::ConfigKey const* const producer_key = kafka::find_key(key, Scope::producer);
     bool const of_consumers = kafka::find_key(key, Scope::consumer) != nullptr;
+    // Such as client.rack, which is simulated only for consumers.
+    bool const of_producers =
+        producer_key != nullptr &&
+        (!of_consumers || producer_key->fidelity != kafka::Fidelity::not_simulated);
     for (kafka::Workload const& workload : scenario.workloads) {
         bool const transforms = std::holds_alternative<kafka::TransformWorkload>(workload.is);
         if (of_producers &&
