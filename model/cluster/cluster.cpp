@@ -63,12 +63,23 @@ static check::Judges::Options judged_in(Scenario const& scenario)
     return options;
 }
 
+static bool limits_disk_space(Storage const& storage)
+{
+    return storage.by_default.capacity_bytes ||
+           std::ranges::any_of(
+               storage.brokers,
+               [](auto const& disk) { return disk.second.capacity_bytes.has_value(); }) ||
+           std::ranges::any_of(storage.directories,
+                               [](auto const& disk) { return disk.is.capacity_bytes.has_value(); });
+}
+
 Cluster::Parts::Parts(std::shared_ptr<Scenario const> const& scenario, std::size_t processes)
     : steps(scenario, processes),
       swarm(scenario->chaos ? scenario->chaos->faults.size() : 0),
       budget(processes),
       measures(scenario->expect.metrics)
 {
+    figures.limits().counts_writes = limits_disk_space(scenario->storage);
 }
 
 Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,

@@ -134,9 +134,10 @@ void Cluster::finish(check::ClusterEnd const& end)
     if (result_.inconclusive_because.empty()) {
         result_.records = record_account(judges(), result_.clients);
         result_.receipts = receipt_results(parts_->figures.receipts(), judges(), end, cluster);
-        result_.notices = notices_of({parts_->steps, parts_->request_faults, parts_->operators,
-                                      parts_->incidents, parts_->saturation, judges()},
-                                     result_, cluster);
+        result_.notices =
+            notices_of({parts_->steps, parts_->request_faults, parts_->operators, parts_->incidents,
+                        parts_->saturation, judges(), parts_->figures.limits()},
+                       result_, cluster);
     }
     if (gateway_) {
         result_.external = {std::min(settle_begin_, now()) - sim::Instant{}, {}};

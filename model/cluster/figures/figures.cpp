@@ -17,6 +17,8 @@ void Figures::see(sim::Instant now, Observation const& fact, RunResult& result)
         holds_alternative<MetadataHighWatermarkAdvanced>(fact))
         return;
     outages_.see(now, fact);
+    if (auto const* const append = limits_.counts_writes ? get_if<RecordsAppended>(&fact) : nullptr)
+        limits_.observe_append(now, *append);
     if (!holds_alternative<HighWatermarkAdvanced>(fact) &&
         !holds_alternative<RecordsAppended>(fact) && !holds_alternative<RecordsSent>(fact) &&
         !holds_alternative<RecordsAcknowledged>(fact))
@@ -28,6 +30,7 @@ void Figures::see_seldom(sim::Instant now, Observation const& fact, RunResult& r
     groups_.see(now, fact);
     receipts_.see(fact);
     failures_.see(fact);
+    limits_.observe(now, fact);
     transactions_.see(now, fact);
     throttled_.see(fact);
     if (reading_)
@@ -52,6 +55,7 @@ bool Figures::see_external(sim::Instant now, Observation const& fact, Names cons
     if (!external_.see(now, fact, names))
         return false;
     failures_.see(fact);
+    limits_.observe(now, fact);
     return true;
 }
 

@@ -14,6 +14,7 @@
 #include "model/cluster/figures/reading_figures.h"
 #include "model/cluster/figures/receipts.h"
 #include "model/cluster/figures/throttle_figures.h"
+#include "model/cluster/figures/topic_limits.h"
 #include "model/cluster/figures/transaction_figures.h"
 #include "model/cluster/result.h"
 #include "model/cluster/situation.h"
@@ -49,6 +50,7 @@ public:
     ExternalFigures const& external() const { return external_; }
     Receipts const& receipts() const { return receipts_; }
     ClientErrors const& failures() const { return failures_; }
+    TopicLimitFigures& limits() { return limits_; }
     // Null: not measured.
     ReadingFigures const* reading() const { return reading_ ? &*reading_ : nullptr; }
     using Monitors = std::vector<sim::Cloned<ExtensionMonitor>>;
@@ -66,6 +68,7 @@ private:
     ExternalFigures external_;
     Receipts receipts_;
     ClientErrors failures_;
+    TopicLimitFigures limits_;
     std::optional<ReadingFigures> reading_;
     check::ByPartition<std::size_t> isr_sizes_;  // As the controller last had them.
     sim::Duration interval_{};

@@ -11,6 +11,7 @@ sources += files(
   'outage_figures.cpp',
   'reading_figures.cpp',
   'receipts.cpp',
+  'topic_limits.cpp',
   'transaction_figures.cpp',
 )
 subdir('outages')

@@ -1,4 +1,6 @@
 sources += files(
+  'capacity_notices.cpp',
+  'cleanup_notices.cpp',
   'client_work.cpp',
   'cluster_end.cpp',
   'consumer_status.cpp',

@@ -12,6 +12,7 @@
 #include "model/base/external/setup.h"
 #include "model/cluster/differences.h"
 #include "model/cluster/external/initial_state.h"
+#include "model/cluster/outcome/deciding_settings.h"
 #include "model/cluster/outcome/network_results.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/process.h"
@@ -213,6 +214,8 @@ std::vector<Notice> Notices::all()
     for (Notice& notice : notices_of_records(
              {cluster_.scenario, cluster_.names, cluster_.image(), past_.judges}, result_))
         notices_.push_back(std::move(notice));
+    add_capacity_notices(past_, result_, cluster_, notices_);
+    add_cleanup_notices(past_, cluster_, notices_);
     return std::move(notices_);
 }
 

@@ -8,6 +8,7 @@
 
 #include "model/check/judges.h"
 #include "model/cluster/actions/sequencer.h"
+#include "model/cluster/figures/topic_limits.h"
 #include "model/cluster/outcome/saturation.h"
 #include "model/cluster/outcome/server_incidents.h"
 #include "model/cluster/result.h"
@@ -24,6 +25,7 @@ struct RunHistory {
     ServerIncidents const& incidents;
     Saturation const& saturation;
     check::Judges const& judges;
+    TopicLimitFigures const& limits;
 };
 // Those that decide come first. `result` has its clients, groups and receipts.
 std::vector<Notice> notices_of(RunHistory const& past, RunResult const& result,

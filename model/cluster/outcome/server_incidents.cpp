@@ -58,6 +58,10 @@ void ServerIncidents::lost_directory(NodeId node, std::string const& directory,
 void ServerIncidents::add(char const* name, NodeId node, std::string const& event,
                           std::string const& reason, Situation const& cluster)
 {
+    sim::Event const& current = cluster.engine.last().event;
+    if (static_cast<sim::EventKind>(current.kind) == sim::EventKind::disk_error &&
+        static_cast<sim::DiskError>(current.aux) == sim::DiskError::no_space)
+        full_disks_.insert(node);
     if (reported_.emplace(node, event + reason).second)
         notices_.push_back(
             {name, cluster.name(node),

@@ -34,6 +34,7 @@ public:
         add("model-differs", node, "retried its startup where Kafka would exit", reason, cluster);
     }
 
+    std::set<NodeId> const& full_disks() const { return full_disks_; }
     // The first incident of each server and reason, in order.
     std::vector<Notice> const& notices() const { return notices_; }
 
@@ -43,6 +44,7 @@ private:
 
     std::map<NodeId, std::string> exit_reasons_;
     std::set<std::pair<NodeId, std::string>> reported_;
+    std::set<NodeId> full_disks_;
     std::vector<Notice> notices_;
 };
 

@@ -110,6 +110,10 @@ std::string bottleneck_of(kafka::Scenario const& scenario, kafka::RunResult cons
                                              (busiest.part.thousandths + 5) / 10);
     if (busiest.part.thousandths >= busy_thousandths)
         return words.remedy.empty() ? how_busy : fmt::format("{}: {}", how_busy, words.remedy);
+    if (auto const slow =
+            std::ranges::find(result.notices, "consumer-too-slow", &kafka::Notice::name);
+        slow != result.notices.end())
+        return sim::one_line(slow->what);
     if (keeps_up(scenario, result))
         return busiest.machine.empty()
                    ? std::string{"no bottleneck at this rate"}

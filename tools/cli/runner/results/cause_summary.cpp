@@ -166,7 +166,9 @@ bool is_essential_notice(std::string_view name)
         "protocol-differs", "model-differs", "client-errors", "step-unfinished", "server-halted",
         "server-shutdown-failed", "reconciliation-failed", "lost-work", "nothing-uploaded",
         "tiering-unfinished", "remote-reads-timed-out", "delivery-limit-reached", "probe-failed",
-        "idle-connection-dropped", "address-unreachable",
+        "idle-connection-dropped", "address-unreachable", "records-rejected", "disk-too-small",
+        "consumer-too-slow", "records-deleted", "retention-pending", "retention-not-applied",
+        "records-compacted", "compaction-pending",
         // For external clients:
         "not-checked", "transactions-not-checked", "retry-not-checked", "sequence-reused",
         "probable-duplicates", "acks-0-dropped", "batch-replaced", "stale-committed-offset",

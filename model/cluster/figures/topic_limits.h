@@ -1,0 +1,37 @@
+// Records the effects of the topics' limits: deletions, compaction, rejected writes, write rates.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "model/base/observations/replicas.h"
+#include "model/base/process/out.h"
+
+namespace odradek::kafka {
+
+struct TopicLimitFigures {
+    struct Deletions {
+        std::map<std::int32_t, Offset> up_to;            // By partition.
+        std::map<DeletionReason, std::int64_t> offsets;  // Each counts once, for its first replica.
+        std::set<sim::Instant> times;                    // The first few.
+    };
+    struct Writes {
+        std::int64_t bytes{0};
+        sim::Instant first;
+        sim::Instant last;
+    };
+
+    void observe(sim::Instant now, Observation const& observation);
+    void observe_append(sim::Instant now, RecordsAppended const& append);
+
+    std::map<TopicId, Deletions> deletions;
+    std::set<TopicId> compacted;
+    std::set<std::pair<Error, TopicId>> rejections;  // By brokers.
+    std::set<std::pair<Error, TopicId>> failures;    // Of sends.
+    bool counts_writes{false};
+    std::map<TopicPartition, Writes> writes;
+};
+
+}  // namespace odradek::kafka
