@@ -38,6 +38,19 @@ class ComposeTest(ImportTest):
     def cluster(self, text, *options):
         return self.imported({"compose.yml": text}, *options).scenario["cluster"]
 
+    def test_addresses_that_cannot_work(self):
+        def differences(*addresses):
+            text = KRAFT.replace("KAFKA_NODE_ID: 1", "KAFKA_NODE_ID: 1, "
+                                 f"KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://{addresses[0]}'")
+            text = text.replace("KAFKA_NODE_ID=2", "KAFKA_NODE_ID=2, "
+                                f"'KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://{addresses[1]}'")
+            return self.imported({"compose.yml": text}).differences
+
+        self.assertIn("the same address", differences("kafka:9092", "kafka:9092"))
+        self.assertIn("own container", differences("localhost:9092", "localhost:9094"))
+        self.assertIn("refuses to start", differences("0.0.0.0:9092", "b2:9092"))
+        self.assertNotIn("advertise", differences("b1:9092", "b2:9092"))
+
     def test_anchors_extends_and_restart_policy(self):
         result = self.imported({"compose.yml": KRAFT})
         cluster = result.scenario["cluster"]

@@ -59,6 +59,7 @@ struct NodeFacts {
     std::optional<Fact<std::int64_t>> disk_bytes{};  // Over all log directories.
     // Instead, the size of each log directory's own disk; 0 is unlimited.
     Fact<std::vector<std::int64_t>> directory_bytes{};
+    bool has_own_loopback{false};  // It runs in a container with its own network.
 };
 
 struct PartitionFacts {

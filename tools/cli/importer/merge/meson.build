@@ -1,4 +1,5 @@
 sources += files(
+  'addresses.cpp',
   'internal_topics.cpp',
   'inventory.cpp',
   'key_support.cpp',

@@ -118,6 +118,7 @@ ClusterPlan plan_cluster(Facts const& facts, ClusterOptions const& options, Ledg
     plan_version(merge);
     plan_internal_topics(merge);
     plan_topology(merge);
+    check_addresses(merge);
     plan_features(merge);
     plan_server_configs(merge);
     plan_default_min_isr(merge);

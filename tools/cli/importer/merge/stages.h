@@ -42,6 +42,7 @@ struct Merge {
 void plan_version(Merge& merge);          // The Kafka version and the metadata mode.
 void plan_internal_topics(Merge& merge);  // Expresses them as broker settings.
 void plan_topology(Merge& merge);         // Brokers, their IDs and racks, and the quorum.
+void check_addresses(Merge& merge);
 void plan_features(Merge& merge);
 void plan_server_configs(Merge& merge);
 void plan_default_min_isr(Merge& merge);
