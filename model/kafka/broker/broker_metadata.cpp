@@ -30,13 +30,19 @@ public:
     }
     sim::Ref<TopicConfig> config_of(TopicView const& topic) const
     {
-        return resolve_topic_config(version_, image_.topic_configs(topic.name()), server_);
+        ConfigMap const& overrides = image_.topic_configs(topic.name());
+        sim::Ref<TopicConfig>& config = resolved_[overrides];
+        if (!config)
+            config = resolve_topic_config(version_, overrides, server_);
+        return config;
     }
 
 private:
     KafkaVersion version_;
     MetadataImage const& image_;
     BrokerConfig const& server_;
+    mutable std::map<ConfigMap, sim::Ref<TopicConfig>>
+        resolved_;  // Many topics have equal settings.
 };
 
 BrokerEntry entry_of(BrokerRegistration const& broker)
@@ -119,6 +125,7 @@ private:
         std::vector<PartitionState> states;
         states.reserve(partitions.size());
         std::optional<TopicView> topic;  // Of the last partition, with its configuration.
+        ImageTopics const configs = topics();
         sim::Ref<TopicConfig> config;
         for (TopicPartition const partition : partitions) {
             PartitionRegistration const* const registration = image.partition(partition);
@@ -127,7 +134,7 @@ private:
                 continue;
             if (!topic || topic->id() != partition.topic) {
                 topic = image.topic(partition.topic);
-                config = topics().config_of(*topic);
+                config = configs.config_of(*topic);
             }
             states.push_back(state_of(partition, *registration, *topic, config));
         }
