@@ -89,6 +89,26 @@ class Explore(Case):
         self.assertEqual(one, three)
         self.assertEqual(len(findings(one, "loss")[0]["faults"]), 3)
 
+    def test_a_large_cluster_is_searched_with_fewer_brokers_and_confirmed_with_all(self):
+        self.cluster["brokers"] = {"count": 12, "racks": ["a", "b", "c"] * 4}
+        self.producer["config"] = {"acks": 1}
+        (loss,) = findings(self.explore(1, "--faults", "1"), "loss")
+        full, reduced = (json.loads((self.folder / loss[key]).read_text())["cluster"]["brokers"]
+                         for key in ("file", "reducedFile"))
+        self.assertGreater(self.records(1, loss["reducedFile"])["lost"], 0)
+        self.assertEqual((len(full.get("spare", [])), len(reduced["spare"])), (0, 6))
+
+    def test_limits_that_no_run_reaches_do_not_separate_classes(self):
+        def class_count(*retentions):
+            self.scenario["topics"] = self.topics | {
+                f"topic-{ms}": {"replicationFactor": 3, "config": {"retention.ms": ms}}
+                for ms in retentions}
+            return len(self.explore(0, *ONE_CRASH)["classes"])
+
+        days = [86_400_000 * count for count in (1, 2, 3)]
+        self.assertEqual(class_count(*days), class_count(*days[:2]))
+        self.assertGreater(class_count(*days, 60_000), class_count(*days))
+
     def test_a_broker_with_its_own_settings_is_not_symmetric(self):
         self.assertEqual(len(self.explore(0, *ONE_CRASH)["classes"]), 1)
         self.assertEqual(len(self.explore(0, *ONE_CRASH, "--no-pruning")["classes"]), 3)

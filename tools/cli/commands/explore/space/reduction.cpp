@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -202,10 +203,66 @@ void keep_transforms(kafka::Scenario& reduced, Subject const& full)
     std::ranges::sort(reduced.workloads, {}, &kafka::Workload::name);
 }
 
+// Idle brokers would take most of the time of a run. Those that stay can host the internal topics.
+void remove_idle_brokers(kafka::Scenario& reduced)
+{
+    kafka::ClusterSpec& cluster = reduced.cluster;
+    std::int32_t const first = cluster.brokers.first_id;
+    auto const config = kafka::resolve_broker_config(reduced.run.kafka, cluster.config);
+    auto const needed = std::max<std::int32_t>({6, config.offsets_topic_replication_factor,
+                                                config.transaction_state_log_replication_factor});
+    if (cluster.brokers.initial_count() <= needed + 2 || !cluster.broker_config.empty() ||
+        kafka::uses_tiered_storage(reduced) || kafka::uses_share_groups(reduced))
+        return;
+    std::set<std::int32_t> kept;
+    for (kafka::Topic const& topic : reduced.topics)
+        for (auto const& [partition, replicas] : topic.assignment)
+            kept.insert(replicas.begin(), replicas.end());
+    for (std::int32_t i = 0; cluster.controllers.combined && i < cluster.controllers.count; ++i)
+        kept.insert(first + i);
+    std::map<std::string, std::int32_t> in_rack;
+    for (std::int32_t const id : kept)
+        ++in_rack[cluster.rack_of_broker(id)];
+    std::vector<std::int32_t> idle;
+    for (std::int32_t id = first; id < first + cluster.brokers.count; ++id)
+        if (!kept.contains(id) && !cluster.brokers.is_spare(id))
+            idle.push_back(id);
+    for (auto count = std::ssize(kept); count < needed; ++count) {
+        auto const next = std::ranges::min_element(
+            idle, {}, [&](std::int32_t id) { return in_rack[cluster.rack_of_broker(id)]; });
+        ++in_rack[cluster.rack_of_broker(*next)];
+        idle.erase(next);
+    }
+    cluster.brokers.spare.insert(cluster.brokers.spare.end(), idle.begin(), idle.end());
+}
+
+Subject reduce_to_partition(Subject const& full)
+{
+    sim::Duration const lead = std::min(client_starts(full).consumer_lead(), 15_s);
+    Subject reduced{full.scenario, full.topic, 0, full.replicas, sim::Instant{} + 15_s + lead};
+    kafka::Scenario& scenario = reduced.scenario;
+    scenario.run.duration = 45_s + lead;
+    scenario.topics = {single_partition(full)};
+    scenario.workloads.clear();
+    for (auto const& [settings, workload] : distinct_clients(full.scenario, full.topic))
+        scenario.workloads.push_back(reduce_workload(*workload, full.topic));
+    for (kafka::Workload& workload : scenario.workloads)
+        if (writes_topic(workload, full.topic))
+            workload.start = workload.start + lead;
+    std::ranges::sort(scenario.workloads, {}, &kafka::Workload::name);
+    scenario.cluster.config["offsets.topic.num.partitions"] = "1";
+    scenario.cluster.config["transaction.state.log.num.partitions"] = "1";
+    remove_dangling_references(scenario, full.topic);
+    reduce_features(scenario, full);
+    if (kafka::uses_tiered_storage(scenario) || kafka::uses_share_groups(scenario))
+        reduced.start = reduced.start + 5_s;
+    return reduced;
+}
+
 Subject reduce_internal(Subject const& full)
 {
-    Subject reduced =
-        reduce({full.scenario, full.client_topic, 0, full.client_replicas, full.start});
+    Subject reduced = reduce_to_partition(
+        {full.scenario, full.client_topic, 0, full.client_replicas, full.start});
     if (full.topic == "__consumer_offsets")
         keep_transforms(reduced.scenario, full);
     reduced.scenario.topics.push_back(single_partition(full));
@@ -241,26 +298,8 @@ ClientStarts client_starts(Subject const& subject)
 
 Subject reduce(Subject const& full)
 {
-    if (!full.client_topic.empty())
-        return reduce_internal(full);
-    sim::Duration const lead = std::min(client_starts(full).consumer_lead(), 15_s);
-    Subject reduced{full.scenario, full.topic, 0, full.replicas, sim::Instant{} + 15_s + lead};
-    kafka::Scenario& scenario = reduced.scenario;
-    scenario.run.duration = 45_s + lead;
-    scenario.topics = {single_partition(full)};
-    scenario.workloads.clear();
-    for (auto const& [settings, workload] : distinct_clients(full.scenario, full.topic))
-        scenario.workloads.push_back(reduce_workload(*workload, full.topic));
-    for (kafka::Workload& workload : scenario.workloads)
-        if (writes_topic(workload, full.topic))
-            workload.start = workload.start + lead;
-    std::ranges::sort(scenario.workloads, {}, &kafka::Workload::name);
-    scenario.cluster.config["offsets.topic.num.partitions"] = "1";
-    scenario.cluster.config["transaction.state.log.num.partitions"] = "1";
-    remove_dangling_references(scenario, full.topic);
-    reduce_features(scenario, full);
-    if (kafka::uses_tiered_storage(scenario) || kafka::uses_share_groups(scenario))
-        reduced.start = reduced.start + 5_s;
+    Subject reduced = full.client_topic.empty() ? reduce_to_partition(full) : reduce_internal(full);
+    remove_idle_brokers(reduced.scenario);
     return reduced;
 }
 
