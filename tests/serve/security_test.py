@@ -102,7 +102,9 @@ class WrongClientTest(SecurityCase):
     def test_a_tls_probe_fails_the_run_only_if_no_client_follows(self):
         for has_client in (False, True):
             with self.subTest(has_client), Server(scenario(), "--tls") as server:
-                self.connect(server, trusting(server)).socket.unwrap().close()
+                probe = self.connect(server, trusting(server))
+                probe.socket.unwrap()
+                probe.close()
                 server.control("/v1/cluster")
                 if has_client:
                     self.assertEqual(produce(self.connect(server, trusting(server))), 0)

@@ -30,6 +30,8 @@ std::string TlsSession::decrypt(std::string_view bytes)
         plaintext.append(record.data(), size);
     if (SSL_get_error(ssl_.get(), 0) == SSL_ERROR_SSL)
         problem_ = describe_failure();
+    else if (has_close_notice())
+        shut_down();  // The client may wait for the reply.
     return plaintext;
 }
 
