@@ -69,6 +69,21 @@ class AdminTest(unittest.TestCase):
             code, result = server.stop()
             self.assertEqual(code, 0, result)
 
+    def test_each_topic_of_a_large_request_has_its_own_result(self):
+        names = [f"t{i}" for i in range(300)]
+        with self.cluster() as (_, admin):
+            self.assertEqual(admin.create(1, "t150")["error_code"], 0)
+            created = admin.call(2, "CreateTopics", timeout_ms=30000, topics=[
+                {"name": name, "num_partitions": 1, "replication_factor": 1,
+                 "configs": config_list({"retention.ms": "x" if name == "t7" else 10**9})}
+                for name in names])["topics"]
+            self.assertEqual({topic["name"]: topic["error_code"] for topic in created},
+                             dict.fromkeys(names, 0) | {"t7": INVALID_CONFIG, "t150": TOPIC_EXISTS})
+            deleted = admin.call(2, "DeleteTopics", timeout_ms=30000,
+                                 topics=[{"name": name} for name in names])["responses"]
+            self.assertEqual({topic["name"]: topic["error_code"] for topic in deleted},
+                             dict.fromkeys(names, 0) | {"t7": UNKNOWN_TOPIC})
+
     def test_request_waits_for_the_next_controller(self):
         with self.cluster(controllers={"count": 3}, config=FAST_ELECTIONS) as (server, admin):
             self.assertEqual(admin.create(1, "before")["error_code"], 0)
