@@ -178,12 +178,12 @@ class Sweeps(unittest.TestCase):
             self.assertIn("new coordinator", violation["cause"]["evidence"])
 
     def test_a_guided_search_continues_after_an_accepted_cause(self):
-        guided = ("--strategy", "guided", "--seeds", 1, "--runs", 4)
+        guided = ("--strategy", "guided", "--seeds", 1, "--runs", 8)
         code, result = call_json("sweep", allowing(WEAK_ACKS, BUGS), *guided)
         self.assertEqual((code, result["searches"][0]["findings"][0]["cause"]["name"]),
                          (1, "acks-1"))
-        code, result = call_json("sweep", allowing(WEAK_ACKS, "acks-1"), *guided)
-        self.assertEqual((code, result["searchTotals"]["runs"]), (0, 4))
+        code, result = call_json("sweep", allowing(WEAK_ACKS, "acks-1", "no-idempotence"), *guided)
+        self.assertEqual((code, result["searchTotals"]["runs"]), (0, 8))
         self.assertGreater(counts(result)["acks-1", True], 1)
 
     def test_a_guided_search_does_not_pass_if_a_run_does_not_recover(self):

@@ -2,9 +2,12 @@
 
 #include "model/analysis/guided/admission.h"
 #include "model/analysis/guided/moves.h"
+#include "model/analysis/guided/targets.h"
 #include "model/cluster/actions/sequencer.h"
+#include "model/cluster/outcome/expectations.h"
 #include "model/cluster/process.h"
 #include "model/cluster/steps/selection.h"
+#include "model/scenario/verbs.h"
 
 namespace odradek::kafka::guided {
 
@@ -54,10 +57,69 @@ bool Branch::finish()
             break;
         if (cluster_.engine().last().to_process && cluster_.now() < context_.window.until)
             observe();
+        if (cluster_.now() >= next_recovery_check_ && end_early())
+            return true;
     }
     while (step()) {
     }
     return !stopped_;
+}
+
+RunResult Branch::result()
+{
+    return early_result_ ? *std::move(early_result_) : run_to_end(cluster_);
+}
+
+// As in scenario_of(), Kafka may reject an operator action.
+RunResult Branch::run_to_end(Cluster& cluster) const
+{
+    RunResult result = cluster.run();
+    if (std::ranges::any_of(path_->moves, is_operator_action, &Move::action)) {
+        for (Notice& notice : result.notices)
+            notice.expected = notice.expected || notice.name == "step-refused";
+        decide_verdict(result);
+    }
+    return result;
+}
+
+// Neither the plan nor the scenario has a step left, and all faults have ended.
+bool Branch::has_nothing_left() const
+{
+    constexpr sim::Duration aftermath = 5_s;
+    Scenario const& searched = context_.searched;
+    sim::Instant const quiet_from = cluster_.now() - aftermath;
+    if (path_->moves.empty() || next_move_ != sim::Instant::never() || !pending_.empty() ||
+        !disk_repairs_.empty() || !cluster_.timeline().active_faults.empty() ||
+        std::ranges::any_of(path_->moves, [&](Move const& one) { return one.end() > quiet_from; }))
+        return false;
+    auto const is_over = [&](Step const& step) {
+        auto const* const trigger = std::get_if<At>(&step.trigger);
+        return trigger != nullptr && sim::Instant{} + trigger->at < quiet_from &&
+               !verb_row(step.action.verb).ends_by_itself();
+    };
+    return std::ranges::all_of(searched.timeline, is_over) &&
+           std::ranges::all_of(cluster_.situation().roster.plans(),
+                               [&](auto const& client) { return client.start < quiet_from; });
+}
+
+// Once the cluster has recovered, the rest of the run would only repeat the steady state, so a copy
+// settles at once. Unless it passes, the run continues in full: a finding needs an exact scenario.
+bool Branch::end_early()
+{
+    constexpr sim::Duration least_gain = 10_s;
+    next_recovery_check_ = cluster_.now() + 1_s;
+    if (!context_.searched.expect.metrics.empty() ||
+        cluster_.now() + least_gain > cluster_.heal_time() || !has_nothing_left() ||
+        !has_recovered(cluster_.situation()))
+        return false;
+    next_recovery_check_ = sim::Instant::never();
+    Cluster copy(cluster_);
+    copy.settle_early();
+    RunResult result = run_to_end(copy);
+    if (result.verdict != RunResult::Verdict::held || !result.violations.empty())
+        return false;
+    early_result_ = std::move(result);
+    return true;
 }
 
 void Branch::schedule(Move move)
@@ -112,10 +174,13 @@ void Branch::add_random_move(sim::Instant at)
     constexpr int attempts = 12;
     Random& random = context_.random;
     Situation const now = cluster_.situation();
+    if (plan_.is_rapid && !focus_.partition)
+        focus_.partition = Targets{now, focus_, random}.partition();
     for (int attempt = 0; attempt < attempts; ++attempt) {
         sim::Duration const length =
-            random.percent(15) ? random.between(50_ms, 2_s)
-                               : random.between(plan_.longest_fault / 4, plan_.longest_fault);
+            random.percent(plan_.is_rapid ? 50 : 15)
+                ? random.between(50_ms, 2_s)
+                : random.between(plan_.longest_fault / 4, plan_.longest_fault);
         std::optional<Move> move =
             draw_move({random.weighted(plan_.weights), at, length, focus_},
                       {context_.searched, now.engine, now.roster, now.names}, random);
@@ -123,9 +188,9 @@ void Branch::add_random_move(sim::Instant at)
             continue;
         episode_end_ = std::max({episode_end_, move->end(), at + length / 2});
         // Operators move a leader by reordering the replicas and starting an election.
-        if (move->action.verb == Verb::reassign && random.percent(60))
+        if (move->action.verb == Verb::reassign && random.percent(plan_.is_rapid ? 95 : 60))
             pending_.emplace(
-                at + random.between(20_ms, 1_s),
+                at + random.between(20_ms, plan_.is_rapid ? 200_ms : 1_s),
                 Move{{}, {.verb = Verb::elect_leaders, .with = ElectLeadersDetails{}}, {}});
         return schedule(*std::move(move));
     }
@@ -142,8 +207,8 @@ void Branch::plan_next_move(sim::Instant after)
     next_move_ = armed_from_ = sim::Instant::never();
     if ((moves_left_ == 0 && episodes_left_ == 0) || after >= context_.window.until)
         return;
-    if (moves_left_ > 0 && random.percent(35)) {  // A burst on the same participants.
-        next_move_ = after + random.between(8_ms, 2_s);
+    if (moves_left_ > 0 && (plan_.is_rapid || random.percent(35))) {  // On the same participants.
+        next_move_ = after + random.between(plan_.is_rapid ? 30_ms : 8_ms, 2_s);
         return;
     }
     focus_ = {.partition = focus_.partition};

@@ -26,6 +26,8 @@ public:
     // Called in this order. They return false if the run was stopped.
     bool replay_prefix();
     bool finish();
+    bool ended_early() const { return early_result_.has_value(); }
+    RunResult result();
 
     Cluster& cluster() { return cluster_; }
     Path& path() { return *path_; }
@@ -40,6 +42,9 @@ private:
     bool step();
     void schedule(Move move);
     bool act();
+    bool has_nothing_left() const;
+    bool end_early();
+    RunResult run_to_end(Cluster& cluster) const;
     void add_random_move(sim::Instant at);
     void plan_next_move(sim::Instant after);
     void arm_trigger();
@@ -55,6 +60,8 @@ private:
     std::shared_ptr<Path> path_;
     std::uint64_t steps_{0};
     bool stopped_{false};
+    sim::Instant next_recovery_check_;
+    std::optional<RunResult> early_result_;
 
     std::multimap<sim::Instant, Move> pending_;
     std::multimap<sim::Instant, NodeId> disk_repairs_;

@@ -13,8 +13,11 @@ namespace {
 
 // The controller cannot tell such a stop from a power loss, and removes the broker from the ELR. A
 // shutdown is unclean too if it is still waiting for the controller or the disk at the restart.
-bool may_stop_uncleanly(Verb verb)
+bool may_stop_uncleanly(Action const& action)
 {
+    if (auto const* const disk = std::get_if<DiskDetails>(&action.with))
+        return disk->write_errors != Probability{} || disk->fsync_errors != Probability{};
+    Verb const verb = action.verb;
     return discards_data(verb) || verb == Verb::crash || verb == Verb::restart ||
            verb == Verb::shutdown || verb == Verb::disk_fail || verb == Verb::disk_full;
 }
@@ -77,8 +80,8 @@ DataLossLimit::DataLossLimit(Cluster const& baseline)
         Verb const verb = applied.action.verb;
         Move step{applied.at, applied.action,
                   impact_of(applied.action, nodes, sides, cluster.roster)};
-        stops_brokers = stops_brokers || may_stop_uncleanly(verb) || verb == Verb::clean_restart ||
-                        verb == Verb::rolling_restart;
+        stops_brokers = stops_brokers || may_stop_uncleanly(applied.action) ||
+                        verb == Verb::clean_restart || verb == Verb::rolling_restart;
         // One stopped broker and one data loss leave a third replica intact.
         if (discards_data(verb) || !sides.empty() || step.impact.impaired.size() > 1)
             timeline_.push_back(std::move(step));
@@ -95,7 +98,7 @@ bool DataLossLimit::endangers(Move const& fault, Move const& loss, Roster const&
         return false;
     return std::any_of(fault.impact.touched.begin(), fault.impact.touched.end(), [&](NodeId node) {
         return is_exclusive_ ? roster.is_server(node)
-                             : may_stop_uncleanly(fault.action.verb) && roster.is_broker(node) &&
+                             : may_stop_uncleanly(fault.action) && roster.is_broker(node) &&
                                    std::count(victims.begin(), victims.end(), node) == 0;
     });
 }

@@ -15,6 +15,11 @@ struct Focus {
     std::optional<TopicPartition> partition;
 };
 
+inline bool is_operator_action(Action const& action)
+{
+    return action.target.empty() && action.between.empty();
+}
+
 struct Move {
     sim::Instant at;
     Action action;  // With explicit targets and a constant duration.

@@ -1,6 +1,7 @@
 #include "model/analysis/guided/moves.h"
 
 #include <array>
+#include <charconv>
 
 #include "model/analysis/guided/targets.h"
 #include "model/cluster/deed.h"
@@ -14,6 +15,22 @@ namespace odradek::kafka::guided {
 using namespace sim::literals;
 
 namespace {
+
+sim::Duration request_timeout(Workload const& workload)
+{
+    ConfigMap const* config = nullptr;
+    if (auto const* const producer = std::get_if<ProducerWorkload>(&workload.is))
+        config = &producer->config;
+    else if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is))
+        config = &reader->config;
+    else if (auto const* const transform = std::get_if<TransformWorkload>(&workload.is))
+        config = &transform->producer_config;
+    std::int64_t ms = 30'000;
+    if (config != nullptr)
+        if (auto const set = config->find("request.timeout.ms"); set != config->end())
+            std::from_chars(set->second.data(), set->second.data() + set->second.size(), ms);
+    return 1_ms * ms;
+}
 
 class MoveBuilder {
 public:
@@ -57,6 +74,37 @@ public:
         return on_link(Verb::link, false);
     }
 
+    // The same for a client's requests, with a delay that fits its timeout.
+    Result late_requests()
+    {
+        Nodes const client = targets_.client();
+        if (client.empty())
+            return std::nullopt;
+        Roster const& roster = cluster_.roster;
+        sim::Duration const timeout =
+            request_timeout(cluster_.workload(roster.plans()[*roster.client_number(client[0])]));
+        length_ = std::min(length_, random_.between(20_ms, 400_ms));
+        action_.with = LinkDetails{{.latency = delay(timeout + random_.between(50_ms, 3_s))}};
+        return between(Verb::link,
+                       {client, random_.percent(50) ? roster.brokers() : targets_.broker()});
+    }
+
+    // A replica misses or delays some records, or some responses to its fetches.
+    Result disturb_replication()
+    {
+        Verb const verb = random_.pick(std::array{Verb::partition, Verb::hold, Verb::link});
+        if (verb == Verb::link)
+            action_.with = LinkDetails{{.latency = delay(random_.between(200_ms, 2_s))}};
+        return between(verb, targets_.replication_link());
+    }
+
+    // A broker learns of the next changes late, and all at once.
+    Result stale_metadata()
+    {
+        Nodes const broker = targets_.broker();
+        return between(Verb::hold, {without(cluster_.roster.quorum(), broker), broker});
+    }
+
     Result reset_connections()
     {
         action_.with =
@@ -81,6 +129,18 @@ public:
                            ? DiskDetails{.stall = true}
                            : DiskDetails{.is = {.fsync = delay(random_.between(50_ms, 2_s))}};
         return on_nodes(Verb::disk, targets_.server());
+    }
+
+    // A failure in the middle of an append, a flush or a shutdown leaves files that disagree.
+    Result io_errors()
+    {
+        DiskDetails details;
+        Probability const rate{random_.percent(50) ? 1'000'000'000 : 300'000'000};
+        (random_.percent(50) ? details.write_errors : details.fsync_errors) = rate;
+        details.files = random_.pick(
+            std::array{"", "", ".log", "index", ".txnindex", ".snapshot", "checkpoint"});
+        action_.with = details;
+        return on_nodes(Verb::disk, targets_.broker());
     }
 
     Result fail_directory()
@@ -265,12 +325,14 @@ private:
         return nodes.empty() ? std::nullopt : resolved(nodes, {});
     }
 
-    Result on_link(Verb verb, bool symmetric)
+    Result on_link(Verb verb, bool symmetric) { return between(verb, targets_.link(), symmetric); }
+
+    Result between(Verb verb, Sides const& sides, bool symmetric = false)
     {
         action_.verb = verb;
         action_.symmetric = symmetric;
         action_.lasts = DurationSpec::constant(length_);
-        return resolved({}, targets_.link());
+        return resolved({}, sides);
     }
 
     Result operate(Verb verb, Details details) const
@@ -300,44 +362,50 @@ private:
 struct BuiltInMove {
     MoveBuilder::Result (MoveBuilder::*build)();
     std::uint64_t weight;
+    std::uint64_t rapid_weight;
     bool joins_chaos{false};                    // It is also used beside the scenario's own faults.
     bool (*applies)(Scenario const&){nullptr};  // Null: to every scenario.
 };
 
-constexpr std::array<BuiltInMove, 21> built_in_moves{{
-    {&MoveBuilder::crash, 16},
-    {&MoveBuilder::shutdown, 10},
-    {&MoveBuilder::pause, 12},
-    {&MoveBuilder::kill_client, 8},
-    {&MoveBuilder::close_client, 2},
-    {&MoveBuilder::isolate, 4},
-    {&MoveBuilder::cut, 16},
-    {&MoveBuilder::hold, 6},
-    {&MoveBuilder::slow_link, 8},
-    {&MoveBuilder::late_messages, 14},
-    {&MoveBuilder::reset_connections, 5},
-    {&MoveBuilder::power_loss, 8},
-    {&MoveBuilder::wipe_disk, 3},
-    {&MoveBuilder::slow_disk, 4},
-    {&MoveBuilder::fail_directory, 5},
-    {&MoveBuilder::elect_leaders, 5, true},
-    {&MoveBuilder::reassign, 8, true},
-    {&MoveBuilder::delete_records, 1},
-    {&MoveBuilder::store_fault, 16, false, uses_tiered_storage},
-    {&MoveBuilder::move_replica, 16, false, tracks_log_directories},
-    {&MoveBuilder::stall_or_fill_directory, 5, false, tracks_log_directories},
+constexpr std::array<BuiltInMove, 25> built_in_moves{{
+    {&MoveBuilder::crash, 16, 10},
+    {&MoveBuilder::shutdown, 10, 10},
+    {&MoveBuilder::pause, 12, 4},
+    {&MoveBuilder::kill_client, 8, 5},
+    {&MoveBuilder::close_client, 2, 1},
+    {&MoveBuilder::isolate, 4, 1},
+    {&MoveBuilder::cut, 14, 3},
+    {&MoveBuilder::hold, 5, 2},
+    {&MoveBuilder::slow_link, 7, 2},
+    {&MoveBuilder::late_messages, 12, 3},
+    {&MoveBuilder::late_requests, 6, 5},
+    {&MoveBuilder::disturb_replication, 6, 36},
+    {&MoveBuilder::stale_metadata, 3, 10},
+    {&MoveBuilder::reset_connections, 5, 1},
+    {&MoveBuilder::power_loss, 8, 3},
+    {&MoveBuilder::wipe_disk, 3, 0},
+    {&MoveBuilder::slow_disk, 4, 2},
+    {&MoveBuilder::io_errors, 5, 1},
+    {&MoveBuilder::fail_directory, 5, 1},
+    {&MoveBuilder::elect_leaders, 5, 10, true},
+    {&MoveBuilder::reassign, 8, 36, true},
+    {&MoveBuilder::delete_records, 1, 0},
+    {&MoveBuilder::store_fault, 16, 6, false, uses_tiered_storage},
+    {&MoveBuilder::move_replica, 16, 16, false, tracks_log_directories},
+    {&MoveBuilder::stall_or_fill_directory, 5, 2, false, tracks_log_directories},
 }};
 
 }  // namespace
 
-std::vector<std::uint64_t> move_weights(Scenario const& searched)
+std::vector<std::uint64_t> move_weights(Scenario const& searched, Pace pace)
 {
     constexpr std::uint64_t chaos_fault_weight = 10;
     std::size_t const faults = searched.chaos ? searched.chaos->faults.size() : 0;
     std::vector<std::uint64_t> weights;
     for (BuiltInMove const& move : built_in_moves) {
         bool const applies = move.applies == nullptr || move.applies(searched);
-        weights.push_back(applies && (faults == 0 || move.joins_chaos) ? move.weight : 0);
+        std::uint64_t const weight = pace == Pace::rapid ? move.rapid_weight : move.weight;
+        weights.push_back(applies && (faults == 0 || move.joins_chaos) ? weight : 0);
     }
     weights.resize(weights.size() + faults, chaos_fault_weight);
     return weights;

@@ -7,8 +7,10 @@
 
 namespace odradek::kafka::guided {
 
+enum class Pace : std::uint8_t { usual, rapid };
+
 // The relative frequency of each kind of move.
-std::vector<std::uint64_t> move_weights(Scenario const& searched);
+std::vector<std::uint64_t> move_weights(Scenario const& searched, Pace pace);
 
 struct MoveRequest {
     std::size_t kind{0};  // An index into move_weights().

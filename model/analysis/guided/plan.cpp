@@ -10,11 +10,28 @@ using namespace sim::literals;
 
 namespace {
 
+// Races between leader changes and replication need several moves within a second or two.
+Plan rapid_plan(Scenario const& searched, Random& random)
+{
+    Plan plan;
+    plan.is_rapid = true;
+    plan.weights = move_weights(searched, Pace::rapid);
+    for (std::uint64_t& weight : plan.weights)
+        weight *= random.percent(50) ? 1 : 4;
+    plan.episode_size = random.pick(std::array{4, 6, 9, 12});
+    plan.awaits_recovery = random.percent(50);
+    plan.episodes = 30;
+    plan.longest_fault = random.pick(std::array{2_s, 4_s, 4_s, 12_s});
+    return plan;
+}
+
 // Swarm testing: faults mask each other, so most runs concentrate on a few kinds.
 Plan plan_with_style(Scenario const& searched, Random& random)
 {
+    if (random.percent(25))
+        return rapid_plan(searched, random);
     Plan plan;
-    std::vector<std::uint64_t> const usual = move_weights(searched);
+    std::vector<std::uint64_t> const usual = move_weights(searched, Pace::usual);
     plan.weights = usual;
     plan.episode_size = random.pick(std::array{1, 1, 2, 2, 3, 4, 6, 10});
     if (random.percent(80))

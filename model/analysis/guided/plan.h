@@ -25,6 +25,7 @@ struct Plan {
     std::vector<std::uint64_t> weights;  // By kind of move.
     sim::Duration longest_fault;
     bool awaits_recovery{false};
+    bool is_rapid{false};  // Each episode is a burst of short faults around one partition.
     std::optional<std::size_t> trigger;  // A signal that every further episode waits for.
 };
 

@@ -101,7 +101,8 @@ bool Search::State::run(Branch& branch, Plan const& plan, Trial& trial)
     }
     if (!branch.finish())
         return false;
-    trial.result = cluster.run();
+    trial.ended_early = branch.ended_early();
+    trial.result = branch.result();
     if (!has_begun)
         limit = DataLossLimit(cluster);
     trial.failures = failures_of(trial.result);
@@ -177,9 +178,7 @@ Scenario scenario_of(Scenario const& searched, std::uint64_t seed, std::vector<S
         scenario.expect.allow.push_back(
             {required.violation, {}, required.topic, "the searched scenario requires it"});
     // Otherwise a finding could stay inconclusive after its bug is fixed.
-    if (std::any_of(steps.begin(), steps.end(), [](Step const& step) {
-            return step.action.target.empty() && step.action.between.empty();
-        }))
+    if (std::ranges::any_of(steps, is_operator_action, &Step::action))
         scenario.expect.allow.push_back(
             {"step-refused", {}, {}, "an operator action can fail during a fault"});
     return scenario;

@@ -18,10 +18,10 @@ inline constexpr std::uint64_t default_runs_per_search = 500;
 // One run of a search.
 struct Trial {
     std::vector<Step> steps;  // Added to the scenario's timeline.
-    // The digest and the event numbers differ from those of a run of scenario_of(). An operator
-    // action that Kafka rejects makes the verdict inconclusive.
+    // The digest and the event numbers differ from those of a run of scenario_of().
     RunResult result;
-    std::string error;  // An internal error that ended the run; `result` is then empty.
+    bool ended_early{false};  // It passed, and settled as soon as the cluster had recovered.
+    std::string error;        // An internal error that ended the run; `result` is then empty.
     // The sorted names of the unexpected violations and failed expectations, or the error.
     std::vector<std::string> failures;
 };

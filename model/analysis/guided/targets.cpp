@@ -103,6 +103,21 @@ Sides Targets::link() const
     return sides;
 }
 
+Sides Targets::replication_link() const
+{
+    Nodes replicas;
+    if (std::optional<TopicPartition> const id = partition())
+        for (BrokerId const broker : cluster.image().partition(*id)->replicas)
+            if (std::optional<NodeId> const node = cluster.roster.broker_node(broker))
+                replicas.push_back(*node);
+    Nodes const one = one_of(replicas);
+    Nodes const others = without(replicas, one);
+    Sides sides{one, random.percent(50) ? others : one_of(others)};
+    if (random.percent(40))
+        std::swap(sides[0], sides[1]);
+    return sides;
+}
+
 std::optional<TopicPartition> Targets::partition() const
 {
     MetadataImage const& image = cluster.image();

@@ -21,7 +21,8 @@ struct Targets {
     Nodes servers() const;  // Usually one.
     Nodes client() const;   // A running one.
     Nodes process() const;
-    Sides link() const;  // Senders and recipients.
+    Sides link() const;              // Senders and recipients.
+    Sides replication_link() const;  // Between replicas of one partition.
     std::optional<TopicPartition> partition() const;
 };
 

@@ -60,19 +60,24 @@ TEST_CASE("every trial repeats from its scenario file, and the moves include ope
         {"/cluster/config/log.dirs=d0,d1", R"(/cluster/controllers={"count":3})",
          R"(/timeline=[{"at":"20s","do":"pause","target":"leader:orders-0","for":"2s"}])"});
     std::set<Verb> verbs;
+    int early_ends = 0;
     for (Trial const& trial : trials_of(scenario, 150)) {
         ReadResult const read =
             read_scenario(resolved_json(guided::scenario_of(scenario, seed, trial.steps)), "trial");
         REQUIRE_MESSAGE(!read.has_errors(), render(read.diagnostics));
         RunResult const fresh = Cluster(std::make_shared<Scenario>(read.variants[0]), seed).run();
-        CHECK(fresh.events == trial.result.events);
-        CHECK(fresh.bytes_on_the_wire == trial.result.bytes_on_the_wire);
+        CHECK((fresh.end > trial.result.end) == trial.ended_early);
+        CHECK((fresh.events == trial.result.events) != trial.ended_early);
+        CHECK((fresh.bytes_on_the_wire == trial.result.bytes_on_the_wire) != trial.ended_early);
+        early_ends += trial.ended_early;
         CHECK((fresh.verdict == RunResult::Verdict::violated) == !trial.failures.empty());
+        CHECK(fresh.verdict == trial.result.verdict);
         for (Notice const& notice : fresh.notices)
             CHECK((notice.name != "step-refused" || notice.expected));
         for (Step const& step : trial.steps)
             verbs.insert(step.action.verb);
     }
+    CHECK(early_ends > 0);
     for (Verb const verb : {Verb::crash, Verb::partition, Verb::reassign, Verb::elect_leaders})
         CHECK(verbs.contains(verb));
 }
@@ -178,7 +183,7 @@ TEST_CASE("a share consumer's connections are not reset, unless the budget permi
 TEST_CASE("records are not deleted while a broker is down, unless the budget permits it")
 {
     auto const deletions = [](std::vector<std::string> set) {
-        set.emplace_back(R"(/timeline=[{"at":"4s","do":"crash","target":"broker:3"}])");
+        set.emplace_back(R"(/timeline=[{"at":"4s","do":"crash","target":"broker:3","for":"1m"}])");
         int count = 0;
         for (Trial const& trial : trials_of(small_scenario(set), 200))
             for (Step const& step : trial.steps)
