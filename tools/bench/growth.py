@@ -42,6 +42,14 @@ def partitions(times: int) -> Scenario:
     return scenario(60, topics=topic(900 * times), workloads={"load": producer(1000)})
 
 
+def topics(times: int) -> Scenario:
+    """Imported topics usually have settings."""
+    config = {"retention.ms": 86_400_000, "min.insync.replicas": 2}
+    idle = {f"topic-{i}": {"partitions": 3, "replicationFactor": 3, "config": config}
+            for i in range(200 * times)}
+    return scenario(60, topics=topic(6) | idle, workloads={"load": producer(100)})
+
+
 def read_partitions(times: int) -> Scenario:
     load = producer(300, arrival="poisson", key={"gen": "uniform", "cardinality": 100_000})
     audit = {"type": "reader", "topics": ["orders"], "start": "5s"}
@@ -78,15 +86,25 @@ class Growing(NamedTuple):
     what: str
     first: int
     at: Callable[[int], Scenario]
+    commands: tuple[str, ...] = ("run",)
 
+
+# The options of each command. `serve` runs in real time, and its clients start after 5 s.
+COMMANDS = {
+    "run": ["--jobs", "1", "--quiet"],
+    "explain": [],
+    "explore": ["--faults", "1", "--jobs", "1"],
+    "serve": ["--port", "0", "--duration", "10s"],
+}
 
 GROWING = [
     Growing("records", 200_000, records),
-    Growing("partitions", 900, partitions),
+    Growing("topics", 200, topics, tuple(COMMANDS)),
+    Growing("partitions", 900, partitions, tuple(COMMANDS)),
     Growing("consumed partitions", 600, read_partitions),
     Growing("brokers", 30, brokers),
     Growing("group members", 50, members),
-    Growing("groups", 5, groups),
+    Growing("groups", 5, groups, tuple(COMMANDS)),
     Growing("seeds", 20, seeds),
     Growing("minutes", 10, virtual_time),
 ]
