@@ -170,7 +170,8 @@ class DrainTest(ProgressCase):
 
 class NoticeTest(ProgressCase):
     def test_a_refused_write_is_noticed(self):
-        self.assert_passes("large-write", "write-refused", "client-errors", feed=False)
+        self.assert_passes("large-write", "write-refused", "client-errors", "records-rejected",
+                           feed=False)
 
     def test_fetching_aborted_records_is_noticed(self):
         self.assert_passes(

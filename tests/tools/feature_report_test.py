@@ -35,7 +35,7 @@ class Report(unittest.TestCase):
                 self.assertTrue(any(series[0]["values"]))
 
     def test_other_scenarios_have_no_sections(self):
-        self.assertNotIn("sections", run("leader-crash")[1])
+        self.assertNotIn("sections", run("purge-a-topic")[1])
 
 
 if __name__ == "__main__":
