@@ -18,14 +18,9 @@ Branch::Branch(Context context, Plan const& plan, Cluster const& start)
       plan_(plan),
       cluster_(start),
       extended_(std::make_shared<Scenario>(cluster_.scenario())),
-      path_(std::make_shared<Path>()),
       episodes_left_(plan.episodes),
-      next_move_(plan.episodes > 0 ? plan.branch : sim::Instant::never()),
-      focus_(plan.focus),
-      last_decision_(cluster_.engine().node_count())
+      next_move_(plan.episodes > 0 ? plan.start : sim::Instant::never())
 {
-    for (Move const& move : plan.suffix)
-        pending_.emplace(move.at, move);
 }
 
 bool Branch::step()
@@ -36,13 +31,10 @@ bool Branch::step()
     return !stopped_ && cluster_.step();
 }
 
-bool Branch::replay_prefix()
+bool Branch::run_to_start()
 {
-    for (Move const& move : plan_.prefix)
-        schedule(move);
-    cluster_.lengthen_timeline(extended_);  // Skips the steps that the snapshot already has.
-    disk_repairs_.erase(disk_repairs_.begin(), disk_repairs_.lower_bound(plan_.branch));
-    while (cluster_.next_event_time() < plan_.branch && step()) {
+    cluster_.lengthen_timeline(extended_);  // This begins a new cluster.
+    while (cluster_.next_event_time() < plan_.start && step()) {
     }
     return !stopped_;
 }
@@ -74,7 +66,7 @@ RunResult Branch::result()
 RunResult Branch::run_to_end(Cluster& cluster) const
 {
     RunResult result = cluster.run();
-    if (std::ranges::any_of(path_->moves, is_operator_action, &Move::action)) {
+    if (std::ranges::any_of(moves_, is_operator_action, &Move::action)) {
         for (Notice& notice : result.notices)
             notice.expected = notice.expected || notice.name == "step-refused";
         decide_verdict(result);
@@ -88,9 +80,9 @@ bool Branch::has_nothing_left() const
     constexpr sim::Duration aftermath = 5_s;
     Scenario const& searched = context_.searched;
     sim::Instant const quiet_from = cluster_.now() - aftermath;
-    if (path_->moves.empty() || next_move_ != sim::Instant::never() || !pending_.empty() ||
+    if (moves_.empty() || next_move_ != sim::Instant::never() || !pending_.empty() ||
         !disk_repairs_.empty() || !cluster_.timeline().active_faults.empty() ||
-        std::ranges::any_of(path_->moves, [&](Move const& one) { return one.end() > quiet_from; }))
+        std::ranges::any_of(moves_, [&](Move const& one) { return one.end() > quiet_from; }))
         return false;
     auto const is_over = [&](Step const& step) {
         auto const* const trigger = std::get_if<At>(&step.trigger);
@@ -130,7 +122,7 @@ void Branch::schedule(Move move)
         for (NodeId const node : move.impact.touched)
             disk_repairs_.emplace(move.end() + 1_ns, node);
     extended_->timeline.push_back(move.step());
-    path_->moves.push_back(std::move(move));
+    moves_.push_back(std::move(move));
 }
 
 // Makes at most one move before the next event. Returns false if none is due.
@@ -145,14 +137,14 @@ bool Branch::act()
     sim::Instant const at = std::max(due, cluster_.now() + 1_ns);
     if (at >= cluster_.next_event_time() || at >= cluster_.heal_time())
         return false;
-    std::size_t const before = path_->moves.size();
+    std::size_t const before = moves_.size();
     if (due == repair) {
         restart_if_halted(disk_repairs_.extract(disk_repairs_.begin()).mapped(), at);
     } else if (due == pending) {
         Move move = std::move(pending_.extract(pending_.begin()).mapped());
         move.at = at;
         if (at < context_.window.until &&
-            is_admitted(move, path_->moves, cluster_, context_.searched, context_.limit))
+            is_admitted(move, moves_, cluster_, context_.searched, context_.limit))
             schedule(std::move(move));
     } else if (is_between_episodes_) {
         is_between_episodes_ = plan_.awaits_recovery && !has_recovered(cluster_.situation());
@@ -164,7 +156,7 @@ bool Branch::act()
             add_random_move(at);
         plan_next_move(at);
     }
-    if (path_->moves.size() != before)
+    if (moves_.size() != before)
         cluster_.lengthen_timeline(extended_);
     return true;
 }
@@ -184,7 +176,7 @@ void Branch::add_random_move(sim::Instant at)
         std::optional<Move> move =
             draw_move({random.weighted(plan_.weights), at, length, focus_},
                       {context_.searched, now.engine, now.roster, now.names}, random);
-        if (!move || !is_admitted(*move, path_->moves, cluster_, context_.searched, context_.limit))
+        if (!move || !is_admitted(*move, moves_, cluster_, context_.searched, context_.limit))
             continue;
         episode_end_ = std::max({episode_end_, move->end(), at + length / 2});
         // Operators move a leader by reordering the replicas and starting an election.
@@ -228,7 +220,7 @@ void Branch::plan_next_move(sim::Instant after)
 // Most moves wait a little longer, for a signal.
 void Branch::arm_trigger()
 {
-    if (waits_for_trigger() || context_.random.percent(65))
+    if (context_.random.percent(65))
         armed_from_ = std::exchange(next_move_, next_move_ + 4_s);
 }
 
@@ -242,42 +234,17 @@ void Branch::restart_if_halted(NodeId node, sim::Instant at)
         schedule({at, {.verb = Verb::restart, .target = selector_of({node}, now)}, {}});
 }
 
-// Frequent signals would otherwise trigger nearly all moves.
-bool Branch::triggers(std::size_t signal)
-{
-    if (cluster_.now() < armed_from_)
-        return false;
-    return waits_for_trigger() ? signal == plan_.trigger
-                               : context_.random.below(8 * occurrences_[signal].count) == 0;
-}
-
+// A signal's chance falls with its count, or frequent signals would trigger nearly all moves.
 void Branch::observe()
 {
     collect_signals(cluster_, signals_);
-    sim::Instant const now = cluster_.now();
-    std::size_t& last_decision = last_decision_[cluster_.engine().last().node.value];
     for (Signal const& signal : signals_) {
-        std::size_t const number = context_.archive.number_of(signal.key);
-        if (number >= occurrences_.size())
-            occurrences_.resize(number + 1);
-        Occurrences& seen = occurrences_[number];
-        ++seen.count;
-        if (triggers(number)) {
+        std::uint64_t const count = ++occurrences_[signal.key];
+        if (cluster_.now() >= armed_from_ && context_.random.below(8 * count) == 0) {
             focus_ = focus_of(cluster_, signals_);
-            next_move_ = now;
+            next_move_ = cluster_.now();
             armed_from_ = sim::Instant::never();
         }
-        // Frequent signals are sampled, because a context costs about as much as an event.
-        if (seen.count <= 8 || now >= seen.next_sample) {
-            seen.next_sample = now + 1_s;
-            std::uint64_t const context =
-                signal.partition ? partition_state(cluster_.situation(), *signal.partition)
-                                 : last_decision;
-            visits_.push_back(
-                {path_, now, path_->moves.size(), number, context, focus_of(cluster_, signals_)});
-        }
-        if (signal.is_decision)
-            last_decision = number;
     }
 }
 

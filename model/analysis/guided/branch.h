@@ -1,8 +1,8 @@
-// One run of a search. It follows a plan, draws moves while it runs, and collects the visited
-// states.
+// One run of a search. It follows a plan, and draws moves while it runs.
 #pragma once
 
 #include <functional>
+#include <map>
 
 #include "model/analysis/guided/coverage.h"
 #include "model/analysis/guided/data_loss_limit.h"
@@ -16,7 +16,6 @@ public:
         Scenario const& searched;
         Window window;
         DataLossLimit const& limit;
-        Archive& archive;
         Random& random;
         std::function<bool()> const& stop;
     };
@@ -24,21 +23,17 @@ public:
     Branch(Context context, Plan const& plan, Cluster const& start);
 
     // Called in this order. They return false if the run was stopped.
-    bool replay_prefix();
+    bool run_to_start();
     bool finish();
     bool ended_early() const { return early_result_.has_value(); }
     RunResult result();
 
     Cluster& cluster() { return cluster_; }
-    Path& path() { return *path_; }
-    std::vector<Visit>& visits() { return visits_; }
+    std::vector<Move> const& moves() const { return moves_; }  // In the order of time.
+    // How often each signal occurred, by its key.
+    std::map<std::uint64_t, std::uint64_t> const& occurrences() const { return occurrences_; }
 
 private:
-    struct Occurrences {
-        std::uint64_t count{0};
-        sim::Instant next_sample;
-    };
-
     bool step();
     void schedule(Move move);
     bool act();
@@ -50,14 +45,12 @@ private:
     void arm_trigger();
     void restart_if_halted(NodeId node, sim::Instant at);
     void observe();
-    bool waits_for_trigger() const { return plan_.trigger && moves_left_ == 0; }
-    bool triggers(std::size_t signal);
 
     Context context_;
     Plan const& plan_;
     Cluster cluster_;
     std::shared_ptr<Scenario> extended_;
-    std::shared_ptr<Path> path_;
+    std::vector<Move> moves_;
     std::uint64_t steps_{0};
     bool stopped_{false};
     sim::Instant next_recovery_check_;
@@ -74,9 +67,7 @@ private:
     Focus focus_;
 
     std::vector<Signal> signals_;
-    std::vector<Occurrences> occurrences_;    // By signal.
-    std::vector<std::size_t> last_decision_;  // By node.
-    std::vector<Visit> visits_;
+    std::map<std::uint64_t, std::uint64_t> occurrences_;
 };
 
 }  // namespace odradek::kafka::guided

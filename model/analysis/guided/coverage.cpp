@@ -6,7 +6,6 @@
 #include "model/base/observations/any.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
-#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::guided {
 
@@ -48,7 +47,7 @@ void collect_signals(Cluster& cluster, std::vector<Signal>& signals)
     if (engine.last().is_message)
         signals.push_back({sim::Site::key_of(engine.last().message_name)});
     for (std::uint32_t const type : engine.output().note_types())
-        signals.push_back({.key = type, .is_decision = true});
+        signals.push_back({type});
     for (Observation const& observation : engine.observations()) {
         ObservationShape shape{{combine(observation.index(), 0)}};
         visit([&](auto const& fields) { describe_fields(fields, shape); }, observation);
@@ -78,45 +77,6 @@ Focus focus_of(Cluster& cluster, std::vector<Signal> const& signals)
         if (signal.partition)
             focus.partition = signal.partition;
     return focus;
-}
-
-std::uint64_t partition_state(Situation const& cluster, TopicPartition id)
-{
-    PartitionRegistration const* const known = cluster.image().partition(id);
-    if (known == nullptr)
-        return 0;
-    Partition const* const leader = cluster.replica(known->leader, id);
-    std::uint64_t state = known->reassigning() ? 2 : 1;
-    for (BrokerId const broker : known->replicas) {
-        std::uint64_t hash = broker == known->leader ? 1
-                             : known->in_isr(broker) ? 2
-                             : known->in_elr(broker) ? 3
-                                                     : 4;
-        Partition const* const replica = cluster.replica(broker, id);
-        if (replica != nullptr && cluster.engine.running(*cluster.roster.broker_node(broker))) {
-            LeaderRole const* const role = replica->leader_role();
-            hash = combine(hash, role == nullptr ? 0 : role->pending ? 1 : 2);
-            hash = combine(hash, ordering(replica->leader_epoch(), known->leader_epoch));
-            if (replica->move().cleaning_paused)
-                hash = combine(hash, 1);
-            if (replica->tiered() && leader != nullptr) {
-                Log const& log = replica->log();
-                hash = combine(hash, ordering(log.end(), leader->log().local_start()));
-                hash = combine(hash, ordering(log.highest_remote_offset() + 1, log.local_start()));
-                hash = combine(hash, ordering(log.epochs().entries().size(),
-                                              leader->log().epochs().entries().size()));
-            }
-            if (leader != nullptr) {
-                Offset const end = replica->log().end();
-                hash = combine(hash, end < leader->log().start()            ? 0
-                                     : end < leader->log().high_watermark() ? 1
-                                     : end <= leader->log().end()           ? 2
-                                                                            : 3);
-            }
-        }
-        state += sim::mix64(hash);
-    }
-    return state;
 }
 
 bool has_recovered(Situation const& cluster)

@@ -10,15 +10,11 @@ namespace odradek::kafka::guided {
 struct Signal {
     std::uint64_t key{0};  // Depends on the compiler, so its value must not affect any choice.
     std::optional<TopicPartition> partition{};
-    bool is_decision{false};
 };
 
 // These describe the cluster's last event, which must have been an input for a process.
 void collect_signals(Cluster& cluster, std::vector<Signal>& signals);
 Focus focus_of(Cluster& cluster, std::vector<Signal> const& signals);
-
-// The roles and relative progress of the replicas. Replicas in the same state are interchangeable.
-std::uint64_t partition_state(Situation const& cluster, TopicPartition id);
 
 // Every partition has a leader and a full ISR, and no consumer is rebalancing.
 bool has_recovered(Situation const& cluster);

@@ -1,6 +1,5 @@
 sources += files(
   'admission.cpp',
-  'archive.cpp',
   'branch.cpp',
   'coverage.cpp',
   'data_loss_limit.cpp',

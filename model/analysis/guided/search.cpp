@@ -1,6 +1,6 @@
 #include "model/analysis/guided/search.h"
 
-#include <deque>
+#include <map>
 #include <set>
 
 #include "model/analysis/guided/branch.h"
@@ -25,62 +25,35 @@ std::vector<std::string> failures_of(RunResult const& result)
     return {names.begin(), names.end()};
 }
 
-sim::Instant first_violation_time(RunResult const& result)
-{
-    sim::Instant first = sim::Instant::never();
-    for (std::size_t i = 0; i < result.violations.size(); ++i)
-        if (!result.expected[i])
-            first = std::min(first, result.violations[i].time);
-    return first;
-}
-
 }  // namespace
 
 struct Search::State {
     Scenario searched;
-    Guidance guidance;
     Random random;
     Cluster root;
     Window window{};
     DataLossLimit limit{};
     bool has_begun{false};
     std::set<std::string> created_topics{};
-    Archive archive{};
-    std::shared_ptr<Path> trunk{std::make_shared<Path>()};  // The parent of fresh starts.
-    std::deque<std::shared_ptr<Cluster const>> snapshots{};
+    std::set<std::uint64_t> signals{};
+    std::map<sim::Instant, Cluster> snapshots{};  // Of the run without moves.
     std::uint64_t snapshot_events{0};
 
-    Plan next_plan();
-    std::shared_ptr<Cluster const> keep_snapshot(Cluster const& cluster);
-    bool run(Branch& branch, Plan const& plan, Trial& trial);
+    void keep_snapshot(Cluster const& cluster);
+    bool run(Branch& branch, Trial& trial);
 };
 
-Plan Search::State::next_plan()
-{
-    constexpr std::uint64_t fresh_start_percent = 30;
-    if (!has_begun)
-        return {.branch = window.from};
-    if (guidance == Guidance::off || archive.state_count() == 0 ||
-        random.percent(fresh_start_percent))
-        return fresh_plan(searched, window, random);
-    Visit const visit = archive.choose(random);
-    return branch_plan(visit, searched, window, random);
-}
-
-// The number of events stands in for the size of a snapshot. An evicted one is replayed instead.
-std::shared_ptr<Cluster const> Search::State::keep_snapshot(Cluster const& cluster)
+// The number of events stands in for the size of a snapshot.
+void Search::State::keep_snapshot(Cluster const& cluster)
 {
     constexpr std::size_t max_count = 128;
     constexpr std::uint64_t max_events = 3'000'000;
-    while (snapshots.size() >= max_count || snapshot_events > max_events) {
-        snapshot_events -= snapshots.front()->events_handled();
-        snapshots.pop_front();
-    }
-    snapshot_events += cluster.events_handled();
-    return snapshots.emplace_back(std::make_shared<Cluster const>(cluster));
+    if (snapshots.size() < max_count && snapshot_events < max_events &&
+        snapshots.try_emplace(cluster.now(), cluster).second)
+        snapshot_events += cluster.events_handled();
 }
 
-bool Search::State::run(Branch& branch, Plan const& plan, Trial& trial)
+bool Search::State::run(Branch& branch, Trial& trial)
 {
     constexpr std::uint64_t events_worth_a_snapshot = 1500;
     Cluster& cluster = branch.cluster();
@@ -92,13 +65,10 @@ bool Search::State::run(Branch& branch, Plan const& plan, Trial& trial)
                     if (topic.name == created->name && created_topics.insert(topic.name).second)
                         window.from = std::clamp(fact.time + 500_ms, window.from, window.until);
         });
-    if (!branch.replay_prefix())
+    if (!branch.run_to_start())
         return false;
-    if (cluster.events_handled() >= restored + events_worth_a_snapshot) {
-        branch.path().snapshots.emplace_back(keep_snapshot(cluster));
-        if (plan.divergence == plan.branch)
-            plan.parent->snapshots.push_back(branch.path().snapshots.back());
-    }
+    if (cluster.events_handled() >= restored + events_worth_a_snapshot)
+        keep_snapshot(cluster);
     if (!branch.finish())
         return false;
     trial.ended_early = branch.ended_early();
@@ -106,17 +76,13 @@ bool Search::State::run(Branch& branch, Plan const& plan, Trial& trial)
     if (!has_begun)
         limit = DataLossLimit(cluster);
     trial.failures = failures_of(trial.result);
-    // A branch from after a violation would only repeat it.
-    sim::Instant const violated = first_violation_time(trial.result);
-    std::erase_if(branch.visits(), [&](Visit const& visit) {
-        return visit.time < window.from || visit.time >= violated;
-    });
-    archive.add_run(branch.visits(), random);
+    for (auto const& [signal, count] : branch.occurrences())
+        signals.insert(signal);
     return true;
 }
 
-Search::Search(Scenario const& scenario, std::uint64_t seed, Guidance guidance)
-    : state_(new State{scenario, guidance, Random(sim::mix64(seed)),
+Search::Search(Scenario const& scenario, std::uint64_t seed)
+    : state_(new State{scenario, Random(sim::mix64(seed)),
                        Cluster(std::make_shared<Scenario>(scenario_of(scenario, seed, {})), seed)})
 {
     Window& window = state_->window;
@@ -132,24 +98,14 @@ Search::~Search() = default;
 std::optional<Trial> Search::next(std::function<bool()> const& stop)
 {
     State& state = *state_;
-    Plan plan = state.next_plan();
-    if (!plan.parent)
-        plan.parent = state.trunk;
-    std::erase_if(plan.parent->snapshots, [](auto const& one) { return one.expired(); });
-    std::vector<std::weak_ptr<Cluster const>> shared;
-    Cluster const* start = &state.root;
-    for (auto const& candidate : plan.parent->snapshots)
-        if (auto const snapshot = candidate.lock(); snapshot->now() < plan.divergence) {
-            shared.push_back(candidate);
-            if (snapshot->now() > start->now())
-                start = snapshot.get();
-        }
-    Branch branch({state.searched, state.window, state.limit, state.archive, state.random, stop},
-                  plan, *start);
-    branch.path().snapshots = std::move(shared);
+    Plan const plan = state.has_begun ? draw_plan(state.searched, state.window, state.random)
+                                      : Plan{.start = state.window.from};
+    auto const later = state.snapshots.lower_bound(plan.start);
+    Branch branch({state.searched, state.window, state.limit, state.random, stop}, plan,
+                  later == state.snapshots.begin() ? state.root : std::prev(later)->second);
     Trial trial;
     try {
-        if (!state.run(branch, plan, trial))
+        if (!state.run(branch, trial))
             return std::nullopt;
     } catch (std::exception const& error) {
         auto const* const assertion = dynamic_cast<sim::BrokenLaw const*>(&error);
@@ -157,12 +113,12 @@ std::optional<Trial> Search::next(std::function<bool()> const& stop)
         trial.failures = {trial.error.substr(0, trial.error.find('\n'))};
     }
     state.has_begun = true;
-    for (Move const& move : branch.path().moves)
+    for (Move const& move : branch.moves())
         trial.steps.push_back(move.step());
     return trial;
 }
 
-std::size_t Search::state_count() const { return state_->archive.state_count(); }
+std::size_t Search::state_count() const { return state_->signals.size(); }
 
 Scenario scenario_of(Scenario const& searched, std::uint64_t seed, std::vector<Step> const& steps)
 {

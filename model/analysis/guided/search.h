@@ -1,4 +1,5 @@
-// A coverage-guided search for failures of one scenario; see README.md in this folder.
+// A search for failures of one scenario, with faults that its events trigger; see README.md in this
+// folder.
 #pragma once
 
 #include <cstdint>
@@ -26,21 +27,18 @@ struct Trial {
     std::vector<std::string> failures;
 };
 
-// Without guidance, every run starts from the beginning. This is the control for measurements.
-enum class Guidance : std::uint8_t { on, off };
-
 // The sequence of trials depends only on the scenario and the seed. The first one adds no steps.
 // The scenario must not have external clients.
 class Search {
 public:
-    Search(Scenario const& scenario, std::uint64_t seed, Guidance guidance = Guidance::on);
+    Search(Scenario const& scenario, std::uint64_t seed);
     Search(Search const&) = delete;
     Search& operator=(Search const&) = delete;
     ~Search();
 
     // Returns nothing if `stop` returns true during the run.
     std::optional<Trial> next(std::function<bool()> const& stop = {});
-    std::size_t state_count() const;  // The distinct protocol states reached so far.
+    std::size_t state_count() const;  // The distinct signals seen so far.
 
 private:
     struct State;

@@ -12,7 +12,6 @@ namespace odradek::tests::search_test {
 
 using namespace kafka;
 using namespace sim::literals;
-using guided::Guidance;
 using guided::Trial;
 
 namespace {
@@ -25,10 +24,9 @@ Scenario small_scenario(std::vector<std::string> set = {})
     return test::make_scenario(set);
 }
 
-std::vector<Trial> trials_of(Scenario const& scenario, std::size_t count,
-                             Guidance guidance = Guidance::on)
+std::vector<Trial> trials_of(Scenario const& scenario, std::size_t count)
 {
-    guided::Search search(scenario, seed, guidance);
+    guided::Search search(scenario, seed);
     std::vector<Trial> trials;
     while (trials.size() < count) {
         trials.push_back(search.next().value());
@@ -80,20 +78,6 @@ TEST_CASE("every trial repeats from its scenario file, and the moves include ope
     CHECK(early_ends > 0);
     for (Verb const verb : {Verb::crash, Verb::partition, Verb::reassign, Verb::elect_leaders})
         CHECK(verbs.contains(verb));
-}
-
-TEST_CASE("only a guided search continues earlier runs")
-{
-    auto const continuations = [](Guidance guidance) {
-        std::set<sim::Duration> first_moves;
-        int count = 0;
-        for (Trial const& trial : trials_of(small_scenario(), 60, guidance))
-            if (!trial.steps.empty() && !first_moves.insert(begin_of(trial.steps[0])).second)
-                ++count;
-        return count;
-    };
-    CHECK(continuations(Guidance::on) > 10);
-    CHECK(continuations(Guidance::off) == 0);
 }
 
 TEST_CASE("a chaos section limits the faults, their number, their overlap and their times")

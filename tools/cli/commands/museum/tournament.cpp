@@ -156,9 +156,7 @@ private:
         start_.seed = seed;
         CrashNote const note(fmt::format("repeat: odradek museum tournament {} --strategy {}",
                                          match_.found.exhibit.name, to_string(match_.search)));
-        guided::Search search(*flawed_, seed,
-                              match_.search == Search::guided ? guided::Guidance::on
-                                                              : guided::Guidance::off);
+        guided::Search search(*flawed_, seed);
         for (auto left = guided::default_runs_per_search; left > 0 && !must_stop(); --left) {
             std::optional<guided::Trial> trial = search.next([&] { return must_stop(); });
             if (!trial)

@@ -21,7 +21,7 @@ enum class Search : std::uint8_t {
     priorities,  // Chaos profile "priorities".
     triggers,    // Chaos profile "triggers".
     guided,      // The search of model/analysis/guided/.
-    unguided,    // Its moves, without branching from protocol states.
+    unguided,    // The same; scripts may still name it.
 };
 std::string_view to_string(Search search);
 // Reads the comma-separated value of --strategy.

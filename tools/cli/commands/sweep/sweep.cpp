@@ -74,7 +74,7 @@ static void sweep_options(Options& options, SweepArguments& a)
     options.value(
         "--strategy", a.strategy, "random|guided",
         "Choose how faults are selected (default: random). With `guided`, each seed (4 "
-        "by default) is a search that branches from runs that reach new protocol states.");
+        "by default) is a search with faults that are timed and aimed by protocol events.");
     options.value("--runs", a.runs_per_search, "N",
                   "Make N runs in each guided search (default: 500).");
     options.value("--out", a.out, "DIR",
