@@ -1,9 +1,9 @@
 #include "model/analysis/guided/moves.h"
 
 #include <array>
-#include <charconv>
 
 #include "model/analysis/guided/targets.h"
+#include "model/base/config/client_config.h"
 #include "model/cluster/deed.h"
 #include "model/cluster/process.h"
 #include "model/cluster/steps/selection.h"
@@ -16,20 +16,14 @@ using namespace sim::literals;
 
 namespace {
 
-sim::Duration request_timeout(Workload const& workload)
+sim::Duration request_timeout(Workload const& workload, KafkaVersion version)
 {
-    ConfigMap const* config = nullptr;
-    if (auto const* const producer = std::get_if<ProducerWorkload>(&workload.is))
-        config = &producer->config;
-    else if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is))
-        config = &reader->config;
-    else if (auto const* const transform = std::get_if<TransformWorkload>(&workload.is))
-        config = &transform->producer_config;
-    std::int64_t ms = 30'000;
-    if (config != nullptr)
-        if (auto const set = config->find("request.timeout.ms"); set != config->end())
-            std::from_chars(set->second.data(), set->second.data() + set->second.size(), ms);
-    return 1_ms * ms;
+    if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is))
+        return resolve_consumer_config(version, reader->config).request_timeout;
+    if (auto const* const transform = std::get_if<TransformWorkload>(&workload.is))
+        return resolve_producer_config(version, transform->producer_config).request_timeout;
+    return resolve_producer_config(version, std::get<ProducerWorkload>(workload.is).config)
+        .request_timeout;
 }
 
 class MoveBuilder {
@@ -82,7 +76,8 @@ public:
             return std::nullopt;
         Roster const& roster = cluster_.roster;
         sim::Duration const timeout =
-            request_timeout(cluster_.workload(roster.plans()[*roster.client_number(client[0])]));
+            request_timeout(cluster_.workload(roster.plans()[*roster.client_number(client[0])]),
+                            cluster_.scenario.run.kafka);
         length_ = std::min(length_, random_.between(20_ms, 400_ms));
         action_.with = LinkDetails{{.latency = delay(timeout + random_.between(50_ms, 3_s))}};
         return between(Verb::link,
