@@ -1,5 +1,6 @@
 """The operations of the guide: scaling, probes, networks, racks and deciding settings."""
 
+import re
 import sys
 import unittest
 from collections import Counter
@@ -168,8 +169,11 @@ class DecidingSettings(unittest.TestCase):
                           {"/topics/uploads/config": {"max.message.bytes": 5_000_000}})
 
     def test_the_estimated_disk_size_is_enough(self):
-        self.assert_named("disk-sizing", "disk-too-small", "about 169 MB",
-                          {"/storage/default/capacity": "190MB", "/run/duration": "8m"})
+        size = re.search(r"about (\d+) MB", notices(run("disk-sizing"))["disk-too-small"])[1]
+        for share, is_full in ((1, False), (0.8, True)):
+            result = run("disk-sizing", {"/storage/default/capacity": f"{int(int(size) * share)}MB",
+                                         "/run/duration": "8m", "/expect": {}}, int(is_full))
+            self.assertEqual("disk-too-small" in notices(result), is_full)
 
     def test_a_slow_consumer(self):
         self.assert_named("slow-consumer", "consumer-too-slow", "add partitions",

@@ -20,6 +20,9 @@ void TopicLimitFigures::observe(sim::Instant now, Observation const& observation
             topic.times.insert(now);
     } else if (auto const* const compaction = get_if<LogCompacted>(&observation)) {
         compacted.insert(compaction->partition.topic);
+    } else if (holds_alternative<LogDirectoryFailed>(observation)) {
+        for (auto& [id, partition] : writes)
+            partition.is_interrupted = true;
     } else if (auto const* const rejection = get_if<ProduceError>(&observation)) {
         rejections.emplace(rejection->error, rejection->partition.topic);
     } else if (auto const* const failure = get_if<RecordsFailed>(&observation)) {
@@ -32,6 +35,8 @@ void TopicLimitFigures::observe_append(sim::Instant now, RecordsAppended const& 
     if (!append.as_leader)
         return;
     Writes& partition = writes.try_emplace(append.partition, Writes{0, now, now}).first->second;
+    if (partition.is_interrupted)
+        return;
     partition.bytes += append.batch->size_bytes;
     partition.last = now;
 }

@@ -21,6 +21,7 @@ struct TopicLimitFigures {
         std::int64_t bytes{0};
         sim::Instant first;
         sim::Instant last;
+        bool is_interrupted{false};  // An outage after a disk failure would lower the mean rate.
     };
 
     void observe(sim::Instant now, Observation const& observation);
