@@ -120,6 +120,16 @@ class WrongClientTest(SecurityCase):
             self.assertEqual(produce(working), 0)
             self.assert_login_failed(server, "never sent a request")
 
+    def test_a_rejection_while_another_client_closes_is_inconclusive(self):
+        for order in (1, -1):
+            with self.subTest(order), Server(scenario(), "--tls") as server:
+                staying, *ending = [self.connect(server, trusting(server)) for _ in range(3)]
+                self.assertEqual([produce(staying), produce(ending[0])], [0, 0])
+                for connection in ending[::order]:
+                    connection.close()
+                self.assertEqual(produce(staying), 0)
+                self.assertIn("tls-unconfirmed", json.dumps(self.finish(server, 2)["notices"]))
+
     def test_a_client_that_shuts_down_may_abandon_a_handshake(self):
         for order in (1, -1):
             with self.subTest(order), Server(scenario(), "--tls") as server:

@@ -349,6 +349,7 @@ std::vector<Word> const& known_notices()
         {"workload-not-started", "no client of a workload started, or a producer sent no record"},
         {"not-recovered", "the cluster or its clients had not recovered at the end of the run"},
         {"nothing-checked", "a bound, a final state or a named invariant had nothing to check"},
+        {"tls-unconfirmed", "a real client either shut down or rejected the TLS certificate"},
     };
     return words;
 }

@@ -30,12 +30,46 @@ void AuthenticationChecker::on_login(std::uint32_t client, std::string const& cl
     });
 }
 
-void AuthenticationChecker::on_close(std::uint32_t client, sim::Instant time)
+static bool is_within_shutdown_time(sim::Instant time, std::optional<sim::Instant> close)
 {
-    last_closes_[client] = time;
-    std::erase_if(undecided_, [&](Failure const& failure) {
-        return failure.client == client && time - failure.time <= max_shutdown_time;
-    });
+    return close && time - *close <= max_shutdown_time;
+}
+
+void AuthenticationChecker::on_close_by_client(std::uint32_t client, sim::Instant time)
+{
+    decide_until(time);
+    Client& state = clients_[client];
+    state.last_close = time;
+    if (--state.working_connections != 0)
+        return;
+    state.last_shutdown = time;
+    std::erase_if(undecided_, [&](Failure const& failure) { return failure.client == client; });
+}
+
+// A close cannot be too late, because it first decides all older failures.
+bool AuthenticationChecker::is_near_close(Failure const& failure) const
+{
+    auto const client = clients_.find(failure.client);
+    return client != clients_.end() &&
+           is_within_shutdown_time(failure.time, client->second.last_close);
+}
+
+void AuthenticationChecker::decide_until(sim::Instant time)
+{
+    for (; !undecided_.empty() && !is_within_shutdown_time(time, undecided_.front().time);
+         undecided_.pop_front())
+        if (!is_near_close(undecided_.front()))
+            add(failures_, std::move(undecided_.front()));
+        else if (ambiguous_.empty())
+            ambiguous_ = undecided_.front().message;
+}
+
+std::string AuthenticationChecker::ambiguous_failure() const
+{
+    for (Failure const& failure : undecided_)
+        if (ambiguous_.empty() && is_near_close(failure))
+            return failure.message;
+    return ambiguous_;
 }
 
 bool AuthenticationChecker::add(Failures& failures, Failure failure)
@@ -54,11 +88,10 @@ bool AuthenticationChecker::on_failure(Failure failure)
 {
     if (failure.excuse != Excuse::shutdown)
         return add(failures_, std::move(failure));
-    for (; !undecided_.empty() && failure.time - undecided_.front().time > max_shutdown_time;
-         undecided_.pop_front())
-        add(failures_, std::move(undecided_.front()));
-    if (auto const closed = last_closes_.find(failure.client);
-        closed == last_closes_.end() || failure.time - closed->second > max_shutdown_time)
+    decide_until(failure.time);
+    if (auto const client = clients_.find(failure.client);
+        client == clients_.end() ||
+        !is_within_shutdown_time(failure.time, client->second.last_shutdown))
         undecided_.push_back(std::move(failure));
     return true;
 }
@@ -69,12 +102,13 @@ void AuthenticationChecker::finish(check::Verdicts& verdicts) const
     constexpr LawId invariant = law("authentication-failed");
     Failures all = failures_;
     for (Failure const& failure : undecided_)
-        add(all, failure);
+        if (!is_near_close(failure))
+            add(all, failure);
     std::vector<Repeated> failures;
     for (auto const& [key, one] : all)
-        if (one.first.excuse != Excuse::any_request || !active_clients_.contains(one.first.client))
+        if (one.first.excuse != Excuse::any_request || !clients_.contains(one.first.client))
             failures.push_back(one);
-    verdicts.exercised(invariant, active_clients_.size() + failures.size());
+    verdicts.exercised(invariant, clients_.size() + failures.size());
     if (failures.empty())
         return;
     std::ranges::stable_sort(failures, {}, [](Repeated const& one) {

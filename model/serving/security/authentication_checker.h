@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
-#include <set>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -30,9 +30,10 @@ public:
         std::uint64_t event{0};
     };
 
-    void on_request(std::uint32_t client) { active_clients_.insert(client); }
-    // The client has closed a connection on which it had sent a request.
-    void on_close(std::uint32_t client, sim::Instant time);
+    // A connection works from its first request on.
+    void on_first_request(std::uint32_t client) { ++clients_[client].working_connections; }
+    void on_close_by_client(std::uint32_t client, sim::Instant time);
+    void on_close_by_server(std::uint32_t client) { --clients_[client].working_connections; }
     void on_login(std::uint32_t client, std::string const& client_id, std::string const& user);
     // Returns false if the message is known to be a repetition.
     bool on_failure(Failure failure);
@@ -41,6 +42,9 @@ public:
         return !failures_.empty() && failures_.begin()->first.first == Excuse::none;
     }
     void finish(check::Verdicts& verdicts) const;
+    // The message of a handshake that was abandoned while its client closed only some of its
+    // connections, which does not tell a shutdown from a rejected certificate. Empty: none.
+    std::string ambiguous_failure() const;
 
 private:
     struct Repeated {
@@ -49,12 +53,20 @@ private:
     };
     using Failures = std::map<std::pair<Excuse, std::string>, Repeated>;
 
+    struct Client {
+        std::uint32_t working_connections{0};
+        std::optional<sim::Instant> last_close;
+        std::optional<sim::Instant> last_shutdown;  // A close that left no working connection.
+    };
+
+    bool is_near_close(Failure const& failure) const;
+    void decide_until(sim::Instant time);
     static bool add(Failures& failures, Failure failure);
 
     Failures failures_;
     std::deque<Failure> undecided_;  // Recent ones that a shutdown can still excuse.
-    std::map<std::uint32_t, sim::Instant> last_closes_;  // By client.
-    std::set<std::uint32_t> active_clients_;
+    std::string ambiguous_;
+    std::map<std::uint32_t, Client> clients_;  // Those that have sent a request.
 };
 
 }  // namespace odradek::kafka::wire

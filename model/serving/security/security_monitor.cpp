@@ -162,10 +162,16 @@ void SecurityMonitor::on_transport_input(Context const& context, ConnectionSecur
         findings_.notice("tls-abandoned", connection.client_name, std::move(message));
 }
 
-void SecurityMonitor::on_client_close(Context const& context, ConnectionSecurity const& connection)
+void SecurityMonitor::on_client_close(Context const& context, ConnectionSecurity& connection)
 {
-    if (connection.has_request)
-        logins_.on_close(context.origin.client, context.now);
+    if (std::exchange(connection.is_working, false))
+        logins_.on_close_by_client(context.origin.client, context.now);
+}
+
+void SecurityMonitor::on_close(Context const& context, ConnectionSecurity& connection)
+{
+    if (std::exchange(connection.is_working, false))
+        logins_.on_close_by_server(context.origin.client);
 }
 
 void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connection,
@@ -202,8 +208,8 @@ void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connecti
                          connection.client_name + " did not renew its SASL session in time, so a "
                                                   "broker closed its connection");
     }
-    if (!std::exchange(connection.has_request, true))
-        logins_.on_request(context.origin.client);
+    if (!std::exchange(connection.is_working, true))
+        logins_.on_first_request(context.origin.client);
     request.admission = std::move(result.admission);
     request.authorizer = {state_, connection.user, connection.host};
 }
@@ -236,7 +242,14 @@ void SecurityMonitor::check_end(check::Verdicts& verdicts) const
 void SecurityMonitor::describe(ExternalResult& external, std::vector<Notice>& notices) const
 {
     notices.insert(notices.end(), ineffective_steps_.begin(), ineffective_steps_.end());
-    if (!ineffective_steps_.empty())
+    std::string const ambiguous = logins_.ambiguous_failure();
+    if (!ambiguous.empty())
+        notices.push_back({"tls-unconfirmed", "",
+                           "a connection ended while others were closing, so either a client shut "
+                           "down or it rejected the certificate: " +
+                               ambiguous,
+                           true});
+    if (!ineffective_steps_.empty() || !ambiguous.empty())
         weigh(notices, *expect_);
     accesses_.add_notices(notices);
     findings_.add_to(notices);

@@ -25,7 +25,7 @@ struct ConnectionSecurity {
     std::string user;
     std::string host{"127.0.0.1"};
     SaslSession sasl{};
-    bool has_request{false};
+    bool is_working{false};  // From its first request until it is closed.
 };
 
 class SecurityMonitor {
@@ -39,7 +39,8 @@ public:
     void apply(SecuritySteps::Change const& change);
     void on_transport_input(Context const& context, ConnectionSecurity& connection,
                             ExternalInput const& input);
-    void on_client_close(Context const& context, ConnectionSecurity const& connection);
+    void on_client_close(Context const& context, ConnectionSecurity& connection);
+    void on_close(Context const& context, ConnectionSecurity& connection);  // By either side.
     // Decodes the frame, and sets the request's admission and authorizer.
     void admit(Context const& context, ConnectionSecurity& connection, RequestPayload& request,
                std::string_view bytes, KafkaVersion release);
