@@ -252,6 +252,16 @@ void delete_migration_znode(Scenario& scenario)
             migrate->leaves_migration = false;
 }
 
+void remove_disk_capacities(Scenario& scenario)
+{
+    scenario.storage.by_default.capacity_bytes.reset();
+    for (auto* const disks : {&scenario.storage.brokers, &scenario.storage.controllers})
+        for (auto& disk : *disks)
+            disk.second.capacity_bytes.reset();
+    for (auto& directory : scenario.storage.directories)
+        directory.is.capacity_bytes.reset();
+}
+
 std::vector<Suspect> usage_suspects()
 {
     using Kind = Cause::Kind;
@@ -276,6 +286,13 @@ std::vector<Suspect> usage_suspects()
          std::string{broken_by_wrong_marker},
          verify_partitions,
          "transaction.partition.verification.enable=true"},
+        {{Kind::setting, "disk-too-small",
+          "A full disk takes its log directory offline, and a restart frees no space. Enlarge the "
+          "disk, or lower the retention limits."},
+         fmt::format("{} {} all-partitions-online controller-present isr-full",
+                     broken_by_stale_metadata, broken_by_dead_member),
+         remove_disk_capacities,
+         "disks without a capacity limit"},
         {{Kind::known_bug, "migration-znode-left",
           "If a rollback leaves /migration in ZooKeeper, the next migration copies no metadata.",
           "KAFKA-17146"},

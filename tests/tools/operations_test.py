@@ -174,6 +174,7 @@ class DecidingSettings(unittest.TestCase):
             result = run("disk-sizing", {"/storage/default/capacity": f"{int(int(size) * share)}MB",
                                          "/run/duration": "8m", "/expect": {}}, int(is_full))
             self.assertEqual("disk-too-small" in notices(result), is_full)
+            self.assertEqual(causes(result), {"disk-too-small"} if is_full else set())
 
     def test_a_slow_consumer(self):
         self.assert_named("slow-consumer", "consumer-too-slow", "add partitions",

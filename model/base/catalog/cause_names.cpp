@@ -21,6 +21,7 @@ constexpr std::string_view causes_without_switch[] = {
     "deleted-topic-leaks-segments",
     "deletion-hides-divergence",
     "deletion-retry-waits-for-retention",
+    "disk-too-small",
     "expired-batch-bumps-epoch",
     "fenced-replica-misses-deletion",
     "former-leader-expires-segments",
