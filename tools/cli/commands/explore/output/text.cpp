@@ -245,6 +245,13 @@ std::vector<std::string> covered(Exploration const& all)
                     to_string(space.duration), fmt::join(kinds, ", ")),
         "faults that begin together, or just after an acknowledgement, ISR change or election",
         "write outages longer than " + to_string(all.context.outage.longest)};
+    std::int32_t searched_brokers = 0;
+    for (PartitionClass const& group : all.classes)
+        searched_brokers =
+            std::max(searched_brokers, group.reduced.scenario.cluster.brokers.initial_count());
+    if (std::int32_t const brokers = all.baseline.scenario.cluster.brokers.initial_count();
+        searched_brokers != 0 && searched_brokers < brokers)
+        items.front() += fmt::format(", on {} of the {} brokers", searched_brokers, brokers);
     if (space.duration > brief_fault && std::ranges::any_of(space.kinds, destroys_data))
         items.push_back(
             fmt::format("brokers that restart {} after losing data", to_string(brief_fault)));
