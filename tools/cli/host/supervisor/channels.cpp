@@ -50,6 +50,18 @@ sim::Descriptor Channels::open_output(Program& program, Event::Kind stream)
     return sim::Descriptor(ends[1]);
 }
 
+std::pair<ConnectionId, sim::Descriptor> Channels::open_input(Program& program)
+{
+    std::array<int, 2> ends{};
+    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
+        throw host_error("socketpair");
+    ::fcntl(ends[0], F_SETFL, O_NONBLOCK);
+    struct stat status = {};
+    ::fstat(ends[1], &status);
+    return {add({program, sim::Descriptor(ends[0]), status.st_ino, Event::Kind::received}),
+            sim::Descriptor(ends[1])};
+}
+
 // Any local process can connect to an abstract name, so check the peer.
 sim::Descriptor Channels::take_connection(Process& process)
 {

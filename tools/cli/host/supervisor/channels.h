@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/storage/posix_directory.h"
@@ -18,6 +19,8 @@ public:
 
     // Returns the end to which the program writes.
     sim::Descriptor open_output(Program& program, Event::Kind stream);
+    // Returns the connection, and the end from which the program reads.
+    std::pair<ConnectionId, sim::Descriptor> open_input(Program& program);
     std::string const& listener_name() const { return listener_name_; }
     // The process has just connected a socket to the listener.
     void accept(Process& process, ino_t socket, std::uint16_t port,

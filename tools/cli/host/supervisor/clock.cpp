@@ -125,7 +125,7 @@ void write_vdso(char* memory)
 // A System V segment needs no file or descriptor in the program. Linux lets processes attach it
 // after its removal, and frees it with the last of them.
 VirtualClock::VirtualClock(std::chrono::nanoseconds start_date)
-    : segment_(::shmget(IPC_PRIVATE, scratch_offset + scratch_bytes, 0700))
+    : start_date_(start_date), segment_(::shmget(IPC_PRIVATE, scratch_offset + scratch_bytes, 0700))
 {
     if (segment_ < 0)
         throw host_error("shmget");
@@ -135,12 +135,16 @@ VirtualClock::VirtualClock(std::chrono::nanoseconds start_date)
         throw host_error("shmat");
     write_vdso(memory_);
     page_ = new (memory_ + vdso_bytes) Page{};
-    constexpr Time uptime = std::chrono::hours{24};  // Programs take a time near 0 for "never".
+    set_offsets({}, {});
+}
+
+void VirtualClock::set_offsets(Time monotonic, Time wall)
+{
     for (int const id : {CLOCK_MONOTONIC, CLOCK_MONOTONIC_RAW, CLOCK_MONOTONIC_COARSE,
                          CLOCK_BOOTTIME, CLOCK_BOOTTIME_ALARM})
-        page_->origins_ns[id] = uptime.count();
+        page_->origins_ns[id] = (initial_uptime + monotonic).count();
     for (int const id : {CLOCK_REALTIME, CLOCK_REALTIME_COARSE, CLOCK_REALTIME_ALARM, CLOCK_TAI})
-        page_->origins_ns[id] = start_date.count();
+        page_->origins_ns[id] = (start_date_ + wall).count();
 }
 
 VirtualClock::~VirtualClock() { ::shmdt(memory_); }

@@ -29,6 +29,9 @@ public:
     // The reading of a clock such as CLOCK_REALTIME at time 0.
     std::chrono::nanoseconds origin(int clock_id) const;
 
+    // How far the running program's clocks are ahead. origin() includes these offsets.
+    void set_offsets(Time monotonic, Time wall);
+
     // Each reading costs one tick, so that a loop that waits for a time ends.
     void begin_slice(Time tick, std::int64_t ticks);
     // The CPU clocks start at these readings, and run during the slice.
@@ -46,6 +49,7 @@ private:
         std::int64_t origins_ns[clock_count];
     };
 
+    std::chrono::nanoseconds start_date_;
     int segment_;
     char* memory_;
     Page* page_;

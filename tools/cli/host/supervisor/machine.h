@@ -9,6 +9,7 @@
 #include "tools/cli/host/supervisor/file_times.h"
 #include "tools/cli/host/supervisor/host/watchdog.h"
 #include "tools/cli/host/supervisor/program.h"
+#include "tools/cli/host/supervisor/unflushed_writes.h"
 
 namespace odradek::supervisor {
 
@@ -29,6 +30,7 @@ struct Machine {
     Settings const settings;
     VirtualClock clock;
     FileTimes file_times;
+    UnflushedWrites unflushed;
     Watchdog watchdog;
     std::vector<Event> events;
     std::map<ProgramId, Program> programs;

@@ -20,6 +20,7 @@ sources += files(
   'supervisor.cpp',
   'thread.cpp',
   'timer.cpp',
+  'unflushed_writes.cpp',
 )
 subdir('calls')
 subdir('host')

@@ -40,6 +40,7 @@ OpenFile Process::file(int descriptor)
     OpenFile found{.device = status.st_dev,
                    .inode = status.st_ino,
                    .is_regular = S_ISREG(status.st_mode),
+                   .is_directory = S_ISDIR(status.st_mode),
                    .is_anonymous = (status.st_mode & S_IFMT) == 0};
     if (S_ISSOCK(status.st_mode) || S_ISFIFO(status.st_mode) || found.is_anonymous) {
         found.kind = S_ISSOCK(status.st_mode) ? OpenFile::Kind::socket : OpenFile::Kind::pipe;

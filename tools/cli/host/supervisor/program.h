@@ -37,6 +37,7 @@ struct OpenFile {
     dev_t device{0};
     ino_t inode{0};
     bool is_regular{false};
+    bool is_directory{false};
     bool is_blocking{true};
     bool is_anonymous{false};
 };
@@ -137,6 +138,9 @@ struct Program {
     sim::Words random;
     std::list<Process> processes{};
     bool is_paused{false};
+    bool is_disk_stalled{false};
+    sim::Clock clock{};
+    Time last_uptime{};  // Its monotonic clock at the end of its last slice, from time 0.
     bool hides_root{false};
     std::map<pid_t, pid_t> real_ids{};  // By virtual ID. Includes processes that have ended.
     std::set<pid_t> zombies{};

@@ -78,14 +78,21 @@ bool Scheduler::run_slice()
     busy_ = std::max(busy_ - idle_weight * std::min(start - last_slice_end_, busy_), Time{});
     Thread& thread = *runnable_[random_.below(runnable_.size())];
     machine_.clock.set_cpu_times(thread.process.cpu_time, thread.cpu_time);
+    Program& program = thread.process.program;
+    // Within a slice, every clock has the true rate. A slow one must not go back afterwards.
+    Time const lead =
+        std::max(Time{program.clock.monotonic({start.count()}).ns}, program.last_uptime) - start;
+    machine_.clock.set_offsets(lead, Time{program.clock.error({start.count()}).ns});
     try {
         run(thread);
     } catch (Error& error) {
-        error.program = thread.process.program.id;
+        error.program = program.id;
         machine_.channels.exchange();  // Its last lines may show what it was doing.
         throw;
     }
     last_slice_end_ = machine_.clock.now();
+    program.last_uptime = last_slice_end_ + lead;
+    machine_.clock.set_offsets({}, {});
     thread.cpu_time += last_slice_end_ - start;
     thread.process.cpu_time += last_slice_end_ - start;
     busy_ = std::min(busy_ + (last_slice_end_ - start), max_busy_time);

@@ -1,8 +1,10 @@
 #include "tools/cli/host/supervisor/supervisor.h"
 
 #include <cstring>
+#include <tuple>
 #include <utility>
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/ensure.h"
@@ -12,6 +14,13 @@
 #include "tools/cli/host/supervisor/scheduler.h"
 
 namespace odradek::supervisor {
+
+static FileId file_id(std::string const& path)
+{
+    struct stat status = {};
+    ::stat(path.c_str(), &status);
+    return {status.st_dev, status.st_ino};
+}
 
 struct Supervisor::State {
     explicit State(Settings settings) : machine(std::move(settings)) {}
@@ -25,7 +34,7 @@ struct Supervisor::State {
 Supervisor::Supervisor(Settings settings) : state_(std::make_unique<State>(std::move(settings))) {}
 Supervisor::~Supervisor() = default;
 
-void Supervisor::start(ProgramId id, Launch const& launch)
+std::optional<ConnectionId> Supervisor::start(ProgramId id, Launch const& launch)
 try {
     Machine& machine = state_->machine;
     ENSURE(!machine.programs.contains(id), "a program ID is reused only after the program's end");
@@ -35,12 +44,17 @@ try {
     program.hides_root = launch.is_unprivileged && ::geteuid() == 0;
     auto const output = machine.channels.open_output(program, Event::Kind::standard_output);
     auto const errors = machine.channels.open_output(program, Event::Kind::standard_error);
-    Tracee const tracee =
-        spawn_traced(launch, traced_call_filter(), output.number(), errors.number());
+    std::optional<ConnectionId> input_id;
+    sim::Descriptor input;
+    if (launch.has_input)
+        std::tie(input_id, input) = machine.channels.open_input(program);
+    Tracee const tracee = spawn_traced(launch, traced_call_filter(),
+                                       {input.number(), output.number(), errors.number()});
     Thread& thread = machine.add_thread(program.processes.emplace_back(Process{program}), tracee);
     handle_call(machine, thread);
     if (auto const result = static_cast<int>(thread.next_registers->rax); result < 0)
         throw Error(Error::Kind::cannot_start, launch.executable + ": " + std::strerror(-result));
+    return input_id;
 } catch (Error& error) {
     error.program = id;
     throw;
@@ -69,6 +83,35 @@ void Supervisor::resume(ProgramId id)
 {
     if (Program* const program = state_->machine.find_program(id))
         program->is_paused = false;
+}
+
+void Supervisor::set_clock(ProgramId id, sim::Clock const& clock)
+{
+    if (Program* const program = state_->machine.find_program(id))
+        program->clock = clock;
+}
+
+void Supervisor::set_disk_stalled(ProgramId id, bool is_stalled)
+{
+    Program* const program = state_->machine.find_program(id);
+    if (program != nullptr && std::exchange(program->is_disk_stalled, is_stalled) && !is_stalled)
+        program->notify_all();
+}
+
+std::vector<std::uint64_t> Supervisor::take_unflushed_appends(std::string const& path)
+{
+    return state_->machine.unflushed.take(file_id(path), now());
+}
+
+void Supervisor::touch(std::string const& path)
+{
+    state_->machine.file_times.stamp(file_id(path), now());
+    state_->machine.unflushed.on_flush(file_id(path));
+}
+
+Time Supervisor::modification_date(std::string const& path) const
+{
+    return state_->machine.file_times.visible(file_id(path), {never, never, never}).modified;
 }
 
 std::optional<ConnectionId> Supervisor::connect(ProgramId id, std::uint16_t port)

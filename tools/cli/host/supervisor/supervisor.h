@@ -13,6 +13,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/engine/clock.h"
+
 namespace odradek::supervisor {
 
 using Time = std::chrono::nanoseconds;  // Virtual, since the supervisor was created.
@@ -26,6 +28,9 @@ using ConnectionId = std::uint64_t;
 // Programs see Settings::private_directory at this path, which is the same in every run.
 inline constexpr std::string_view private_mount = "/odradek";
 
+// The reading of CLOCK_MONOTONIC at time 0. Programs take a time near 0 for "never".
+inline constexpr Time initial_uptime = std::chrono::hours{24};
+
 // The user "nobody".
 inline constexpr unsigned unprivileged_user_id = 65534;
 
@@ -34,6 +39,8 @@ enum class PortState : std::uint8_t {
     refusing,
     unknown,  // Not the caller's. The first program that listens there gets the connection.
 };
+
+enum class DiskOperation : std::uint8_t { write, flush };
 
 struct Settings {
     std::uint64_t seed{0};
@@ -45,6 +52,9 @@ struct Settings {
     // supervisor.
     std::function<PortState(ProgramId, std::uint16_t port)> port_state;
     std::function<bool()> is_cancelled;  // Optional. Polled while a thread runs for a long time.
+    // Optional: the duration of a write to a regular file, or of its flush. Without it, they take
+    // no time, and unflushed writes are not tracked. It must not call the supervisor.
+    std::function<Time(ProgramId, DiskOperation)> disk_delay;
     // Each program has a loopback address of its own, to which these host names resolve.
     std::multimap<std::string, ProgramId> host_names;
     std::vector<std::string> local_names;  // These resolve to 127.0.0.1.
@@ -57,6 +67,7 @@ struct Launch {
     std::string directory;                 // Empty: the current one.
     // Under root, it appears to run as unprivileged_user_id, and to own root's files.
     bool is_unprivileged{false};
+    bool has_input{false};  // Its standard input is a connection instead of /dev/null.
 };
 
 struct Event {
@@ -112,12 +123,22 @@ public:
     Supervisor(Supervisor const&) = delete;
     Supervisor& operator=(Supervisor const&) = delete;
 
-    void start(ProgramId id, Launch const& launch);
-    // These four ignore a program that is not running.
+    // Returns the connection to its standard input, if it has one.
+    std::optional<ConnectionId> start(ProgramId id, Launch const& launch);
+    // These six ignore a program that is not running.
     void signal(ProgramId id, int number);  // To its first process.
     void kill(ProgramId id);
     void pause(ProgramId id);
     void resume(ProgramId id);
+    // The program's own clock, which may have an offset and drift. Running timeouts do not change.
+    void set_clock(ProgramId id, sim::Clock const& clock);
+    void set_disk_stalled(ProgramId id, bool is_stalled);  // Needs Settings::disk_delay.
+
+    // These three take paths of this process.
+    // The sizes that the file had before each append that a power loss could now undo.
+    std::vector<std::uint64_t> take_unflushed_appends(std::string const& path);
+    void touch(std::string const& path);                    // The caller has created or changed it.
+    Time modification_date(std::string const& path) const;  // As programs see it.
 
     // Empty unless the program listens on that port.
     std::optional<ConnectionId> connect(ProgramId id, std::uint16_t port);

@@ -121,7 +121,11 @@ Time Call::deadline_after(Time timeout) const
         return thread.wait->deadline;
     if (timeout == never)
         return never;
-    return now() + std::max(timeout, Time{}) + timer_slack(machine.settings.seed, now());
+    timeout = std::max(timeout, Time{});
+    constexpr Time longest_scaled = std::chrono::hours{24 * 365};
+    if (!program.clock.is_steady() && timeout < longest_scaled)
+        timeout = Time{program.clock.in_world_time({now().count()}, {timeout.count()}).ns};
+    return now() + timeout + timer_slack(machine.settings.seed, now());
 }
 
 Time Call::deadline_at(Time reading, int clock_id) const

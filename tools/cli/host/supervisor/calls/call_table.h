@@ -66,6 +66,9 @@ std::optional<std::string> stable_kernel_file(Call const& call, std::string cons
 void stamp_file(Call const& call, OpenFile const& file);
 void stamp_path(Call const& call, std::string const& host_path);
 
+// Empty if a write or flush of a regular file can be executed now.
+std::optional<Wait> wait_for_disk(Call& call, OpenFile const& file, DiskOperation operation);
+
 std::vector<iovec> transfer_buffers(Call const& call);
 Outcome read_timer_file(Call& call, FileTimer& timer, OpenFile const& file);
 long wake_futex(Process& process, Wait::Futex const& futex, int count);

@@ -1,6 +1,8 @@
 // Calls on open files that close, lock or flush them, or change their mode.
 #include <fcntl.h>
+#include <fmt/format.h>
 #include <sys/ioctl.h>
+#include <sys/stat.h>
 
 #include "tools/cli/host/supervisor/calls/call_table.h"
 
@@ -56,16 +58,43 @@ Outcome on_fcntl(Call& call)
     return call.integer(1) == F_SETFL ? on_mode_change(call) : Continue{};
 }
 
+// The host's page cache outlives a run, so a real flush would only cost time.
+Outcome on_flush(Call& call)
+{
+    OpenFile const file = call.process.file(call.integer(0));
+    if (std::optional<Wait> wait = wait_for_disk(call, file, DiskOperation::flush))
+        return *std::move(wait);
+    return file.is_regular || file.is_directory ? Outcome{0} : Continue{};
+}
+
 }  // namespace
+
+std::optional<Wait> wait_for_disk(Call& call, OpenFile const& file, DiskOperation operation)
+{
+    auto const& delay_of = call.machine.settings.disk_delay;
+    if (!delay_of || !file.is_regular)
+        return std::nullopt;
+    if (call.program.is_disk_stalled)
+        return Wait{.kind = Wait::Kind::any_file, .is_restartable = true};
+    Time const end = call.thread.wait && call.thread.wait->deadline != never
+                         ? call.thread.wait->deadline
+                         : call.now() + delay_of(call.program.id, operation);
+    if (end > call.now())
+        return Wait{.deadline = end, .is_restartable = true};
+    FileId const id{file.device, file.inode};
+    std::string const path = fmt::format("/proc/{}/fd/{}", call.tracee.id(), call.integer(0));
+    if (operation == DiskOperation::flush)
+        call.machine.unflushed.on_flush(id);
+    else if (struct stat status = {}; ::stat(path.c_str(), &status) == 0)
+        call.machine.unflushed.on_write(id, static_cast<std::uint64_t>(status.st_size), call.now());
+    return std::nullopt;
+}
 
 void add_file_calls(CallTable& table)
 {
     table.add_untimed("close", [](Call& call) { return on_close(call, call.integer(0)); });
     table.add_untimed("shutdown", on_shutdown);
-    // Files lose nothing in a run, so a real flush would only cost time.
-    table.add_untimed("fsync fdatasync", [](Call& call) {
-        return call.process.file(call.integer(0)).is_regular ? Outcome{0} : Continue{};
-    });
+    table.add_untimed("fsync fdatasync", on_flush);
     table.add_untimed("dup2 dup3", [](Call& call) { return on_close(call, call.integer(1)); });
     table.add_untimed("close_range", [](Call& call) {
         call.machine.forget_files(call.process);

@@ -147,6 +147,8 @@ Outcome on_write(Call& call)
     constexpr Address wakeup_bytes = 8;
     OpenFile const file = call.process.file(call.integer(0));
     if (!file.can_wait()) {
+        if (std::optional<Wait> wait = wait_for_disk(call, file, DiskOperation::write))
+            return *std::move(wait);
         stamp_file(call, file);
         return Continue{};
     }

@@ -34,7 +34,7 @@ std::vector<char*> c_strings(std::vector<std::string> const& strings)
 }
 
 // A run must not depend on how this process was started.
-void reset_inherited_state(int output, int errors)
+void reset_inherited_state(StandardStreams streams)
 {
     ::setsid();
     for (int number = 1; number < NSIG; ++number)
@@ -42,9 +42,9 @@ void reset_inherited_state(int output, int errors)
     sigset_t none;
     ::sigemptyset(&none);
     ::sigprocmask(SIG_SETMASK, &none, nullptr);
-    ::dup2(output, STDOUT_FILENO);
-    ::dup2(errors, STDERR_FILENO);
-    ::dup2(::open("/dev/null", O_RDONLY), STDIN_FILENO);
+    ::dup2(streams.output, STDOUT_FILENO);
+    ::dup2(streams.errors, STDERR_FILENO);
+    ::dup2(streams.input >= 0 ? streams.input : ::open("/dev/null", O_RDONLY), STDIN_FILENO);
     constexpr int most_descriptors = 65536;
     if (::syscall(SYS_close_range, 3, ~0U, 0) != 0)
         for (int descriptor = 3; descriptor < most_descriptors; ++descriptor)
@@ -107,8 +107,8 @@ bool can_fix_addresses()
     return previous >= 0 && ::personality(static_cast<unsigned>(previous)) >= 0;
 }
 
-Tracee spawn_traced(Launch const& launch, std::vector<sock_filter> const& filter, int output,
-                    int errors)
+Tracee spawn_traced(Launch const& launch, std::vector<sock_filter> const& filter,
+                    StandardStreams streams)
 {
     std::vector<char*> const arguments = c_strings(launch.arguments);
     std::vector<char*> const environment = c_strings(launch.environment);
@@ -128,7 +128,7 @@ Tracee spawn_traced(Launch const& launch, std::vector<sock_filter> const& filter
         ::prctl(PR_SET_PDEATHSIG, long{SIGKILL}, 0L, 0L, 0L);
         if (::getppid() != parent || ::read(reader.number(), &attached, 1) != 1)
             ::_exit(SetupStep::parent_link);
-        reset_inherited_state(output, errors);
+        reset_inherited_state(streams);
         restrict_child(launch, code);
         ::_exit(::execve(launch.executable.c_str(), arguments.data(), environment.data()));
     }

@@ -9,8 +9,14 @@
 
 namespace odradek::supervisor {
 
+struct StandardStreams {
+    int input{-1};  // -1: /dev/null.
+    int output{-1};
+    int errors{-1};
+};
+
 // The process is traced, and stopped at its call of execve(). Throws an Error.
-Tracee spawn_traced(Launch const& launch, std::vector<sock_filter> const& filter, int output,
-                    int errors);
+Tracee spawn_traced(Launch const& launch, std::vector<sock_filter> const& filter,
+                    StandardStreams streams);
 
 }  // namespace odradek::supervisor
