@@ -465,11 +465,7 @@ void Cluster::on_tick(sim::Event const& event)
         break;
     case TickKind::rotate: {
         parts_->swarm.rotate(engine_->chance());
-        static constexpr sim::Site site("chaos.rotate");
-        sim::Instant const next =
-            now() +
-            std::max(engine_->chance().sample(site, 0, scenario_->chaos->rotate->distribution()),
-                     sim::Duration{1'000'000});
+        sim::Instant const next = now() + Swarm::period(*scenario_->chaos, engine_->chance());
         if (next < heal_time_)
             schedule(engine_->agenda(), next, TickKind::rotate);
         break;

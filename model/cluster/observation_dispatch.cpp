@@ -280,7 +280,8 @@ void Cluster::happened(WorldEvent const& event)
 void Cluster::check_conditions()
 {
     if (parts_->ambushes.any())
-        parts_->ambushes.spring(*engine_, parts_->steps.script, parts_->speaker, metrics());
+        parts_->ambushes.spring(engine_->agenda(), engine_->chance(), parts_->steps.script,
+                                parts_->speaker, metrics());
     if (!parts_->steps.watches.is_quiet())
         parts_->steps.watches.check(engine_->agenda(), parts_->steps.script, parts_->speaker,
                                     metrics());

@@ -97,7 +97,12 @@ bool came_to_nothing(Deed const& deed, Action const& meant)
 
 Scenario written_out(Cluster const& cluster, std::uint64_t seed, Again again)
 {
-    Scenario const& was = cluster.scenario();
+    return written_out(cluster.scenario(), cluster.deeds(), cluster.request_faults(), seed, again);
+}
+
+Scenario written_out(Scenario const& was, std::vector<Deed> const& applied,
+                     RequestFaults const& request_faults, std::uint64_t seed, Again again)
+{
     Scenario is = was;
     is.run.seed = seed;
     is.run.seeds = 1;
@@ -110,10 +115,10 @@ Scenario written_out(Cluster const& cluster, std::uint64_t seed, Again again)
     std::set<std::uint32_t> kept;
     std::set<std::string> ids;
     std::uint32_t request_fault = 0;
-    for (Deed const& deed : cluster.deeds()) {
+    for (Deed const& deed : applied) {
         // As a step, a request fault that never fires would make the run inconclusive.
         if (std::holds_alternative<DropDetails>(deed.action.with)) {
-            bool const fired = cluster.request_faults().has_fired(request_fault++);
+            bool const fired = request_faults.has_fired(request_fault++);
             if (deed.chaos && !fired)
                 continue;
         }

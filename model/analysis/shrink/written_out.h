@@ -17,6 +17,10 @@ enum class Again : std::uint8_t { as_written, each_time };
 // What has been done so far, with that seed. Steps that were sure of themselves stay as they were
 // written ("when", "leader:orders-0"); what never came is left out.
 Scenario written_out(Cluster const& cluster, std::uint64_t seed, Again again = Again::as_written);
+// The same for a run on any cluster, from its scenario and its applied actions.
+Scenario written_out(Scenario const& was, std::vector<Deed> const& applied,
+                     RequestFaults const& request_faults, std::uint64_t seed,
+                     Again again = Again::as_written);
 
 bool is_random(Selector const& selector);
 // Whether an applied action had no effect. `meant` is the action as the scenario declares it.

@@ -13,6 +13,12 @@ void Swarm::rotate(sim::Chance& chance)
         enabled_[i] = chance.below(site, i, 2) == 1;
 }
 
+sim::Duration Swarm::period(Chaos const& chaos, sim::Chance& chance)
+{
+    static constexpr sim::Site site("chaos.rotate");
+    return std::max(chance.sample(site, 0, chaos.rotate->distribution()), sim::Duration{1'000'000});
+}
+
 void Ambushes::lay(Chaos const& chaos, std::uint32_t first_fault, sim::Chance& chance)
 {
     until_ = sim::Instant{} + chaos.until;
@@ -45,17 +51,17 @@ void Ambushes::see(WorldEvent const& event, sim::Instant now)
             ambush.condition.see(event);
 }
 
-void Ambushes::spring(Engine& engine, Script& script, std::optional<NodeId> there,
-                      MetricSource const& metrics)
+void Ambushes::spring(sim::Agenda& agenda, sim::Chance& chance, Script& script,
+                      std::optional<NodeId> there, MetricSource const& metrics)
 {
-    sim::Instant const now = engine.now();
+    sim::Instant const now = agenda.now();
     for (Ambush& ambush : ambushes_) {
         if (now < ambush.from || now >= until_ || !ambush.condition.became_true(now, metrics))
             continue;
         // Behind the event, not beside it: written out as a step with a moment, it is the same run.
-        script.condition_met(engine.agenda(), ambush.step, {there, ambush.condition.requester()},
+        script.condition_met(agenda, ambush.step, {there, ambush.condition.requester()},
                              sim::Duration{1});
-        ambush.from = next(ambush, now, engine.chance());
+        ambush.from = next(ambush, now, chance);
     }
 }
 

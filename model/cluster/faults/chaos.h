@@ -18,6 +18,8 @@ public:
     explicit Swarm(std::size_t faults) : enabled_(faults, true) {}
 
     void rotate(sim::Chance& chance);  // Each with even chances.
+    // The time from one rotation to the next.
+    static sim::Duration period(Chaos const& chaos, sim::Chance& chance);
     bool has(std::size_t fault) const { return enabled_[fault]; }
 
 private:
@@ -36,8 +38,8 @@ public:
     void see(Observation const& fact, Names const& names, sim::Instant now);
     void see(WorldEvent const& event, sim::Instant now);
     // Those whose moment it is are due now. `there`: whose doing it was.
-    void spring(Engine& engine, Script& script, std::optional<NodeId> there,
-                MetricSource const& metrics);
+    void spring(sim::Agenda& agenda, sim::Chance& chance, Script& script,
+                std::optional<NodeId> there, MetricSource const& metrics);
 
 private:
     struct Ambush {

@@ -17,11 +17,18 @@ void ChaosBudget::ended(Impact const& impact, sim::Instant now, Roster const& ro
     }
 }
 
-// A failed disk stays offline after its fault has ended, until the broker restarts.
-static bool has_lost_disk(NodeId node, Situation const& cluster)
+bool ServerHealth::is_running(NodeId server) const { return layout.engine.running(server); }
+
+bool ServerHealth::acts_as_controller(NodeId server) const
 {
-    return !cluster.scenario.storage.directories.empty() &&
-           cluster.engine.process(node).as<Broker>()->replicas().directories().any_offline();
+    return layout.controllers().believes_to_be(server);
+}
+
+// A failed disk stays offline after its fault has ended, until the broker restarts.
+bool ServerHealth::has_lost_disk(NodeId broker) const
+{
+    return !layout.scenario.storage.directories.empty() &&
+           layout.engine.process(broker).as<Broker>()->replicas().directories().any_offline();
 }
 
 // With auto-join, the voters are not the scenario's controllers: some have yet to join, and one
@@ -62,10 +69,11 @@ static bool keeps_joined_majority(Verb verb, Impact const& impact,
 }
 
 bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
-                         Situation const& cluster) const
+                         ServerHealth const& health) const
 {
+    Situation const& cluster = health.layout;
     Budget const& budget = cluster.scenario.chaos->budget;
-    if (budget.keep_in_sync && !keeps_in_sync(verb, impact, active, cluster))
+    if (budget.keep_in_sync && !keeps_in_sync(verb, impact, active, health))
         return false;
     if (budget.keep_quorum && !keeps_joined_majority(verb, impact, active, cluster))
         return false;
@@ -75,11 +83,11 @@ bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFaul
     for (ActiveFault const& fault : active)
         nodes.insert(nodes.end(), fault.impact.impaired.begin(), fault.impact.impaired.end());
     for (NodeId const node : cluster.present_brokers())
-        if (!cluster.engine.running(node) || has_lost_disk(node, cluster))  // For any reason.
+        if (!health.is_running(node) || health.has_lost_disk(node))  // For any reason.
             nodes.push_back(node);
     if (cluster.scenario.cluster.supervisor)
         for (NodeId const node : cluster.roster.quorum())
-            if (!cluster.engine.running(node))
+            if (!health.is_running(node))
                 nodes.push_back(node);
     std::sort(nodes.begin(), nodes.end());
     nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
@@ -98,7 +106,7 @@ bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFaul
         return false;
     bool within = true;
     if (budget.replicas_down_per_partition)
-        cluster.image().for_each_partition(
+        health.image().for_each_partition(
             [&](TopicPartition, PartitionRegistration const& partition) {
                 auto const hit = std::count_if(
                     partition.replicas.begin(), partition.replicas.end(),
@@ -110,13 +118,13 @@ bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFaul
 
 // Does the controller know this life of the broker's process? Registered anew, it loses the places
 // in ISRs that its former life had.
-static bool is_registered(NodeId node, Situation const& cluster)
+bool ServerHealth::is_registered(NodeId broker) const
 {
-    Broker const* const broker = cluster.engine.process(node).as<Broker>();
-    if (!cluster.engine.running(node) || broker->epoch() == no_broker_epoch)
+    Broker const* const process = layout.engine.process(broker).as<Broker>();
+    if (!is_running(broker) || process->epoch() == no_broker_epoch)
         return false;
-    BrokerRegistration const* const known = cluster.image().broker(broker->id());
-    return known != nullptr && known->epoch >= broker->epoch();
+    BrokerRegistration const* const known = image().broker(process->id());
+    return known != nullptr && known->epoch >= process->epoch();
 }
 
 sim::Duration session_of_brokers(Scenario const& scenario)
@@ -129,8 +137,9 @@ sim::Duration session_of_brokers(Scenario const& scenario)
 }
 
 // The other limits cannot foresee a step, and Kafka does not survive it beside any other fault.
-bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, Situation const& cluster)
+bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, ServerHealth const& health)
 {
+    Situation const& cluster = health.layout;
     if (!cluster.scenario.chaos->budget.avoid_timeline_data_loss ||
         std::ranges::none_of(impact.touched,
                              [&](NodeId node) { return cluster.roster.is_server(node); }))
@@ -143,7 +152,7 @@ bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, Situation 
         // After this time, the victim has left the ISRs and counts as down until it returns.
         sim::Duration const margin = session_of_brokers(cluster.scenario) * 2;
         return end - sim::Instant{} > fixed->at - margin &&
-               cluster.now() < sim::Instant{} + fixed->at + margin;
+               health.now() < sim::Instant{} + fixed->at + margin;
     });
 }
 
@@ -154,10 +163,11 @@ bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, Situation 
 // in time, one after the other, and the last to be fenced is left as the ISR.
 bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
                                 std::vector<ActiveFault> const& active,
-                                Situation const& cluster) const
+                                ServerHealth const& health) const
 {
+    Situation const& cluster = health.layout;
     Roster const& roster = cluster.roster;
-    sim::Instant const now = cluster.now();
+    sim::Instant const now = health.now();
     auto const in = [](auto const& list, auto const& one) {
         return std::find(list.begin(), list.end(), one) != list.end();
     };
@@ -165,7 +175,7 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
     bool const takes_power = verb == Verb::power_loss || verb == Verb::disk_wipe;
     std::vector<BrokerId> forgetful;
     for (NodeId const node : cluster.present_brokers())
-        if ((has_lost_power_[node.value] && !is_registered(node, cluster)) ||
+        if ((has_lost_power_[node.value] && !health.is_registered(node)) ||
             (takes_power && in(held_back, node)))
             forgetful.push_back(roster.broker_id(node));
     if (forgetful.empty())
@@ -175,13 +185,13 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
     sim::Duration const session = session_of_brokers(cluster.scenario);
     // Who was cut off may not have been heard again, and be fenced for it within a session.
     for (NodeId const node : cluster.present_brokers()) {
-        BrokerRegistration const* const known = cluster.image().broker(roster.broker_id(node));
+        BrokerRegistration const* const known = health.image().broker(roster.broker_id(node));
         std::optional<sim::Instant> const healed = disturbed_[node.value];
-        if (!is_registered(node, cluster) || known->fenced || (healed && now - *healed < session))
+        if (!health.is_registered(node) || known->fenced || (healed && now - *healed < session))
             held_back.push_back(node);
     }
     if (std::any_of(held_back.begin(), held_back.end(), [&](NodeId node) {
-            return roster.is_in_quorum(node) || cluster.controllers().believes_to_be(node);
+            return roster.is_in_quorum(node) || health.acts_as_controller(node);
         }))
         return false;
     // A new controller gives everybody a full session first: until then it takes brokers for in
@@ -193,7 +203,7 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
         if (roster.is_broker(node))
             unfit.push_back(roster.broker_id(node));
     bool keeps = true;
-    cluster.image().for_each_partition([&](TopicPartition, PartitionRegistration const& partition) {
+    health.image().for_each_partition([&](TopicPartition, PartitionRegistration const& partition) {
         bool at_risk = false;
         std::int32_t left = 0;
         for (BrokerId const id : partition.isr) {

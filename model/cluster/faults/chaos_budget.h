@@ -13,8 +13,26 @@ namespace odradek::kafka {
 // The session timeout of a broker, with KRaft or ZooKeeper.
 sim::Duration session_of_brokers(Scenario const& scenario);
 
+// The state on which the budget depends. By default it is that of the simulated cluster; a real
+// cluster takes only the scenario and the roster from `layout`.
+class ServerHealth {
+public:
+    // NOLINTNEXTLINE(google-explicit-constructor): a simulated cluster is its own description.
+    ServerHealth(Situation const& cluster) : layout(cluster) {}
+    virtual ~ServerHealth() = default;
+
+    virtual sim::Instant now() const { return layout.now(); }
+    virtual MetadataImage const& image() const { return layout.image(); }
+    virtual bool is_running(NodeId server) const;
+    virtual bool has_lost_disk(NodeId broker) const;
+    virtual bool is_registered(NodeId broker) const;  // In its current incarnation.
+    virtual bool acts_as_controller(NodeId server) const;
+
+    Situation layout;
+};
+
 // Whether budget.avoidTimelineDataLoss rules out a fault that lasts from now until `end`.
-bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, Situation const& cluster);
+bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, ServerHealth const& health);
 
 class ChaosBudget {
 public:
@@ -28,11 +46,11 @@ public:
 
     // May a fault do this to them now, beside what is under way?
     bool allows(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
-                Situation const& cluster) const;
+                ServerHealth const& health) const;
 
 private:
     bool keeps_in_sync(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
-                       Situation const& cluster) const;
+                       ServerHealth const& health) const;
 
     std::vector<bool> has_lost_power_;                    // By node: ever.
     std::vector<std::optional<sim::Instant>> disturbed_;  // By node: the last that was done ended.

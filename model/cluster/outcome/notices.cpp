@@ -64,7 +64,6 @@ private:
     void notice_topics();
     void notice_refusals();
     void notice_unfinished_steps();
-    void notice_unfired_faults();
     void notice_protocol();
 
     RunHistory const& past_;
@@ -176,19 +175,6 @@ void Notices::notice_unfinished_steps()
            requested);
 }
 
-void Notices::notice_unfired_faults()
-{
-    auto const& fired = past_.request_faults.fired();
-    past_.steps.script.for_each_step([&](std::uint32_t number, Step const& step) {
-        if (fired.contains(number) && fired.at(number) == 0)
-            notice("step-met-nobody", step.id,
-                   fmt::format("the {} step never fired, because no {} request matched it",
-                               to_string(step.action.verb),
-                               std::get<DropDetails>(step.action.with).request_name()),
-                   true);
-    });
-}
-
 void Notices::notice_protocol()
 {
     if (auto const switches = protocol_overrides(cluster_.scenario); !switches.empty())
@@ -204,7 +190,7 @@ std::vector<Notice> Notices::all()
     notice_refusals();
     add_step_notices(past_.steps, cluster_, notices_);
     notice_unfinished_steps();
-    notice_unfired_faults();
+    add_unfired_fault_notices(past_.steps.script, past_.request_faults, notices_);
     notice_protocol();
     add_workload_notices(result_, cluster_, notices_);
     add_connection_notices(past_.steps.applied, cluster_, notices_);
@@ -225,6 +211,21 @@ std::string step_label(Script const& script, Asked const& step)
 {
     return fmt::format("the {} step at {}", to_string(script.action(step.step).verb),
                        to_string(step.at));
+}
+
+void add_unfired_fault_notices(Script const& script, RequestFaults const& faults,
+                               std::vector<Notice>& notices)
+{
+    auto const& fired = faults.fired();
+    script.for_each_step([&](std::uint32_t number, Step const& step) {
+        if (fired.contains(number) && fired.at(number) == 0)
+            notices.push_back({"step-met-nobody", step.id,
+                               fmt::format("the {} step never fired, because no {} request "
+                                           "matched it",
+                                           to_string(step.action.verb),
+                                           std::get<DropDetails>(step.action.with).request_name()),
+                               true});
+    });
 }
 
 void add_step_notices(TimelineState const& steps, Situation const& layout,

@@ -36,6 +36,8 @@ std::string step_label(Script const& script, Asked const& step);
 // Reports the steps that were never triggered, never matched a process, or did not finish.
 void add_step_notices(TimelineState const& steps, Situation const& layout,
                       std::vector<Notice>& notices);
+void add_unfired_fault_notices(Script const& script, RequestFaults const& faults,
+                               std::vector<Notice>& notices);
 
 void add_workload_notices(RunResult const& result, Situation const& cluster,
                           std::vector<Notice>& notices);
