@@ -4,6 +4,8 @@ sources += files(
   'relay_connection.cpp',
   'relay_lane.cpp',
   'relay_path.cpp',
+  'relay_router.cpp',
   'relay_socket.cpp',
   'relays.cpp',
+  'tcp_relay.cpp',
 )

@@ -48,7 +48,8 @@ void RelayLane::skip(std::string_view bytes)
 void RelayLane::send(sim::Instant now, std::string_view bytes)
 {
     while (!bytes.empty() && !closed_) {
-        MessageBounds::Stretch const stretch = bounds_.next(bytes);
+        MessageBounds::Stretch const stretch =
+            is_framed_ ? bounds_.next(bytes) : MessageBounds::Stretch{bytes.size(), bytes.size()};
         std::string_view const now_sent = bytes.substr(0, stretch.length);
         bytes.remove_prefix(stretch.length);
         // A message arrives when all of it is there, so its first bytes decide for the rest.

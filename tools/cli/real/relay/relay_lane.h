@@ -39,6 +39,9 @@ public:
     {
     }
 
+    // For a protocol whose messages have no length prefix: each send() is then one message.
+    void set_unframed() { is_framed_ = false; }
+
     // -- The sender
 
     // May what it sends be handed on without a look at anything? Then say so by skip().
@@ -82,6 +85,7 @@ private:
     RelayPath& back_;
     sim::Chance& chance_;
     MessageBounds bounds_;
+    bool is_framed_{true};
     std::deque<Piece> in_flight_;  // Arrivals never decrease.
     std::size_t bytes_{0};         // In all of them.
     std::size_t taken_{0};         // Of the first.

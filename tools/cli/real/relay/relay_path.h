@@ -1,34 +1,58 @@
 // One direction between two processes of a real cluster. It applies the simulator's link model
-// (sim/network/link.h) in real time.
+// (sim/network/link.h).
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
 
+#include "model/scenario/terms.h"
 #include "sim/network/link.h"
 #include "sim/random/chance.h"
 #include "sim/time.h"
-#include "tools/cli/real/relay/relays.h"
 
 namespace odradek::cli {
 
+using ProcessPair = std::pair<std::string, std::string>;  // From, to.
+
+// The faults on the path from one process to another. The default is none.
+struct PathFaults {
+    bool cut{false};   // Nothing passes.
+    bool held{false};  // Messages wait, and arrive in order when the hold ends.
+    // Each one adds its latency, its loss and its resets; the smallest bandwidth counts.
+    std::vector<kafka::LinkSettings> links{};
+
+    bool operator==(PathFaults const&) const = default;
+};
+
 class RelayPath {
 public:
-    explicit RelayPath(sim::Actor number) : link_(number) {}
+    // Without `quality`, only faults delay a message.
+    explicit RelayPath(sim::Actor number, std::optional<sim::LinkQuality> const& quality = {});
 
     void set(PathFaults const& way);
-    bool is_cut() const { return faults_.cut; }
+    void set_unpowered(bool is_unpowered) { is_unpowered_ = is_unpowered; }  // Either end.
+    bool is_cut() const { return faults_.cut || is_unpowered_; }
     bool is_held() const { return faults_.held; }
     // Whatever is sent is there at once.
-    bool is_free() const { return !faults_.cut && !faults_.held && faults_.links.empty(); }
+    bool is_free() const
+    {
+        return !has_quality_ && !is_cut() && !is_held() && faults_.links.empty();
+    }
 
     // A message of so many bytes is sent now.
     sim::Link::Crossing cross(sim::Chance& chance, sim::Instant now, std::uint64_t bytes);
     // A packet without content. Nothing is said of its being lost.
-    sim::Duration latency(sim::Chance& chance) { return link_.latency(chance, {}); }
+    sim::Duration latency(sim::Chance& chance) { return link_.latency(chance, quality_); }
     bool loses_packet(sim::Chance& chance) { return link_.loses_packet(chance); }
 
 private:
     PathFaults faults_;
+    bool is_unpowered_{false};
+    bool has_quality_;
+    sim::LinkQuality quality_;
     sim::Link link_;
 };
 

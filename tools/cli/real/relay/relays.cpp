@@ -4,7 +4,6 @@
 #include <functional>
 #include <future>
 #include <list>
-#include <set>
 #include <thread>
 
 #include <boost/asio/executor_work_guard.hpp>
@@ -13,16 +12,13 @@
 #include <sys/resource.h>
 
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/real/relay/relay_caller.h"
-#include "tools/cli/real/relay/relay_connection.h"
+#include "tools/cli/real/relay/relay_router.h"
+#include "tools/cli/real/relay/tcp_relay.h"
 
 namespace odradek::cli {
 
-namespace {
-
 constexpr std::size_t relay_read_size = 256 * 1024;
 
-// Each connection needs two descriptors. Children inherit the limit; a JVM raises it anyway.
 void raise_open_file_limit()
 {
     rlimit files{};
@@ -31,8 +27,6 @@ void raise_open_file_limit()
         setrlimit(RLIMIT_NOFILE, &files);
     }
 }
-
-}  // namespace
 
 struct Relays::EventLoop {
     struct Listener {
@@ -51,17 +45,11 @@ struct Relays::EventLoop {
     // Only the relay thread may use the members below.
     void accept_next(Listener& listener);
     void add_connection(Listener const& listener, Tcp::socket socket);
-    void route(Listener const& listener, RelayConnection& connection, std::string const& client_id);
-    RelayPath& path(std::string const& from, std::string const& to);
 
     boost::asio::io_context io{1};  // Must outlive the sockets.
     std::list<Listener> listeners;
-    std::vector<std::shared_ptr<RelayConnection>> connections;
-    std::map<std::pair<std::string, std::string>, RelayPath> paths;
-    std::map<std::int32_t, std::string> servers;  // By node.id.
-    std::set<std::string> dead;
-    std::map<std::string, QuotaClientIds> client_ids;
-    sim::Chance chance{0};
+    RelayRouter router;
+    std::vector<std::shared_ptr<TcpRelay>> connections;
     std::vector<char> read_buffer = std::vector<char>(relay_read_size);
     std::thread thread;
 };
@@ -100,7 +88,7 @@ void Relays::EventLoop::accept_next(Listener& listener)
 {
     auto ready = [this, &listener](boost::system::error_code) {
         Tcp::socket socket = accept_socket(listener.acceptor);
-        if (dead.contains(listener.server))
+        if (router.dead.contains(listener.server))
             reset_socket(socket);
         if (socket.is_open())
             add_connection(listener, std::move(socket));
@@ -112,32 +100,12 @@ void Relays::EventLoop::accept_next(Listener& listener)
 void Relays::EventLoop::add_connection(Listener const& listener, Tcp::socket socket)
 {
     std::erase_if(connections, [](auto const& connection) { return connection->is_closed(); });
-    connections.push_back(std::make_shared<RelayConnection>(
+    connections.push_back(std::make_shared<TcpRelay>(
         std::move(socket), listener.server, listener.server_port, read_buffer,
-        std::bind_front(&EventLoop::route, this, std::cref(listener))));
+        [this, &listener](RelayConnection& connection, std::string const& id, sim::Instant now) {
+            router.route(connection, listener.caller, id, now);
+        }));
     connections.back()->update();
-}
-
-void Relays::EventLoop::route(Listener const& listener, RelayConnection& connection,
-                              std::string const& client_id)
-{
-    std::string caller = listener.caller;
-    if (caller.empty()) {
-        std::optional<std::int32_t> const node = calling_server(client_id);
-        caller = node && servers.contains(*node) ? servers.at(*node) : client_id;
-    }
-    if (dead.contains(caller) || dead.contains(listener.server)) {
-        connection.reset();
-        return;
-    }
-    if (auto const ids = client_ids.find(caller); ids != client_ids.end())
-        connection.rewrite_client_id(ids->second);
-    connection.route(caller, path(caller, listener.server), path(listener.server, caller), chance);
-}
-
-RelayPath& Relays::EventLoop::path(std::string const& from, std::string const& to)
-{
-    return paths.try_emplace({from, to}, paths.size()).first->second;
 }
 
 Relays::Relays() : loop_(std::make_unique<EventLoop>()) {}
@@ -145,7 +113,7 @@ Relays::~Relays() = default;
 
 std::uint16_t Relays::open(std::string const& server, std::int32_t node, std::uint16_t server_port)
 {
-    loop_->execute([&] { loop_->servers[node] = server; });
+    loop_->execute([&] { loop_->router.servers[node] = server; });
     return open_for({}, server, server_port);
 }
 
@@ -163,11 +131,10 @@ std::uint16_t Relays::open_for(std::string const& caller, std::string const& ser
     return port;
 }
 
-void Relays::set(std::map<std::pair<std::string, std::string>, PathFaults> const& pairs)
+void Relays::set(std::map<ProcessPair, PathFaults> const& pairs)
 {
     loop_->execute([&] {
-        for (auto const& [pair, faults] : pairs)
-            loop_->path(pair.first, pair.second).set(faults);
+        loop_->router.set(pairs);
         for (auto const& connection : loop_->connections)
             connection->update();
     });
@@ -175,13 +142,13 @@ void Relays::set(std::map<std::pair<std::string, std::string>, PathFaults> const
 
 void Relays::rewrite_client_ids(std::map<std::string, QuotaClientIds> const& ids)
 {
-    loop_->execute([&] { loop_->client_ids = ids; });
+    loop_->execute([&] { loop_->router.client_ids = ids; });
 }
 
 void Relays::disconnect(std::string const& process)
 {
     loop_->execute([&] {
-        loop_->dead.insert(process);
+        loop_->router.dead.insert(process);
         for (auto const& connection : loop_->connections)
             connection->disconnect(process);
     });
@@ -189,7 +156,7 @@ void Relays::disconnect(std::string const& process)
 
 void Relays::allow_reconnect(std::string const& process)
 {
-    loop_->execute([&] { loop_->dead.erase(process); });
+    loop_->execute([&] { loop_->router.dead.erase(process); });
 }
 
 }  // namespace odradek::cli
