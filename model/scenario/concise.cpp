@@ -29,6 +29,7 @@ bool means(Node const& root, Scenario const& scenario)
 {
     ReadOptions options;
     options.lenient_config = true;
+    options.real_clients = true;
     ReadResult const read = read_scenario(to_json_text(root), "", options);
     return read.variants.size() == 1 && read.variants.front() == scenario;
 }

@@ -1,5 +1,6 @@
 // Kafka's own clients on a real broker: $ODRADEK_KAFKA is a release, or a folder with Kafka's jars.
 // Skipped without it.
+#include "tools/cli/real/host/local_host.h"
 #include "tools/cli/real/workloads/clients.h"
 
 #include <algorithm>
@@ -16,7 +17,6 @@
 #include "model/scenario/reader.h"
 #include "tests/support/temporary_directory.h"
 #include "tools/cli/real/host/real_clock.h"
-#include "tools/cli/real/relay/relays.h"
 #include "tools/cli/real/servers/servers.h"
 #include "tools/cli/real/workloads/client_commands.h"
 
@@ -61,10 +61,10 @@ public:
     explicit Shop(std::string const& workloads)
         : home_(kafka_home()),
           scenario_(scenario_of(home_, workloads)),
-          servers_(scenario_, home_, folder_.path(), relays_)
+          servers_(scenario_, home_, folder_.path(), host_)
     {
         servers_.start();
-        clients_.emplace(home_, servers_.bootstrap(), folder_.path());
+        clients_.emplace(host_, home_, servers_.bootstrap(), folder_.path());
         for (kafka::Topic const& topic : scenario_.topics) {
             json const answer = request(create_topic_command(topic));
             REQUIRE_MESSAGE(!answer.contains("error"), answer.dump());
@@ -82,9 +82,9 @@ public:
     }
     void crash(std::string const& client)
     {
-        relays_.disconnect(client);
+        host_.network().disconnect(client);
         request(kill_command(client));
-        relays_.allow_reconnect(client);
+        host_.network().allow_reconnect(client);
     }
 
     // What was said of that kind, by that client.
@@ -129,7 +129,7 @@ private:
     KafkaHome home_;
     kafka::Scenario scenario_;
     test::TemporaryDirectory folder_;
-    Relays relays_;
+    LocalHost host_;
     Servers servers_;
     RealClock clock_;
     std::optional<Clients> clients_;

@@ -11,8 +11,8 @@
 #include "model/scenario/reader.h"
 #include "tests/support/temporary_directory.h"
 #include "tools/cli/real/host/kafka_home.h"
+#include "tools/cli/real/host/local_host.h"
 #include "tools/cli/real/host/real_clock.h"
-#include "tools/cli/real/relay/relays.h"
 #include "tools/cli/real/servers/servers.h"
 #include "tools/cli/real/timeline/network_faults.h"
 
@@ -55,10 +55,10 @@ TEST_CASE("a broker that is isolated is fenced, and serves again when the cut is
                              kafka::to_string(home.version) +
                              R"(" }, "cluster": { "brokers": { "count": 2 } } })";
     test::TemporaryDirectory const folder;
-    Relays relays;
+    LocalHost host;
     Servers servers(kafka::read_scenario(text, "t.json").variants.front(), home, folder.path(),
-                    relays);
-    NetworkFaults faults(relays, servers.names());
+                    host);
+    NetworkFaults faults(host.network(), servers.names());
     servers.start();
 
     std::string const fenced = "Fencing broker 2";

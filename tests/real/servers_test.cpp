@@ -1,4 +1,5 @@
 // Real servers: $ODRADEK_KAFKA is a release, or a folder with Kafka's jars. Skipped without it.
+#include "tools/cli/real/host/local_host.h"
 #include "tools/cli/real/servers/servers.h"
 
 #include <cstdlib>
@@ -10,7 +11,6 @@
 #include "model/scenario/reader.h"
 #include "tests/support/temporary_directory.h"
 #include "tools/cli/real/host/real_clock.h"
-#include "tools/cli/real/relay/relays.h"
 
 namespace odradek::tests::servers_test {
 
@@ -55,9 +55,9 @@ TEST_CASE("a killed broker serves again, and another one after it was shut down"
 {
     KafkaHome const home = kafka_home();
     test::TemporaryDirectory const folder;
-    Relays relays;
+    LocalHost host;
     Servers servers(scenario_of(home, R"({ "brokers": { "count": 3 } })"), home, folder.path(),
-                    relays);
+                    host);
     RealClock const since;
     servers.start();
     MESSAGE("ready after " << since.now().ms() << " ms");
@@ -79,12 +79,12 @@ TEST_CASE("combined servers serve, with voters that can change and logs in sever
 {
     KafkaHome const home = kafka_home();
     test::TemporaryDirectory const folder;
-    Relays relays;
+    LocalHost host;
     Servers servers(
         scenario_of(home, R"({ "controllers": { "mode": "kraft", "count": 3, "combined": true,
         "initialVoters": 2 }, "brokers": { "count": 3 }, "features": { "kraft.version": 1 },
         "config": { "log.dirs": "d0,d1" } })"),
-        home, folder.path(), relays);
+        home, folder.path(), host);
     servers.start();
     for (std::string const& name : servers.names())
         CHECK(servers.is_ready(name));

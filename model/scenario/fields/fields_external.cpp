@@ -50,7 +50,7 @@ constexpr std::array drop_fields{
 
 bool check_drop(Decoder& decoder, Fields& fields, DropDetails& details)
 {
-    if (!decoder.scenario().has_external_workload())
+    if (!decoder.scenario().has_external_workload() && !decoder.options().real_clients)
         decoder.error(fields.node(), "only the requests of external clients can be dropped",
                       "add a workload of type \"external\" for `odradek serve`, or \"program\" for "
                       "`odradek test`");

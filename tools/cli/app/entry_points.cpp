@@ -10,6 +10,7 @@
 
 #include "model/serving/schemas/scenario_schemas.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/runner/options/arguments.h"
 #include "tools/cli/serving/recording/recording.h"
 #include "tools/cli/serving/security/passwords.h"
 
@@ -36,6 +37,9 @@ void compile_schemas_in_complete_program(kafka::Decoder&)
 constexpr EntryPoints entry_points{
     .run_reports = is_complete ? write_run_reports : nullptr,
     .real_run = is_complete && has_real ? run_beside_real : nullptr,
+    .real_sweep = is_complete && has_real ? sweep_on_real_kafka : nullptr,
+    .real_shrink = is_complete && has_real ? shrink_on_real_kafka : nullptr,
+    .real_confirmation = is_complete && has_real ? real_confirmation_options : nullptr,
     .real_exhibits = is_complete && has_real ? run_real_exhibits : nullptr,
     .recording = is_complete ? with_recording : nullptr,
     .compile_schemas =
@@ -49,12 +53,18 @@ void initialize_program(char** argv)
         use_password_hashing();
 }
 
-void require_real_support()
+bool require_real_support(ScenarioArguments const& arguments)
 {
+    if (arguments.real.empty() && arguments.virtual_time)
+        throw usage_error("--virtual-time only works with --real",
+                          "add --real 4.4.0; the simulator always uses virtual time");
+    if (arguments.real.empty())
+        return false;
     if (!has_real)
         throw usage_error("this build does not support --real",
                           "build on Linux with -Dreal=enabled");
     require_complete_program();
+    return true;
 }
 
 void require_complete_program()

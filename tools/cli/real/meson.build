@@ -17,11 +17,18 @@ embedded_sources += custom_target('clients',
   depfile: 'client_sources.d',
 )
 
-sources += files('real_command.cpp', 'real_folder.cpp', 'real_run.cpp', 'unsupported.cpp')
+sources += files(
+  'real_command.cpp',
+  'real_folder.cpp',
+  'real_run.cpp',
+  'real_target.cpp',
+  'unsupported.cpp',
+)
 subdir('comparison')
 subdir('host')
 subdir('relay')
 subdir('servers')
 subdir('timeline')
 subdir('verdict')
+subdir('virtual')
 subdir('workloads')

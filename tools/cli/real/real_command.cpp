@@ -16,6 +16,8 @@
 #include "tools/cli/real/host/kafka_home.h"
 #include "tools/cli/real/host/resource_estimate.h"
 #include "tools/cli/real/real_run.h"
+#include "tools/cli/real/real_target.h"
+#include "tools/cli/real/servers/process_roster.h"
 #include "tools/cli/real/unsupported.h"
 #include "tools/cli/runner/loading/chosen_variants.h"
 #include "tools/cli/runner/loading/exhibits.h"
@@ -44,8 +46,9 @@ void reject_simulation_options(RunArguments const& arguments)
              {"--data", !arguments.data.empty(), "use --out to keep the servers' files"},
              {"--no-fsync", arguments.no_fsync, "set Kafka's log.flush.interval.messages instead"},
              {"--jobs", !arguments.jobs.empty(), "the simulated seeds always use all cores"},
-             {"--check-determinism", !arguments.check_determinism.empty(),
-              "real runs are not deterministic"},
+             {"--check-determinism",
+              !arguments.check_determinism.empty() && !arguments.virtual_time,
+              "add --virtual-time, because runs in real time do not repeat"},
              {"--check-reckoning", arguments.check_reckoning, "real runs do not fast-forward"},
              {"--print-resolved", arguments.print_resolved,
               "omit --real to print the resolved scenario"},
@@ -57,34 +60,6 @@ void reject_simulation_options(RunArguments const& arguments)
         throw usage_error("--seed random cannot be used with --real",
                           "pass a number: the seed resolves selectors such as broker:* and picks "
                           "the simulated run to show");
-}
-
-bool is_release(std::string const& given)
-{
-    return !given.empty() && given.find_first_not_of("0123456789.") == std::string::npos &&
-           given.front() != '.';
-}
-
-// Of a release it is known before anything is brought here.
-kafka::KafkaVersion version_of(std::string const& given)
-{
-    if (!is_release(given))
-        return find_kafka(given).version;
-    auto const version =
-        kafka::parse_kafka_version(given.substr(0, given.find('.', given.find('.') + 1)));
-    auto const& known = kafka::simulated_versions();
-    if (!version || std::find(known.begin(), known.end(), *version) == known.end())
-        throw usage_error(fmt::format("--real: the simulator does not support Kafka {}", given),
-                          fmt::format("choose a version from {} to {}", to_string(known.front()),
-                                      to_string(known.back())));
-    return *version;
-}
-
-// Both sides are of the same version, whatever the file says.
-RunArguments as_version(RunArguments arguments, kafka::KafkaVersion version)
-{
-    arguments.set.push_back(fmt::format("/run/kafka=\"{}\"", to_string(version)));
-    return arguments;
 }
 
 // What this release refuses may be right in the one that the file was written for: least sizes and
@@ -146,7 +121,8 @@ ExitCode run_beside_real(RunArguments const& arguments)
     reject_simulation_options(arguments);
     bool const json = is_json(arguments.format);
     read_exit_code_style(arguments.exit_code_style);
-    RunArguments const as_real = as_version(arguments, version_of(arguments.real));
+    RunArguments as_real = arguments;
+    as_real.set.push_back(version_setting(arguments.real));
     std::string const file =
         arguments.files.empty() ? need_exhibit(arguments.exhibit).file : arguments.files.front();
     kafka::ReadResult const read = load(file, as_real);
@@ -162,9 +138,10 @@ ExitCode run_beside_real(RunArguments const& arguments)
     std::shared_ptr<kafka::Scenario const> const scenario =
         only_variant(file, read.variants, arguments);
     std::string const text = file == "-" ? std::string{} : find_scenario(file).text;
-    if (auto const refused = unsupported_features(*scenario, text); !refused.empty())
+    if (auto const refused = unsupported_features(*scenario, text, arguments.virtual_time);
+        !refused.empty())
         return complain(refused);
-    std::string const other = ignored_settings(*scenario);
+    std::string const other = ignored_settings(*scenario, arguments.virtual_time);
     if (!other.empty() && !arguments.quiet)
         fmt::print(stderr, "odradek: {}\n", other);
 
@@ -175,14 +152,20 @@ ExitCode run_beside_real(RunArguments const& arguments)
         shell_word(fmt::format("/run/kafka=\"{}\"", to_string(scenario->run.kafka)));
     sides.repeat_real = repeat_line(file, arguments) +
                         (arguments.seeds.empty() ? "" : " --seeds " + arguments.seeds) +
-                        " --real " + shell_word(arguments.real);
+                        real_options_text(arguments);
     ResourceEstimate const estimate = estimate_resources(*scenario);
     check_memory(estimate, free_memory_mb());
     catch_interrupts();
-    KafkaHome const kafka = find_kafka(arguments.real);
+    KafkaHome const kafka = prepare_kafka(arguments.real);
     sides.release = kafka.release;
     ProgressLine progress(!arguments.quiet);
-    SeedRange const seeds = baseline_seeds(arguments, *scenario);
+    SeedRange seeds = baseline_seeds(arguments, *scenario);
+    if (depends_on_requests(*scenario)) {
+        seeds.count = 0;
+        if (!arguments.quiet)
+            fmt::print(stderr, "odradek: nothing is simulated, because faults at a chosen request "
+                               "need real clients\n");
+    }
     sides.simulated = simulate_seeds(scenario, seeds.first, seeds.count, [&](std::size_t done) {
         progress.say(fmt::format("simulated {} of {} seeds", done, seeds.count));
     });
@@ -190,8 +173,13 @@ ExitCode run_beside_real(RunArguments const& arguments)
     if (interrupted_flag())
         return ExitCode::interrupted;
     if (!arguments.quiet)
-        fmt::print(stderr, "odradek: {}\n", to_string(estimate));
-    sides.real = run_for_real(scenario, kafka, arguments.out, sides.simulated);
+        fmt::print(stderr, "odradek: {}\n",
+                   arguments.virtual_time ? "starting Kafka in virtual time" : to_string(estimate));
+    sides.real =
+        run_for_real(scenario, kafka, {arguments.virtual_time, arguments.out}, sides.simulated);
+    if (!arguments.check_determinism.empty() && !interrupted_flag())
+        compare_repetition(sides.real,
+                           run_in_virtual_time(*scenario, sides.real.record.seed, kafka));
     fmt::print("{}", json ? comparison_json(sides)
                           : comparison_text(sides, arguments.verbose,
                                             Paint{shows_color(arguments.color, stdout)}));

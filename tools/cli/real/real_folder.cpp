@@ -50,11 +50,12 @@ static void move_folder(std::string const& from, std::string const& to)
 }
 
 void prepare_real_folder(std::string const& out, kafka::Scenario const& scenario,
-                         std::string const& release)
+                         std::string const& release, bool virtual_time)
 {
     RealOrigin origin;
     origin.release = release;
-    std::string const path = RunFolder(out, scenario, 0, origin).path();
+    origin.virtual_time = virtual_time;
+    std::string const path = RunFolder(out, scenario, scenario.run.seed.value_or(1), origin).path();
     remove_run_folder(path);
 }
 
@@ -64,6 +65,7 @@ std::string save_real_folder(std::string const& out, kafka::Scenario const& scen
 {
     RealOrigin origin;
     origin.release = outcome.release;
+    origin.virtual_time = outcome.virtual_time;
     origin.zero_ms = outcome.zero_ms;
     origin.metadata_end = evaluation.metadata_end.value;
     for (ServerFolder const& server : disks.servers())

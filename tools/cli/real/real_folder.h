@@ -17,11 +17,12 @@ struct RealOutcome {
     std::string clients_log;  // What Kafka's clients have logged: a file.
     std::int64_t zero_ms{0};  // MetadataTail::zero_ms()
     std::string result_json;
+    bool virtual_time{false};
 };
 
 // Before anything starts: UserError (74) if there can be none. The folder of an earlier run goes.
 void prepare_real_folder(std::string const& out, kafka::Scenario const& scenario,
-                         std::string const& release);
+                         std::string const& release, bool virtual_time);
 // Moves there what servers have left, so that `disks` cannot be read any more. Returns the folder's
 // path. UserError (74).
 std::string save_real_folder(std::string const& out, kafka::Scenario const& scenario,

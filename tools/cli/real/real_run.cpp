@@ -17,6 +17,7 @@
 #include "tools/cli/real/comparison/without_leader.h"
 #include "tools/cli/real/host/cluster_folder.h"
 #include "tools/cli/real/host/cpu_throttle.h"
+#include "tools/cli/real/host/local_host.h"
 #include "tools/cli/real/logs/cluster_on_disk.h"
 #include "tools/cli/real/logs/metadata_tail.h"
 #include "tools/cli/real/logs/migration_log.h"
@@ -28,6 +29,7 @@
 #include "tools/cli/real/verdict/evaluation.h"
 #include "tools/cli/real/verdict/journal_facts.h"
 #include "tools/cli/real/verdict/send_baseline.h"
+#include "tools/cli/real/virtual/virtual_host.h"
 #include "tools/cli/real/workloads/client_commands.h"
 #include "tools/cli/runner/results/result_json.h"
 #include "tools/cli/runner/runs/all_runs.h"
@@ -90,15 +92,21 @@ std::string result_json(std::shared_ptr<kafka::Scenario const> const& scenario,
 // One run, from the first process to the last.
 class RealRunner {
 public:
-    RealRunner(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka)
+    RealRunner(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka,
+               RealRunOptions options)
         : scenario_(scenario),
+          options_(std::move(options)),
           release_(kafka.release),
           others_(RealProcesses::find_others(*scenario)),
           process_roster_(scenario),
-          servers_(*scenario, kafka, folder_.path(), relays_),
+          host_(options_.virtual_time ? make_virtual_host(process_roster_, folder_.path())
+                                      : std::make_unique<LocalHost>()),
+          clock_(*host_),
+          servers_(*scenario, kafka, folder_.path(), *host_),
           tail_(metadata_logs(servers_, process_roster_)),
           journal_(scenario, folders(servers_, true)),
-          traffic_(*scenario)
+          traffic_(*scenario),
+          replica_poll_throttle_(*host_)
     {
         journal_.listen([this](sim::Instant at, kafka::Observation const& fact) {
             availability_.see(at, fact);
@@ -106,25 +114,27 @@ public:
         });
         tail_.add_zookeeper(servers_.ensemble_data());
         servers_.start();
-        clients_.emplace(kafka, servers_.bootstrap(), folder_.path(),
+        clients_.emplace(*host_, kafka, servers_.bootstrap(), folder_.path(),
                          process_roster_.clients_to_pause());
-        processes_.emplace(servers_, others_, *clients_, relays_, journal_, clock_);
-        stage_.emplace(scenario, process_roster_, *processes_, relays_,
-                       Sight{tail_.image(), [this] { return tail_.active_controller(); },
-                             [this] { return servers_.ensemble_leader(); },
-                             [this](kafka::TopicId topic) { return tail_.topic_id(topic); }},
-                       [this](std::string const& line) { happened(line); });
+        processes_.emplace(servers_, others_, *clients_, host_->network(), journal_, clock_);
+        if (MachineControl* const control = host_->machine_control())
+            machines_.emplace(*control, process_roster_, servers_);
+        stage_.emplace(
+            scenario, process_roster_, *processes_, host_->network(),
+            Sight{tail_.image(), [this] { return tail_.active_controller(); },
+                  [this] { return servers_.ensemble_leader(); },
+                  [this](kafka::TopicId topic) { return tail_.topic_id(topic); }},
+            [this](std::string const& line) { happened(line); }, machines_ ? &*machines_ : nullptr);
         make_topics();
         if (interrupted_flag())
             throw UserError{ExitCode::interrupted, {}, "interrupted before the scenario started"};
         run_.began_after = clock_.now() - sim::Instant{};
     }
 
-    // Nothing is written to `out` if it is empty.
-    RealRun run(std::string const& out, std::vector<SimulatedRun> const& baseline)
+    RealRun run(std::vector<SimulatedRun> const& baseline)
     {
         clock_.begin();
-        tail_.begin(clock_.zero_ns());
+        tail_.begin(clock_.zero_ns() + host_->wall_clock_offset().ns);
         clients_->begin(clock_);
         begun_ = true;
         happened("all servers are ready; the scenario starts");
@@ -136,7 +146,7 @@ public:
             happened("interrupted: stopping the servers and ignoring later events");
         else
             settle();
-        return end_run(out, baseline);
+        return end_run(baseline);
     }
 
 private:
@@ -145,7 +155,8 @@ private:
         sim::Instant const now = clock_.now();
         run_.happened.push_back({now, line});
         journal_.happened(now, line);
-        fmt::print(stderr, "{:>9}  {}\n", moment_text(now), line);
+        if (!options_.quiet)
+            fmt::print(stderr, "{:>9}  {}\n", moment_text(now), line);
     }
 
     // All is healed, and must become well. What JVMs need to start is not the scenario's time, nor
@@ -160,6 +171,12 @@ private:
         settling_ = true;
         sim::Instant const latest = healed_ + scenario_->run.settle + 90_s;
         sim::Instant deadline = healed_ + scenario_->run.settle;
+        // A group can wait a whole session for a dead member. In virtual time, that costs little.
+        sim::Duration const longest_wait =
+            std::clamp(60_s, scenario_->run.settle,
+                       scenario_->run.settle + scenario_->run.max_settle_extension);
+        sim::Instant const backlog_deadline =
+            options_.virtual_time ? healed_ + longest_wait : healed_;
         // Uploads, lock timeouts and replica moves continue while the clients are quiet.
         bool const may_end_early = !kafka::uses_tiered_storage(*scenario_) &&
                                    !kafka::uses_share_groups(*scenario_) &&
@@ -170,6 +187,9 @@ private:
                 deadline = std::max(deadline, clock_.now() + scenario_->run.settle);
             else if (traffic_.is_flowing(clock_.now()) || stage_->scalings().current() != nullptr)
                 deadline = std::max(deadline, clock_.now() + 2_s);
+            else if (clock_.now() < backlog_deadline &&
+                     traffic_.has_backlog(*scenario_, journal_.names()))
+                deadline = std::max(deadline, clock_.now() + 1_s);
             else if (may_end_early && recovery_problem().empty() && is_drained())
                 break;
         }
@@ -252,7 +272,7 @@ private:
             details.set = scenario_->quotas[i].config;
             configure(details, fmt::format("the quota /quotas/{}", i), timeout);
         }
-        RealClock const since;
+        RealClock const since(*host_);
         while (!interrupted_flag() && since.now() - sim::Instant{} < timeout &&
                !health_problem(tail_.image(), stage_->present_brokers()).empty())
             poll_cluster(sim::Instant::never());
@@ -267,8 +287,11 @@ private:
         constexpr sim::Duration step = 20_ms;
         clients_->wait_for_output(std::clamp(until - now(), 0_ms, step));
         sim::Instant const before = now();
-        for (MetadataChange const& change : tail_.read_new())
+        for (MetadataChange& change : tail_.read_new()) {
+            if (has_clock_faults_)  // Its timestamp is from the controller's clock.
+                change.at = before;
             journal_.add(change);
+        }
         journal_.metadata_until(before);
         // Of thousands of replicas one look takes longer than there is time between two.
         replica_poll_throttle_(until == sim::Instant{}, [&] {
@@ -278,12 +301,19 @@ private:
                 return node && servers_.is_serving(process_roster_.name(*node));
             });
         });
-        for (nlohmann::json const& fact : processes_->heard())
+        for (nlohmann::json const& fact : processes_->heard()) {
+            if (options_.virtual_time)
+                run_.digest.add_observation(fact.dump());
             if (fact.value("is", "") == "GaveUp")
                 gave_up(fact);
             else
                 journal_.add(fact);
+        }
         processes_->look();
+        if (machines_)
+            for (kafka::Observation& message : machines_->take_messages())
+                if (begun_)
+                    seen_.push_back(std::move(message));
         for (kafka::Observation const& fact : std::exchange(seen_, {})) {
             std::optional<kafka::NodeId> const there =
                 process_roster_.source_of(fact, tail_.active_controller());
@@ -331,7 +361,7 @@ private:
                                 clients_->log_excerpt()};
     }
 
-    RealRun end_run(std::string const& out, std::vector<SimulatedRun> const& baseline)
+    RealRun end_run(std::vector<SimulatedRun> const& baseline)
     {
         catch_up();
         EndOfRun end;
@@ -354,6 +384,13 @@ private:
         kafka::AvailabilityResult const availability = availability_until(end.at);
         ClusterOnDisk disks(folders(servers_, false), tail_.zero_ms());
         Evaluation evaluation = evaluate_run(journal_, disks, end);
+        if (options_.virtual_time) {
+            run_.virtual_time = true;
+            run_.digest.add_files(folder_.path());
+            run_.explicit_scenario = stage_->explicit_scenario();
+            evaluation.record.result.digest = run_.digest.text();
+            evaluation.record.seed = evaluation.record.result.seed = host_->cluster_number();
+        }
         if (!stage_->scalings().all().empty())
             evaluation.record.result.sections.push_back(
                 scaling_section(stage_->scalings(), kafka::ScalingDetail::real));
@@ -365,8 +402,9 @@ private:
                 mark_not_recovered(evaluation.record, unrecovered_);
             check_records_sent(evaluation.record, baseline);
         }
-        if (!out.empty())
-            save_folder(out, evaluation, disks);
+        if (!options_.out.empty() &&
+            (!options_.keeps_only_failures || evaluation.record.outcome != Outcome::held))
+            save_folder(evaluation, disks);
         run_.record = std::move(evaluation.record);
         run_.record.result.availability = availability;
         run_.starts = processes_->starts();
@@ -395,12 +433,12 @@ private:
     }
 
     // What the run has shown is told also when it cannot be kept.
-    void save_folder(std::string const& out, Evaluation& evaluation, ClusterOnDisk const& disks)
+    void save_folder(Evaluation& evaluation, ClusterOnDisk const& disks)
     {
         try {
-            save_real_folder(out, *scenario_,
+            save_real_folder(options_.out, *scenario_,
                              {release_, folder_.path() + "/clients.log", tail_.zero_ms(),
-                              result_json(scenario_, evaluation.record)},
+                              result_json(scenario_, evaluation.record), options_.virtual_time},
                              evaluation, journal_, disks);
         } catch (UserError const& error) {
             evaluation.record.storage_failure = fmt::format("{}: {}", error.file, error.message);
@@ -408,12 +446,15 @@ private:
     }
 
     std::shared_ptr<kafka::Scenario const> scenario_;
+    RealRunOptions options_;
+    bool has_clock_faults_{
+        std::ranges::count(all_actions(*scenario_), kafka::Verb::clock, &kafka::Action::verb) != 0};
     std::string release_;
     RealProcesses::Releases others_;
-    RealClock clock_;
     ClusterFolder folder_;
     ProcessRoster process_roster_;
-    Relays relays_;
+    std::unique_ptr<ClusterHost> host_;
+    RealClock clock_;
     Servers servers_;
     MetadataTail tail_;
     Journal journal_;
@@ -424,6 +465,7 @@ private:
     ControllerGaps controller_gaps_;
     std::optional<Clients> clients_;
     std::optional<RealProcesses> processes_;
+    std::optional<MachineFaults> machines_;
     std::optional<Stage> stage_;
     std::vector<kafka::Observation> seen_;
     std::vector<kafka::Notice> notices_;
@@ -438,12 +480,12 @@ private:
 }  // namespace
 
 RealRun run_for_real(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka,
-                     std::string const& out, std::vector<SimulatedRun> const& baseline)
+                     RealRunOptions const& options, std::vector<SimulatedRun> const& baseline)
 {
     catch_interrupts();
-    if (!out.empty())
-        prepare_real_folder(out, *scenario, kafka.release);
-    return RealRunner(scenario, kafka).run(out, baseline);
+    if (!options.out.empty())
+        prepare_real_folder(options.out, *scenario, kafka.release, options.virtual_time);
+    return RealRunner(scenario, kafka, options).run(baseline);
 }
 
 }  // namespace odradek::cli

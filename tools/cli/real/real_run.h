@@ -10,6 +10,7 @@
 #include "sim/time.h"
 #include "tools/cli/real/comparison/migration_history.h"
 #include "tools/cli/real/comparison/seed_range.h"
+#include "tools/cli/real/virtual/run_digest.h"
 #include "tools/cli/runner/runs/one_run.h"
 
 namespace odradek::cli {
@@ -35,13 +36,22 @@ struct RealRun {
     sim::Duration began_after{};          // From the first server's start to time 0.
     std::map<std::string, sim::Duration> without_leader;  // See WithoutLeader::times().
     MigrationHistory migration;
+    bool virtual_time{false};  // The next two are then set.
+    RunDigest digest;
+    kafka::Scenario explicit_scenario;  // With the applied faults as fixed steps.
 };
 
-// Everything in it can be done for real (tools/cli/real/unsupported.h). `out`: where the run's
-// folder is kept, as --out has it; empty: nowhere. UserError if this machine cannot do it. Ctrl-C
-// ends the run in order, and the record says what was seen until then. `baseline` has simulated
-// runs of the same scenario.
+struct RealRunOptions {
+    bool virtual_time{false};
+    std::string out{};  // Receives the run's folder, as with --out; empty: none is kept.
+    bool keeps_only_failures{false};
+    bool quiet{false};  // Otherwise the steps are printed as they happen.
+};
+
+// Everything in it can be done for real (tools/cli/real/unsupported.h). UserError if this machine
+// cannot do it. Ctrl-C ends the run in order, and the record says what was seen until then.
+// `baseline` has simulated runs of the same scenario.
 RealRun run_for_real(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka,
-                     std::string const& out, std::vector<SimulatedRun> const& baseline);
+                     RealRunOptions const& options, std::vector<SimulatedRun> const& baseline = {});
 
 }  // namespace odradek::cli

@@ -23,22 +23,66 @@ namespace {
 
 using kafka::Verb;
 
-std::string why_unsupported(kafka::VerbRow const& row)
+bool needs_virtual_time(Verb verb)
 {
-    if (row.verb == Verb::power_loss)
-        return "Odradek cannot tell which data has been flushed";
-    if (row.category == "disk" || row.category == "clock")
-        return fmt::format("real servers use this machine's {}", row.category);
-    return "only the simulator implements it";
+    return verb == Verb::power_loss || verb == Verb::disk_wipe || verb == Verb::disk ||
+           verb == Verb::clock || verb == Verb::drop_request || verb == Verb::drop_response;
 }
 
 char const* real_substitute(Verb verb)
 {
     if (verb == Verb::power_loss)
-        return R"(add an earlier disk step that stalls flushes: "with": { "fsync": "60s" })";
-    if (verb == Verb::disk)
-        return "use pause to stall a server";
+        return R"(add --virtual-time, or an earlier disk step "with": { "fsync": "60s" })";
+    if (needs_virtual_time(verb))
+        return "add --virtual-time";
     return verb == Verb::disk_fail ? "use crash to stop a server" : "";
+}
+
+bool preallocates_segments(kafka::Scenario const& scenario)
+{
+    auto const is_set = [](kafka::ConfigMap const& config, char const* key) {
+        return config.contains(key) && config.at(key) != "false";
+    };
+    return is_set(scenario.cluster.config, "log.preallocate") ||
+           std::ranges::any_of(scenario.topics, [&](kafka::Topic const& topic) {
+               return is_set(topic.config, "preallocate");
+           });
+}
+
+// The part of the action that cannot be done even in virtual time; empty: none.
+std::string virtual_time_limit(kafka::Action const& action, kafka::Scenario const& scenario)
+{
+    using kafka::SelectorKind;
+    auto const selects = [&](std::initializer_list<SelectorKind> kinds) {
+        return std::ranges::any_of(action.target.terms, [&](kafka::SelectorTerm const& term) {
+            return !term.negated && std::ranges::count(kinds, term.kind) != 0;
+        });
+    };
+    if (selects({SelectorKind::directory}))
+        return "a fault of one log directory";
+    if (action.verb == Verb::power_loss && preallocates_segments(scenario))
+        return "a power loss with preallocated segments";
+    if (auto const* const disk = std::get_if<kafka::DiskDetails>(&action.with)) {
+        kafka::DiskDetails delays;
+        delays.is.write = disk->is.write;
+        delays.is.fsync = disk->is.fsync;
+        delays.stall = disk->stall;
+        return delays == *disk ? "" : R"(a disk fault other than "write", "fsync" or "stall")";
+    }
+    if (auto const* const drop = std::get_if<kafka::DropDetails>(&action.with))
+        return drop->topic.empty() ? "" : R"(a request fault with "topic")";
+    auto const* const clock = std::get_if<kafka::ClockDetails>(&action.with);
+    if (clock == nullptr)
+        return {};
+    if (clock->freeze)
+        return "a frozen clock";
+    // The checkers take the times of events from these clocks.
+    if (clock->drift_ppm != 0 && selects({SelectorKind::client, SelectorKind::clients,
+                                          SelectorKind::there, SelectorKind::requester}))
+        return "a drifting clock of a client";
+    return kafka::uses_tiered_storage(scenario) || kafka::uses_share_groups(scenario)
+               ? "a clock fault with tiered storage or share groups"
+               : "";
 }
 
 // What can be seen of a real cluster while it runs: its metadata log, what clients are told, and
@@ -127,7 +171,8 @@ std::vector<std::string_view> unchecked_feature_invariants(kafka::Scenario const
 
 class SupportChecker {
 public:
-    SupportChecker(kafka::Scenario const& scenario, std::string const& text) : scenario_(scenario)
+    SupportChecker(kafka::Scenario const& scenario, std::string const& text, bool virtual_time)
+        : scenario_(scenario), virtual_time_(virtual_time)
     {
         for (kafka::Workload const& workload : scenario.workloads)
             file_ = workload.source.file;
@@ -143,11 +188,21 @@ public:
 
     std::vector<kafka::Diagnostic> all()
     {
-        for (std::size_t i = 0; i < scenario_.timeline.size(); ++i)
-            look_at(scenario_.timeline[i], fmt::format("/timeline/{}", i));
-        if (scenario_.chaos)
-            refuse("/chaos", "random faults are not supported with --real",
-                   "write the faults as timeline steps");
+        for (std::size_t i = 0; i < scenario_.timeline.size(); ++i) {
+            kafka::Step const& step = scenario_.timeline[i];
+            auto const* const when = std::get_if<kafka::When>(&step.trigger);
+            look_at(step.action, when != nullptr ? &when->when : nullptr,
+                    fmt::format("/timeline/{}", i));
+        }
+        if (scenario_.chaos && !virtual_time_)
+            refuse("/chaos", "random faults are not supported with --real in real time",
+                   "add --virtual-time, or write the faults as timeline steps");
+        else if (scenario_.chaos)
+            for (std::size_t i = 0; i < scenario_.chaos->faults.size(); ++i) {
+                kafka::Fault const& fault = scenario_.chaos->faults[i];
+                look_at(fault.action, fault.when ? &*fault.when : nullptr,
+                        fmt::format("/chaos/faults/{}", i));
+            }
         if (scenario_.network.load_balancer)
             refuse("/network/loadBalancer", "a load balancer is not supported with --real", "");
         if (scenario_.cluster.supervisor)
@@ -199,9 +254,9 @@ private:
                    "use lag-zero");
     }
 
-    void look_at(kafka::Step const& step, std::string const& pointer)
+    void look_at(kafka::Action const& action, kafka::Condition const* when,
+                 std::string const& pointer)
     {
-        kafka::Action const& action = step.action;
         bool const by_hand = only_stalls_flushes(action) ||
                              (action.verb == Verb::power_loss &&
                               std::any_of(scenario_.timeline.begin(), scenario_.timeline.end(),
@@ -209,21 +264,27 @@ private:
                                               return only_stalls_flushes(other.action);
                                           }));
         kafka::VerbRow const& row = verb_row(action.verb);
-        if (!row.has(kafka::VerbRow::real) && !by_hand)
-            refuse(
-                pointer + "/do",
-                fmt::format("{} is not supported with --real: {}", row.name, why_unsupported(row)),
-                real_substitute(action.verb));
-        if (scenario_.cluster.zookeeper && partitions_zookeeper(action))
+        if (virtual_time_ && needs_virtual_time(action.verb)) {
+            if (std::string const part = virtual_time_limit(action, scenario_); !part.empty())
+                refuse(pointer + "/do", part + " is not supported with --real", "");
+        } else if (!row.has(kafka::VerbRow::real) && !by_hand)
             refuse(pointer + "/do",
-                   "network faults between ZooKeeper servers are not supported with --real",
-                   "partition brokers or controllers from ZooKeeper, or pause a ZooKeeper server");
+                   fmt::format("{} is not supported with --real{}", row.name,
+                               needs_virtual_time(action.verb)
+                                   ? " in real time"
+                                   : ": only the simulator implements it"),
+                   real_substitute(action.verb));
+        if (!virtual_time_ && scenario_.cluster.zookeeper && partitions_zookeeper(action))
+            refuse(pointer + "/do",
+                   "network faults between ZooKeeper servers are not supported with --real in real "
+                   "time",
+                   "add --virtual-time, or pause a ZooKeeper server");
         if (auto const* const restart = std::get_if<kafka::CleanRestartDetails>(&action.with);
             restart != nullptr && restart->policy == kafka::RestartPolicy::strimzi)
             refuse(pointer + "/with/policy", R"(the policy "strimzi" is not supported with --real)",
                    R"(use "in-sync")");
-        auto const* when = std::get_if<kafka::When>(&step.trigger);
-        if (std::string const unseen = when == nullptr ? "" : first_unobservable(when->when);
+        if (std::string const unseen =
+                when == nullptr ? "" : first_unobservable(*when, virtual_time_);
             !unseen.empty())
             refuse(pointer + "/when",
                    fmt::format("{} cannot be observed on a running real cluster", unseen),
@@ -243,6 +304,7 @@ private:
     }
 
     kafka::Scenario const& scenario_;
+    bool virtual_time_;
     std::string file_;
     kafka::Diagnostics said_;
     int text_{0};
@@ -251,12 +313,16 @@ private:
 
 }  // namespace
 
-std::string first_unobservable(kafka::Condition const& condition)
+std::string first_unobservable(kafka::Condition const& condition, bool virtual_time)
 {
     auto const among = [](auto const& known, std::string const& name) {
         return std::find(known.begin(), known.end(), name) != known.end();
     };
-    if (auto const* event = std::get_if<kafka::EventCondition>(&condition.is))
+    auto const* const event = std::get_if<kafka::EventCondition>(&condition.is);
+    if (event != nullptr && virtual_time &&
+        (event->event == "RequestReceived" || event->event == "ResponseSent"))
+        return {};
+    if (event != nullptr)
         // Real clients report each record separately.
         return !among(seen_events, event->event) ? event->event
                : event->event.starts_with("Share") && event->where.contains("offsets")
@@ -270,18 +336,18 @@ std::string first_unobservable(kafka::Condition const& condition)
                                          : any != nullptr
                                              ? any->of
                                              : std::get<kafka::NoneOf>(condition.is).of)
-        if (std::string unseen = first_unobservable(inner); !unseen.empty())
+        if (std::string unseen = first_unobservable(inner, virtual_time); !unseen.empty())
             return unseen;
     return {};
 }
 
 std::vector<kafka::Diagnostic> unsupported_features(kafka::Scenario const& scenario,
-                                                    std::string const& text)
+                                                    std::string const& text, bool virtual_time)
 {
-    return SupportChecker(scenario, text).all();
+    return SupportChecker(scenario, text, virtual_time).all();
 }
 
-std::string ignored_settings(kafka::Scenario const& scenario)
+std::string ignored_settings(kafka::Scenario const& scenario, bool virtual_time)
 {
     std::vector<std::string> own;
     if (scenario.network.by_default != kafka::usual_link() || !scenario.network.links.empty())
@@ -290,7 +356,10 @@ std::string ignored_settings(kafka::Scenario const& scenario)
         !scenario.storage.controllers.empty() || !scenario.storage.directories.empty())
         own.emplace_back("disks");
     std::vector<std::string> all;
-    if (!own.empty())
+    if (virtual_time && std::ranges::count(own, "disks") != 0)
+        all.emplace_back("of the scenario's disk settings, real servers use only the write and "
+                         "fsync times of each server, and the default power loss model");
+    else if (!virtual_time && !own.empty())
         all.push_back(
             fmt::format("real servers use this machine's {} instead of the scenario's settings",
                         fmt::join(own, " and ")));

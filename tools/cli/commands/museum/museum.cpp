@@ -35,7 +35,6 @@ struct MuseumArguments : ScenarioArguments {
     std::string starts;
     std::string strategies;
     std::string budget;
-    std::string real;
     std::string real_out;
     std::vector<std::string> reports;
 };
@@ -270,8 +269,7 @@ static ExitCode museum(MuseumArguments const& arguments)
     if (arguments.real.empty() && !arguments.real_out.empty())
         throw usage_error("--out only works with --real",
                           "use `odradek run --exhibit NAME --out DIR` to keep a simulated run");
-    if (!arguments.real.empty())
-        require_real_support();
+    require_real_support(arguments);
     if (!arguments.reports.empty() && (action != "run" || !arguments.real.empty()))
         throw usage_error("--report only works with `museum run` and without --real",
                           "remove --report");
@@ -314,9 +312,8 @@ static void museum_options(Options& options, MuseumArguments& a)
                   "triggers, guided or unguided (default: the first five).");
     options.time_budget(a.budget,
                         "End each tournament search after this much CPU time, such as 20s.");
-    options.value("--real", a.real, "RELEASE|FOLDER",
-                  "Run the exhibit and a control on real brokers of this Kafka release, such as "
-                  "4.4.0. Use --seeds for more than one attempt.");
+    options.real(a, "Run the exhibit and a control on real brokers of this Kafka release, such as "
+                    "4.4.0. Use --seeds for more than one attempt.");
     options.value("--out", a.real_out, "DIR", "With --real, keep the run folders in DIR.");
     options.value(
         "--jobs", a.jobs, "N",

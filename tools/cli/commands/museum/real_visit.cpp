@@ -16,7 +16,8 @@
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/real/host/resource_estimate.h"
-#include "tools/cli/real/unsupported.h"
+#include "tools/cli/real/real_target.h"
+#include "tools/cli/real/servers/process_roster.h"
 #include "tools/cli/real/verdict/checked_invariants.h"
 #include "tools/cli/runner/loading/gallery.h"
 #include "tools/cli/runner/loading/load.h"
@@ -115,13 +116,15 @@ std::string control_text(FoundExhibit const& found)
 
 // An interruption during startup is an outcome too, so that earlier attempts are still reported.
 RealRun run_real_attempt(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed,
-                         KafkaHome const& kafka, std::string const& out)
+                         KafkaHome const& kafka, RealRunOptions const& options)
 {
     constexpr std::uint64_t baseline_seeds = 10;
     try {
-        auto const baseline = simulate_seeds(scenario, seed, baseline_seeds, [](std::size_t) {});
+        auto const baseline =
+            simulate_seeds(scenario, seed, depends_on_requests(*scenario) ? 0 : baseline_seeds,
+                           [](std::size_t) {});
         if (!interrupted_flag())
-            return run_for_real(scenario, kafka, out, baseline);
+            return run_for_real(scenario, kafka, options, baseline);
     } catch (UserError const&) {
         if (!interrupted_flag())
             throw;
@@ -163,18 +166,6 @@ FoundExhibit staged_for_real(FoundExhibit const& found)
     return real;
 }
 
-void check_for_real(FoundExhibit const& staged)
-{
-    std::shared_ptr<kafka::Scenario const> const scenario = read_exhibit(staged, false);
-    auto const refused = unsupported_features(*scenario, find_scenario(staged.file).text);
-    if (!refused.empty())
-        throw UserError{
-            ExitCode::invalid,
-            fmt::format("{}:{}:{}", staged.file, refused.front().line, refused.front().column),
-            refused.front().message, refused.front().suggestion};
-    check_memory(estimate_resources(*scenario), free_memory_mb());
-}
-
 RealVisit visit_for_real(FoundExhibit const& staged, KafkaHome const& kafka,
                          RealVisitPlan const& plan,
                          std::function<void(std::string_view)> const& say)
@@ -191,12 +182,13 @@ RealVisit visit_for_real(FoundExhibit const& staged, KafkaHome const& kafka,
         seeded.set.push_back(fmt::format("/run/seed={}", seed));
         std::shared_ptr<kafka::Scenario const> const scenario = read_exhibit(seeded, is_control);
         say(fmt::format("{}, run {} of {}{}: {}", staged.exhibit.name, i + 1, all,
-                        is_control ? " (control)" : "", to_string(estimate_resources(*scenario))));
-        RealRun run =
-            run_real_attempt(scenario, seed, kafka,
-                             plan.out.empty() ? ""
-                                              : fmt::format("{}/{}-{}", plan.out,
-                                                            is_control ? "control" : "bug", seed));
+                        is_control ? " (control)" : "",
+                        plan.virtual_time ? "starting Kafka in virtual time"
+                                          : to_string(estimate_resources(*scenario))));
+        RealRunOptions options{plan.virtual_time};
+        if (!plan.out.empty())
+            options.out = fmt::format("{}/{}-{}", plan.out, is_control ? "control" : "bug", seed);
+        RealRun run = run_real_attempt(scenario, seed, kafka, options);
         if (!run.record.storage_failure.empty())
             fmt::print(stderr, "odradek: cannot save the run folder: {}\n",
                        run.record.storage_failure);
@@ -260,9 +252,12 @@ std::vector<Visit> run_real_exhibits(std::vector<FoundExhibit> const& exhibits,
                                      RealVisitOptions const& options)
 {
     std::vector<FoundExhibit> staged;
-    for (FoundExhibit const& found : exhibits)
-        check_for_real(staged.emplace_back(staged_for_real(found)));
-    KafkaHome const kafka = find_kafka(options.release);
+    for (FoundExhibit const& found : exhibits) {
+        staged.push_back(staged_for_real(found));
+        require_runnable(*read_exhibit(staged.back(), false), staged.back().file,
+                         options.arguments.virtual_time);
+    }
+    KafkaHome const kafka = prepare_kafka(options.release);
     catch_interrupts();
     Paint const paint{shows_color(options.arguments.color, stdout)};
     std::vector<Visit> visits;
@@ -274,6 +269,7 @@ std::vector<Visit> run_real_exhibits(std::vector<FoundExhibit> const& exhibits,
                 plan.first_seed = options.seeds->first;
         }
         plan.out = options.out;
+        plan.virtual_time = options.arguments.virtual_time;
         plan.controls = options.fix_seeds.value_or(plan.controls);
         RealVisit const real = visit_for_real(by_rules_of(found, kafka.version), kafka, plan,
                                               [&](std::string_view which) {

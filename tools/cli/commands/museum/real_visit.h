@@ -23,8 +23,6 @@ namespace odradek::cli {
 FoundExhibit staged_for_real(FoundExhibit const& found);
 // It goes by the rules of that version.
 FoundExhibit by_rules_of(FoundExhibit found, kafka::KafkaVersion version);
-// UserError if it has something that cannot be done to real servers, or this machine is too small.
-void check_for_real(FoundExhibit const& staged);
 
 struct RealVisit {
     Visit visit;
@@ -46,6 +44,7 @@ struct RealVisitPlan {
     std::uint64_t times{1};
     std::uint64_t controls{1};
     std::string out{};  // Keeps the run folders below bug-SEED/ and control-SEED/, if not empty.
+    bool virtual_time{false};
 };
 
 // One run after the other. `say` gets a line at the start and the end of each.

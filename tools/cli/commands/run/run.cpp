@@ -316,8 +316,7 @@ ExitCode run_as_told(RunArguments const& arguments)
 
 static ExitCode run(RunArguments const& arguments)
 {
-    if (!arguments.real.empty())
-        require_real_support();
+    require_real_support(arguments);
     if (!arguments.reports.empty())
         require_complete_program();
     return run_as_told(with_file_after_share(arguments));

@@ -1,2 +1,5 @@
 sources += files('report.cpp', 'shrink.cpp', 'shrinking.cpp', 'words.cpp')
 subdir('programs')
+if with_real
+  sources += files('real_shrink.cpp')
+endif

@@ -101,7 +101,7 @@ std::string shrunk_text(Shrunk const& shrunk, Paint const& paint)
         return shrunk_programs_text(shrunk, paint);
     Scenario const& before = shrunk.before;
     Scenario const& after = shrunk.after;
-    std::string text = shrunk.breach.kind == Breach::Kind::bug
+    std::string text = shrunk.breach.kind == Breach::Kind::bug || !shrunk.real_options.empty()
                            ? fmt::format("{}\n", paint.bad(shrunk.breach.what))
                            : why(shrunk, paint);
     text += fmt::format("\nreduced to {} of {}, {} of {}, {} of {}, {} instead of {}\n",
@@ -112,7 +112,7 @@ std::string shrunk_text(Shrunk const& shrunk, Paint const& paint)
                         sim::to_string(after.run.duration), sim::to_string(before.run.duration));
     if (shrunk.file.empty())
         return text + "\n" + kafka::concise_json(after);
-    return text + fmt::format("odradek run {}\n", shell_word(shrunk.file));
+    return text + fmt::format("odradek run {}{}\n", shell_word(shrunk.file), shrunk.real_options);
 }
 
 std::string shrunk_json(Shrunk const& shrunk)

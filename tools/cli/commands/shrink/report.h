@@ -20,6 +20,7 @@ struct Shrunk {
     std::uint64_t runs{0};  // That it took.
     std::string file;       // Where `after` was written; empty: nowhere.
     bool stopped_early{false};  // By the budget or an interrupt.
+    std::string real_options{};  // Of a run on real Kafka, which the simulator cannot explain.
 
     struct Programs {
         std::shared_ptr<kafka::Scenario const> recorded;  // Replays `after`.

@@ -31,6 +31,7 @@
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/loading/named_run.h"
 #include "tools/cli/runner/options/verb.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 
@@ -237,6 +238,8 @@ void run_to_the_end(Scenario& scenario, Breach const& breach)
 
 static ExitCode shrink(ShrinkArguments const& arguments)
 {
+    if (require_real_support(arguments))
+        return entry_points.real_shrink(arguments);
     bool const json = is_json(arguments.format);
     unsigned const jobs = read_jobs(arguments.jobs);
     Shrinking::Plan plan{jobs, std::nullopt, arguments.quiet};
@@ -311,6 +314,8 @@ static void shrink_options(Options& options, ShrinkArguments& a)
                         "Stop after this much wall-clock time, such as 60s, and keep the smallest "
                         "scenario so far.");
     options.jobs(a);
+    options.real(a, "Shrink a failure of a local Kafka release, such as 4.4.0, by removing steps. "
+                    "Needs --virtual-time.");
     add_program_options(options, a.programs, a);
     options.lenient_config(a);
     options.format(a);

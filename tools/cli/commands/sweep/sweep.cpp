@@ -13,6 +13,7 @@
 #include "tools/cli/runner/campaign/plan.h"
 #include "tools/cli/runner/campaign/simulation_executor.h"
 #include "tools/cli/runner/options/verb.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 
@@ -33,6 +34,9 @@ SweepPlan plan_in_folder(SweepArguments const& arguments)
     if (plan.campaign->has_programs())
         throw usage_error(arguments.out + " contains a test of programs, which cannot be resumed",
                           "run `odradek test` again");
+    if (plan.campaign->is_on_real_kafka())
+        throw usage_error(arguments.out + " contains a sweep on real Kafka",
+                          "to resume it, add this --out to: " + plan.campaign->command());
     std::uint64_t const saved = plan.campaign->runs_per_search();
     if (std::uint64_t const wanted = read_runs_per_search(arguments, saved); wanted != saved)
         throw usage_error(arguments.out + " " + strategy_difference(saved, wanted),
@@ -47,6 +51,8 @@ static ExitCode sweep(SweepArguments const& given)
     SweepArguments arguments = given;
     arguments.seeds = selected_seeds(given);
     read_output_options(arguments);
+    if (require_real_support(arguments))
+        return entry_points.real_sweep(arguments);
     SweepOptions options = read_sweep_options(arguments);
     std::unique_ptr<Campaign> campaign;
     if (arguments.files.empty()) {
@@ -81,6 +87,8 @@ static void sweep_options(Options& options, SweepArguments& a)
                   "Save every result, and the traces of failed runs, in DIR. An interrupted sweep "
                   "can resume from there.");
     add_sweep_control(options, a);
+    options.real(a, "Make every run on a local Kafka release, such as 4.4.0, instead of the "
+                    "simulator. Needs --virtual-time.");
     options.value(
         "--jobs", a.jobs, "N",
         "Use N worker processes (default: one per core). The result does not depend on N.");

@@ -69,6 +69,8 @@ struct Machine {
 
     explicit Machine(RealComparison const& sides) : scenario(*sides.scenario)
     {
+        if (sides.real.virtual_time)  // A JVM then starts within the general tolerance.
+            return;
         for (RealRun::ServerStart const& start : sides.real.starts) {
             longest_start = std::max(longest_start, start.took.ns);
             all_starts += start.took.ns;
@@ -126,12 +128,14 @@ bool is_outside(ComparedMetric const& compared, Machine const& machine)
            compared.figure.value > *compared.highest + chance + slack.above;
 }
 
-// A law that was not violated has no figure: that is 0, provided that it was checked.
+// A law that was not violated has no figure: that is 0, provided that it was checked. The same
+// holds for an error that did not occur.
 void fill_in_violation(ComparedMetric& compared, std::size_t seeds)
 {
     if (!compared.is_real)
         compared.figure.value = 0;
-    compared.judged = compared.is_real || is_checked_in_real_runs(compared.figure.name);
+    compared.judged = compared.is_real || compared.figure.about == about_errors ||
+                      is_checked_in_real_runs(compared.figure.name);
     compared.is_real = compared.judged;
     compared.simulated = compared.simulated.value_or(0);
     compared.highest = compared.highest.value_or(0);
@@ -161,9 +165,9 @@ std::vector<ComparedMetric> compare_metrics(RealComparison const& sides)
     }
     Machine const machine(sides);
     for (ComparedMetric& compared : figures.list()) {
-        if (compared.figure.about == about_violations)
+        if (compared.figure.about == about_violations || compared.figure.about == about_errors)
             fill_in_violation(compared, simulated.size());
-        compared.outside = is_outside(compared, machine);
+        compared.outside = !simulated.empty() && is_outside(compared, machine);
     }
     return std::move(figures.list());
 }

@@ -86,6 +86,7 @@ std::string comparison_json(RealComparison const& sides)
     json["variant"] = scenario.variant;
     json["kafka"] = kafka::to_string(scenario.run.kafka);
     json["release"] = sides.release;
+    json["virtualTime"] = sides.real.virtual_time;
     json["brokers"] = scenario.cluster.brokers.count;
     json["controllers"] = scenario.cluster.controllers.count;
     json["durationNs"] = scenario.run.duration.ns;
@@ -101,7 +102,7 @@ std::string comparison_json(RealComparison const& sides)
         json["starts"].push_back(
             {{"server", start.server}, {"atNs", start.at.ns}, {"tookNs", start.took.ns}});
     // Each with what `odradek/result/1` has of a run. What only a simulated one has (seed, digest,
-    // events) is empty in a real one.
+    // events) is empty in one in real time.
     if (!sides.simulated.empty())
         json["simulated"] = run_json(sides.simulated.front().record, sides.repeat_simulated);
     json["real"] = run_json(sides.real.record, sides.repeat_real);

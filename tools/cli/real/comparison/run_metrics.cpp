@@ -85,6 +85,18 @@ void add_workloads(RunMetricWriter& figures, kafka::RunResult const& result)
     }
 }
 
+// The errors with which sends failed. Real clients do not report all those that they retry.
+void add_client_errors(RunMetricWriter& figures, kafka::RunResult const& result)
+{
+    std::map<std::string, std::uint64_t> counts;
+    for (kafka::ClientErrorResult const& error : result.client_errors)
+        if (error.call == "send")
+            counts[error.workload + " " + error.error] += error.count;
+    figures.about(about_errors);
+    for (auto const& [name, count] : counts)
+        figures.add(name, Is::records, count);
+}
+
 void add_groups(RunMetricWriter& figures, kafka::RunResult const& result)
 {
     for (kafka::GroupResult const& group : result.groups) {
@@ -202,6 +214,7 @@ std::vector<RunMetric> run_metrics(RunRecord const& run,
     add_cluster(figures, run.result);
     add_topics(figures, without_leader);
     add_workloads(figures, run.result);
+    add_client_errors(figures, run.result);
     add_groups(figures, run.result);
     add_storage(figures, run.result);
     add_scaling(figures, run.result);

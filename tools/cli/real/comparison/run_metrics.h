@@ -13,6 +13,7 @@ namespace odradek::cli {
 
 // What figures of broken laws are about.
 inline constexpr char const* about_violations = "violated";
+inline constexpr char const* about_errors = "client errors";
 
 struct RunMetric {
     // What a value is, and with it how close two of them have to be. `times` are several together.

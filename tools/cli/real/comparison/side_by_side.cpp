@@ -105,6 +105,8 @@ std::string table(std::vector<ComparedMetric> const& figures, std::string const&
 // What no simulated run has, so that nobody looks for it in the other column.
 std::string tolerance_note(RealRun const& real)
 {
+    if (real.virtual_time)
+        return "  Durations are compared with a tolerance of 1 s.\n\n";
     std::string text = "This machine's CPU and disk delays are not simulated, so durations are "
                        "compared with a tolerance of 1 s";
     if (!real.starts.empty()) {
@@ -150,13 +152,15 @@ std::string summary(RealComparison const& sides, std::vector<ComparedMetric> con
     if (code == ExitCode::interrupted)
         return fmt::format("{}  Kafka {}  {}: results not compared\n", paint.warning(verdict),
                            sides.release, sides.real.record.result.inconclusive_because);
+    std::string const painted = code == ExitCode::held           ? paint.good(verdict)
+                                : code == ExitCode::inconclusive ? paint.warning(verdict)
+                                                                 : paint.bad(verdict);
+    if (sides.simulated.empty())
+        return fmt::format("{}  Kafka {}\n", painted, sides.release);
     return fmt::format("{4} of {5} outside the simulated range{6}\n"
                        "{0}  Kafka {1}  same verdict as {2} of {3}\n",
-                       code == ExitCode::held           ? paint.good(verdict)
-                       : code == ExitCode::inconclusive ? paint.warning(verdict)
-                                                        : paint.bad(verdict),
-                       sides.release, alike, counted(sides.simulated.size(), "seed"), outside,
-                       counted(figures.size(), "metric"), outside == 0 ? "" : " (*)");
+                       painted, sides.release, alike, counted(sides.simulated.size(), "seed"),
+                       outside, counted(figures.size(), "metric"), outside == 0 ? "" : " (*)");
 }
 
 }  // namespace
@@ -181,7 +185,12 @@ std::string comparison_text(RealComparison const& sides, bool verbose, Paint con
     std::string text = title(sides, paint);
     if (!sides.simulated.empty())
         text += verdict_line("simulated", sides.simulated.front().record, paint);
-    text += seeds_line(sides.simulated, paint) + verdict_line("real", real, paint);
+    if (!sides.simulated.empty())
+        text += seeds_line(sides.simulated, paint);
+    text += verdict_line("real", real, paint);
+    if (sides.real.virtual_time)
+        text += fmt::format("  {:<9}  {} (seed {}{})\n", "digest", real.result.digest, real.seed,
+                            real.run_twice && real.divergence.empty() ? ", repeated exactly" : "");
     if (std::string const headline = report::headline_of(real); !headline.empty())
         text += paragraph("  ", 2, "Real run: " + headline);
     text += "\n" + notices_text({&real}, "", paint) + explanation(real, "", paint);
@@ -193,7 +202,8 @@ std::string comparison_text(RealComparison const& sides, bool verbose, Paint con
     text += table(figures, counted(sides.simulated.size(), "seed"), paint);
     if (!sides.simulated.empty())
         text += migration_table(sides.simulated.front().migration, sides.real.migration);
-    text += tolerance_note(sides.real);
+    if (!sides.simulated.empty())
+        text += tolerance_note(sides.real);
     if (verbose)
         text += happened_text(sides.real);
     return text + summary(sides, figures, paint);

@@ -3,10 +3,12 @@
 #include <csignal>
 #include <cstdio>
 #include <filesystem>
+#include <set>
 
 #include <fmt/format.h>
 
 #include "model/kafka/log/meta_properties.h"
+#include "sim/trace/digest.h"
 #include "tools/cli/host/file_lock.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -14,6 +16,7 @@
 #include "tools/cli/real/host/child.h"
 #include "tools/cli/real/host/free_port.h"
 #include "tools/cli/real/host/java.h"
+#include "tools/cli/real/host/published_kafka.h"
 #include "tools/cli/real/servers/formatted_storage.h"
 #include "tools/cli/real/servers/server_files.h"
 
@@ -108,6 +111,19 @@ std::string class_archive(KafkaHome const& kafka, std::string const& folder)
             throw;
         return {};
     }
+}
+
+std::string class_archive_of_installation(KafkaHome const& kafka)
+{
+    std::error_code error;
+    std::set<fs::directory_entry> const jars(
+        fs::directory_iterator(fs::path(kafka.class_path).parent_path(), error), {});
+    sim::Digest identity;
+    for (fs::directory_entry const& jar : jars)
+        identity.add(fmt::format("{} {} {}", jar.path().string(), jar.file_size(error),
+                                 jar.last_write_time(error).time_since_epoch().count()));
+    fs::create_directories(kafka_cache() + "/builds", error);
+    return class_archive(kafka, kafka_cache() + "/builds/" + identity.text());
 }
 
 }  // namespace odradek::cli

@@ -9,6 +9,8 @@ namespace odradek::cli {
 
 class CpuThrottle {
 public:
+    explicit CpuThrottle(ClusterHost const& host) : clock_(host) {}
+
     template <class Work>
     void operator()(bool force, Work&& work)
     {

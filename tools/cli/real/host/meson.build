@@ -6,6 +6,7 @@ sources += files(
   'java.cpp',
   'kafka_home.cpp',
   'line_reader.cpp',
+  'local_host.cpp',
   'log_watcher.cpp',
   'published_kafka.cpp',
   'real_clock.cpp',

@@ -2,20 +2,21 @@
 
 #include <chrono>
 
+#include "tools/cli/real/host/cluster_host.h"
+
 namespace odradek::cli {
 
-namespace {
-
-std::int64_t monotonic_ns()
+std::int64_t RealClock::monotonic_ns() const
 {
+    if (host_ != nullptr)
+        return host_->now().ns;
     return std::chrono::duration_cast<std::chrono::nanoseconds>(
                std::chrono::steady_clock::now().time_since_epoch())
         .count();
 }
 
-}  // namespace
-
 RealClock::RealClock() : zero_ns_(monotonic_ns()) {}
+RealClock::RealClock(ClusterHost const& host) : host_(&host), zero_ns_(monotonic_ns()) {}
 
 void RealClock::begin() { zero_ns_ = monotonic_ns(); }
 

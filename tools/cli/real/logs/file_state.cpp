@@ -1,16 +1,25 @@
 #include "tools/cli/real/logs/file_state.h"
 
+#include <utility>
+
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 namespace odradek::cli {
 
+static thread_local FileDateOverride::Source file_date_source;
+
+FileDateOverride::FileDateOverride(Source source) { file_date_source = std::move(source); }
+FileDateOverride::~FileDateOverride() { file_date_source = nullptr; }
+
 FileState file_state(std::string const& path)
 {
     struct stat is {};
     if (::stat(path.c_str(), &is) != 0)
         return {};
+    if (file_date_source)
+        return {is.st_size, file_date_source(path)};
     return {is.st_size, std::int64_t{is.st_mtim.tv_sec} * 1'000'000'000 + is.st_mtim.tv_nsec};
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
 namespace odradek::cli {
@@ -13,6 +14,18 @@ struct FileState {
 };
 
 FileState file_state(std::string const& path);
+
+// While it exists, file_state() on this thread takes `changed` from the function. The kernel's
+// timestamps are coarse and real, so they would make a run in virtual time miss changes at random.
+class FileDateOverride {
+public:
+    using Source = std::function<std::int64_t(std::string const& path)>;
+
+    explicit FileDateOverride(Source source);
+    ~FileDateOverride();
+    FileDateOverride(FileDateOverride const&) = delete;
+    FileDateOverride& operator=(FileDateOverride const&) = delete;
+};
 
 // So many bytes from there on, or fewer if the file ends before.
 std::string bytes_at(std::string const& path, std::uint64_t from, std::uint64_t count);

@@ -96,13 +96,6 @@ struct CopyOfMetadata {
     }
 };
 
-std::int64_t nanoseconds_of(clockid_t clock)
-{
-    timespec now{};
-    clock_gettime(clock, &now);
-    return std::int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
-}
-
 }  // namespace
 
 struct MetadataTail::Reading {
@@ -276,11 +269,7 @@ void MetadataTail::add_controller(std::string log_dir)
     reading_->copies.emplace_back().folder = std::move(log_dir);
 }
 
-void MetadataTail::begin(std::int64_t zero_ns)
-{
-    reading_->wall_at_zero =
-        nanoseconds_of(CLOCK_REALTIME) - nanoseconds_of(CLOCK_MONOTONIC) + zero_ns;
-}
+void MetadataTail::begin(std::int64_t date_ns) { reading_->wall_at_zero = date_ns; }
 
 void MetadataTail::begin_at(std::int64_t zero_ms) { reading_->wall_at_zero = zero_ms * 1'000'000; }
 

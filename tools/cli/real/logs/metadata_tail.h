@@ -34,8 +34,8 @@ public:
     void add_controller(std::string log_dir);  // One more from now on.
     // The servers of an ensemble, each by its dataDir: before anything is read.
     void add_zookeeper(std::vector<std::string> const& data_dirs);
-    // Time 0 has come: RealClock::zero_ns(), of CLOCK_MONOTONIC. Until then all is at 0.
-    void begin(std::int64_t zero_ns);
+    // Time 0 has come; the date counts from 1970. Until then all is at 0.
+    void begin(std::int64_t date_ns);
     // The same by the wall clock, for who reads the logs later: ms since 1970.
     void begin_at(std::int64_t zero_ms);
     std::int64_t zero_ms() const;

@@ -2,21 +2,19 @@
 
 #include <filesystem>
 
-#include <unistd.h>
-
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
-#include "tools/cli/real/host/child.h"
-#include "tools/cli/real/host/free_port.h"
-#include "tools/cli/real/relay/relays.h"
+#include "tools/cli/real/host/cluster_host.h"
+#include "tools/cli/real/host/real_clock.h"
 
 namespace odradek::cli {
 
 static void write_ensemble_files(kafka::ZooKeeperSpec::Config const& config,
                                  PlannedServer const& server,
-                                 std::vector<EnsemblePorts> const& ports)
+                                 std::vector<EnsemblePorts> const& ports, ClusterHost const& host)
 {
     std::string const& data = server.log_dirs.front();
     std::string text = fmt::format(
@@ -34,51 +32,51 @@ static void write_ensemble_files(kafka::ZooKeeperSpec::Config const& config,
         text += fmt::format("server.{}=127.0.0.1:{}:{}\n", i + 1, ports[i].followers,
                             ports[i].elections);
     std::filesystem::create_directories(data);
-    write_file(server.properties_file(), text);
+    write_file(server.properties_file(), host.with_visible_paths(text));
     write_file(data + "/myid", std::to_string(server.node_id));
 }
 
 std::vector<EnsemblePorts> plan_ensemble(kafka::Scenario const& scenario,
-                                         std::vector<PlannedServer> const& servers)
+                                         std::vector<PlannedServer> const& servers,
+                                         ClusterHost& host)
 {
     std::vector<EnsemblePorts> ports;
     for (PlannedServer const& server : servers)
         if (server.is_zookeeper)
-            ports.push_back({free_port(), free_port(), free_port()});
+            ports.push_back({host.free_port(), host.free_port(), host.free_port()});
     for (PlannedServer const& server : servers)
         if (server.is_zookeeper)
-            write_ensemble_files(scenario.cluster.zookeeper->config, server, ports);
+            write_ensemble_files(scenario.cluster.zookeeper->config, server, ports, host);
     return ports;
 }
 
 std::string zookeeper_connect(PlannedServer const& server, std::vector<EnsemblePorts> const& ports,
-                              Relays& relays)
+                              ClusterHost& host)
 {
     std::vector<std::string> list;
     for (std::size_t i = 0; i < ports.size() && !server.is_zookeeper; ++i)
-        list.push_back(
-            fmt::format("127.0.0.1:{}",
-                        relays.open_for(server.name, fmt::format("zk-{}", i), ports[i].clients)));
+        list.push_back(fmt::format(
+            "127.0.0.1:{}",
+            host.network().open_for(server.name, fmt::format("zk-{}", i), ports[i].clients)));
     return fmt::format("{}", fmt::join(list, ","));
 }
 
 void delete_znodes(std::vector<std::string> const& paths, std::string const& connect,
                    KafkaHome const& kafka, std::vector<std::string> const& jvm,
-                   std::string const& log)
+                   std::string const& log, ClusterHost& host)
 {
     using namespace sim::literals;
     std::vector<std::string> command{kafka.java, "-Xmx64m"};
     command.insert(command.end(), jvm.begin(), jvm.end());
     command.insert(command.end(), {"-cp", kafka.class_path, "org.apache.zookeeper.ZooKeeperMain",
                                    "-server", connect});
-    Child shell({.command = command, .log = log, .piped = true});
-    std::string words;
+    auto const shell = host.start({.name = {}, .command = command, .log = log, .has_input = true});
     for (std::string const& path : paths)
-        words += "delete " + path + "\n";
-    if (::write(shell.in(), words.data(), words.size()) < 0)
-        throw io_error(log, "cannot send commands to the ZooKeeper shell");
-    shell.close_in();
-    if (!shell.wait(30_s))
+        shell->write("delete " + path + "\n");
+    shell->close_input();
+    for (RealClock const since(host); shell->is_running() && since.now().ns < (30_s).ns;)
+        host.wait(10_ms);
+    if (shell->is_running())
         throw io_error(log, "the ZooKeeper shell did not exit within 30 s");
 }
 

@@ -153,7 +153,8 @@ kafka::FeatureLevels first_features(kafka::Scenario const& scenario)
 
 kafka::DirectoryId metadata_directory_id(NewCluster const& cluster, PlannedServer const& server)
 {
-    return kafka::made_uuid(static_cast<std::uint64_t>(server.node_id), cluster.id, 0);
+    return kafka::made_uuid(static_cast<std::uint64_t>(server.node_id), cluster.id,
+                            server.disk_number << 32);
 }
 
 void format_storage(NewCluster const& cluster, PlannedServer const& server)
@@ -162,7 +163,7 @@ void format_storage(NewCluster const& cluster, PlannedServer const& server)
     if (std::find(directories.begin(), directories.end(), server.metadata_log_dir) ==
         directories.end())
         directories.push_back(server.metadata_log_dir);
-    std::uint64_t place = 1;
+    std::uint64_t place = (server.disk_number << 32) + 1;
     for (std::string const& directory : directories) {
         std::filesystem::create_directories(directory);
         kafka::DirectoryId const id =

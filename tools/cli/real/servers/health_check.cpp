@@ -101,6 +101,24 @@ std::optional<std::uint32_t> TrafficMonitor::stalled_producer(sim::Instant heale
     return std::nullopt;
 }
 
+bool TrafficMonitor::has_backlog(kafka::Scenario const& scenario, kafka::Names const& names) const
+{
+    for (std::uint32_t i = 0; i < scenario.workloads.size(); ++i) {
+        auto const* const reader = std::get_if<kafka::ReaderWorkload>(&scenario.workloads[i].is);
+        auto const* const pipe = std::get_if<kafka::TransformWorkload>(&scenario.workloads[i].is);
+        if (reader == nullptr && pipe == nullptr)
+            continue;
+        auto const& topics = reader != nullptr ? reader->topics : pipe->topics;
+        for (auto const& [partition, end] : written_)
+            if (auto const read = read_.find({i, partition});
+                (read == read_.end() || read->second < end) &&
+                (topics.empty() || std::ranges::count(topics, names.topic(partition.topic)) != 0))
+                return true;
+    }
+    return std::ranges::any_of(producers_,
+                               [](auto const& one) { return one.second.pending.has_value(); });
+}
+
 bool TrafficMonitor::is_drained(sim::Instant now) const
 {
     constexpr sim::Duration long_enough{12'000'000'000};  // To find a coordinator anew.

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "model/base/observations/any.h"
+#include "model/base/process/names.h"
 #include "model/kafka/metadata/image.h"
 #include "model/scenario/scenario.h"
 #include "sim/time.h"
@@ -38,6 +39,8 @@ public:
     // Everything that was acknowledged has been read by who reads there; or nothing has come for so
     // long that nothing will.
     bool is_drained(sim::Instant now) const;
+    // A producer waits for a result, or a workload has yet to read a record of its topics.
+    bool has_backlog(kafka::Scenario const& scenario, kafka::Names const& names) const;
     // Something was written or read a moment ago.
     bool is_flowing(sim::Instant now) const { return now - last_ < quiet_period; }
     // A producer that still waits for its last record, and has had no acknowledgement since the

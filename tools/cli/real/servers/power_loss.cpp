@@ -16,13 +16,12 @@ namespace {
 
 constexpr sim::Site kept_by_disk("real.power-loss");
 
-// Of all partitions but the metadata's.
 std::vector<std::filesystem::path> segments_in(std::string const& log_dir)
 {
     std::vector<std::filesystem::path> all;
-    for (auto const& partition : std::filesystem::directory_iterator(log_dir)) {
-        if (!partition.is_directory() ||
-            partition.path().filename().string().starts_with("__cluster_metadata"))
+    std::error_code absent;
+    for (auto const& partition : std::filesystem::directory_iterator(log_dir, absent)) {
+        if (!partition.is_directory())
             continue;
         for (auto const& file : std::filesystem::directory_iterator(partition))
             if (file.path().extension() == ".log")
@@ -46,6 +45,37 @@ std::vector<std::uint64_t> ends_of_writes(std::string const& bytes, std::uint64_
 
 }  // namespace
 
+std::vector<std::string> cut_segments(std::vector<std::string> const& log_dirs,
+                                      kafka::PowerLoss model, std::uint64_t seed,
+                                      UnflushedAppends const& unflushed)
+{
+    std::vector<std::string> lines;
+    sim::Chance chance(seed);
+    sim::Actor file_number = 0;
+    for (std::string const& log_dir : log_dirs)
+        for (std::filesystem::path const& segment : segments_in(log_dir)) {
+            std::uint64_t const whole = std::filesystem::file_size(segment);
+            std::vector<std::uint64_t> ends = unflushed(segment.string());
+            std::erase_if(ends, [&](std::uint64_t end) { return end >= whole; });
+            if (ends.empty() || model == kafka::PowerLoss::keep_all)
+                continue;
+            ends.push_back(whole);
+            std::uint64_t const kept = model == kafka::PowerLoss::lose_unsynced
+                                           ? 0
+                                           : chance.below(kept_by_disk, file_number++, ends.size());
+            std::uint64_t size = ends[kept];
+            if (model == kafka::PowerLoss::torn_tail && kept > 0)
+                size = ends[kept - 1] + (ends[kept] - ends[kept - 1]) / 2;
+            if (size == whole)
+                continue;
+            std::filesystem::resize_file(segment, size);
+            lines.push_back(fmt::format("{}/{} keeps {} of {} bytes",
+                                        segment.parent_path().filename().string(),
+                                        segment.filename().string(), size, whole));
+        }
+    return lines;
+}
+
 void UnflushedFiles::begin(std::string const& server, std::vector<std::string> const& log_dirs)
 {
     Disk disk;
@@ -66,34 +96,17 @@ void UnflushedFiles::end(std::string const& server) { disks_.erase(server); }
 std::vector<std::string> UnflushedFiles::lose_power(std::string const& server,
                                                     kafka::PowerLoss model, std::uint64_t seed)
 {
-    std::vector<std::string> told;
     auto const found = disks_.find(server);
     if (found == disks_.end() || model == kafka::PowerLoss::keep_all)
-        return told;
+        return {};
     Disk const disk = std::move(found->second);
     disks_.erase(found);
-    sim::Chance chance(seed);
-    sim::Actor file_number = 0;
-    for (std::string const& log_dir : disk.log_dirs)
-        for (std::filesystem::path const& segment : segments_in(log_dir)) {
-            auto const known = disk.durable.find(segment.string());
-            std::string const bytes = read_file(segment.string());
-            std::vector<std::uint64_t> const ends =
-                ends_of_writes(bytes, known == disk.durable.end() ? 0 : known->second);
-            std::uint64_t const kept = model == kafka::PowerLoss::lose_unsynced
-                                           ? 0
-                                           : chance.below(kept_by_disk, file_number, ends.size());
-            ++file_number;
-            std::uint64_t size = ends[kept];
-            if (model == kafka::PowerLoss::torn_tail && kept > 0)
-                size = ends[kept - 1] + (ends[kept] - ends[kept - 1]) / 2;
-            if (size >= bytes.size())
-                continue;
-            std::filesystem::resize_file(segment, size);
-            told.push_back(fmt::format("{}/{} keeps {} of {} bytes",
-                                       segment.parent_path().filename().string(),
-                                       segment.filename().string(), size, bytes.size()));
-        }
+    auto told = cut_segments(disk.log_dirs, model, seed, [&](std::string const& segment) {
+        if (segment.find("/__cluster_metadata-") != std::string::npos)
+            return std::vector<std::uint64_t>{};
+        auto const known = disk.durable.find(segment);
+        return ends_of_writes(read_file(segment), known == disk.durable.end() ? 0 : known->second);
+    });
     for (auto const& [path, text] : disk.checkpoints)
         write_file(path, text);
     return told;

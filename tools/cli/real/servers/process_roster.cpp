@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/catalog/vocabulary.h"
 #include "model/base/observations/any.h"
 #include "model/base/protocol/transaction_state.h"
 #include "model/kafka/coordinator/internal_topic.h"
@@ -56,7 +57,9 @@ ProcessRoster::source_of(kafka::Observation const& fact,
         [&](auto const& is) -> std::optional<NodeId> {
             using Is = std::decay_t<decltype(is)>;
             // Behind them all comes the admin, who is no process of the cluster.
-            if constexpr (requires { roster().clients()[is.client]; })
+            if constexpr (std::is_same_v<Is, ExternalRequest>)
+                return roster().broker_node(is.broker);
+            else if constexpr (requires { roster().clients()[is.client]; })
                 return is.client < roster().clients().size()
                            ? std::optional(roster().clients()[is.client])
                            : std::nullopt;
@@ -70,15 +73,58 @@ ProcessRoster::source_of(kafka::Observation const& fact,
         fact);
 }
 
+std::vector<kafka::Action const*> all_actions(kafka::Scenario const& scenario)
+{
+    std::vector<kafka::Action const*> actions;
+    for (kafka::Step const& step : scenario.timeline)
+        actions.push_back(&step.action);
+    if (scenario.chaos)
+        for (kafka::Fault const& fault : scenario.chaos->faults)
+            actions.push_back(&fault.action);
+    return actions;
+}
+
+static bool awaits_request(kafka::Condition const& condition)
+{
+    if (auto const* const event = std::get_if<kafka::EventCondition>(&condition.is))
+        return kafka::is_request_event(event->event);
+    return std::visit(
+        [](auto const& parts) {
+            if constexpr (requires { parts.of.begin(); })
+                return std::ranges::any_of(parts.of, awaits_request);
+            else
+                return false;
+        },
+        condition.is);
+}
+
+bool depends_on_requests(kafka::Scenario const& scenario)
+{
+    auto const drops = [](kafka::Action const* action) {
+        return std::holds_alternative<kafka::DropDetails>(action->with);
+    };
+    auto const step_awaits = [](kafka::Step const& step) {
+        auto const* const when = std::get_if<kafka::When>(&step.trigger);
+        return when != nullptr && awaits_request(when->when);
+    };
+    auto const fault_awaits = [](kafka::Fault const& fault) {
+        return fault.when && awaits_request(*fault.when);
+    };
+    return std::ranges::any_of(all_actions(scenario), drops) ||
+           std::ranges::any_of(scenario.timeline, step_awaits) ||
+           (scenario.chaos && std::ranges::any_of(scenario.chaos->faults, fault_awaits));
+}
+
 std::vector<std::string> ProcessRoster::clients_to_pause() const
 {
     std::vector<std::string> paused;
-    for (kafka::Step const& step : situation_.scenario.timeline)
-        for (kafka::SelectorTerm const& term : step.action.target.terms) {
+    for (kafka::Action const* const action : all_actions(situation_.scenario))
+        for (kafka::SelectorTerm const& term : action->target.terms) {
             bool const everybody = term.kind == kafka::SelectorKind::clients ||
                                    term.kind == kafka::SelectorKind::all ||
-                                   term.kind == kafka::SelectorKind::there;
-            if (step.action.verb != kafka::Verb::pause ||
+                                   term.kind == kafka::SelectorKind::there ||
+                                   term.kind == kafka::SelectorKind::requester;
+            if ((action->verb != kafka::Verb::pause && action->verb != kafka::Verb::clock) ||
                 (!everybody && term.kind != kafka::SelectorKind::client))
                 continue;
             for (kafka::NodeId const client : roster().clients())

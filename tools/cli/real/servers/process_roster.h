@@ -18,6 +18,11 @@
 
 namespace odradek::cli {
 
+// Of the timeline, and then of the chaos.
+std::vector<kafka::Action const*> all_actions(kafka::Scenario const& scenario);
+// Whether a fault drops a request or a response, or waits for one.
+bool depends_on_requests(kafka::Scenario const& scenario);
+
 class ProcessRoster {
 public:
     explicit ProcessRoster(std::shared_ptr<kafka::Scenario const> const& scenario);
@@ -36,7 +41,7 @@ public:
     // Of facts of replicas it is the broker, of a client's the client, else the active controller.
     std::optional<kafka::NodeId> source_of(kafka::Observation const& fact,
                                            std::optional<std::int32_t> controller) const;
-    // Clients that some step wants to stand still.
+    // Clients that need their own process, because a step pauses them or changes their clock.
     std::vector<std::string> clients_to_pause() const;
 
     // What the metadata decide in a selector (leader:orders-0, controller:active) is written out,

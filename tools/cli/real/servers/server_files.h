@@ -28,8 +28,9 @@ struct PlannedServer {
     bool is_controller{false};
     bool is_zookeeper{false};
     bool is_spare{false};
-    bool votes{false};   // From the beginning.
-    std::string folder;  // Everything of it is below.
+    bool votes{false};             // From the beginning.
+    std::uint64_t disk_number{0};  // How often its disk was replaced.
+    std::string folder;            // Everything of it is below.
     std::vector<std::string> log_dirs;
     std::string metadata_log_dir;
     std::string rack;

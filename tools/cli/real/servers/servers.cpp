@@ -8,9 +8,6 @@
 #include <optional>
 #include <sstream>
 
-#include <poll.h>
-#include <unistd.h>
-
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -20,13 +17,11 @@
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
-#include "tools/cli/real/host/child.h"
-#include "tools/cli/real/host/free_port.h"
+#include "tools/cli/real/host/cluster_host.h"
 #include "tools/cli/real/host/java.h"
 #include "tools/cli/real/host/log_watcher.h"
 #include "tools/cli/real/host/real_clock.h"
 #include "tools/cli/real/logs/log_folders.h"
-#include "tools/cli/real/relay/relays.h"
 #include "tools/cli/real/servers/ensemble_files.h"
 #include "tools/cli/real/servers/formatted_storage.h"
 #include "tools/cli/real/servers/server_files.h"
@@ -41,19 +36,20 @@ using namespace sim::literals;
 // A JVM on a busy machine takes its time; one that does not start at all mostly ends by itself.
 constexpr sim::Duration start_timeout = 300_s;
 
-ServerPorts allocate_ports(PlannedServer const& server, Relays& relays)
+ServerPorts allocate_ports(PlannedServer const& server, ClusterHost& host)
 {
+    RelayNetwork& relays = host.network();
     ServerPorts server_ports;
     if (server.is_broker) {
-        server_ports.broker = free_port();
+        server_ports.broker = host.free_port();
         server_ports.broker_relay = relays.open(server.name, server.node_id, server_ports.broker);
     }
     if (!server.sasl_users.empty()) {
-        server_ports.sasl = free_port();
+        server_ports.sasl = host.free_port();
         server_ports.sasl_relay = relays.open(server.name, server.node_id, server_ports.sasl);
     }
     if (server.is_controller) {
-        server_ports.controller = free_port();
+        server_ports.controller = host.free_port();
         server_ports.controller_relay =
             relays.open(server.name, server.node_id, server_ports.controller);
     }
@@ -61,14 +57,10 @@ ServerPorts allocate_ports(PlannedServer const& server, Relays& relays)
 }
 
 NewCluster new_cluster(kafka::Scenario const& scenario, std::vector<PlannedServer> const& servers,
-                       std::vector<ServerPorts> const& server_ports)
+                       std::vector<ServerPorts> const& server_ports, std::uint64_t number)
 {
     NewCluster cluster;
-    // Another one each time: what a dead run has left behind must not be taken for a part of it.
-    RealClock const now;
-    cluster.id =
-        kafka::to_string(kafka::made_uuid(static_cast<std::uint64_t>(now.zero_ns()), "real cluster",
-                                          static_cast<std::uint64_t>(getpid())));
+    cluster.id = kafka::to_string(kafka::made_uuid(number, "real cluster", 0));
     cluster.version = scenario.run.kafka;
     cluster.features = first_features(scenario);
     if (!voters_can_change(scenario.cluster))
@@ -111,36 +103,36 @@ struct Servers::Server {
     std::string metadata_directory;
     KafkaHome kafka;
     MetadataFrom metadata{MetadataFrom::log};
-    std::optional<Child> process;
+    std::unique_ptr<HostedProcess> process;
     LogWatcher ready;
     bool paused{false};
 };
 
 Servers::Servers(kafka::Scenario const& scenario, KafkaHome const& kafka, std::string const& folder,
-                 Relays& relays)
+                 ClusterHost& host)
     : jvm_(small_jvm(folder)),
-      relays_(relays),
+      host_(host),
       folder_(folder),
       healthy_store_(scenario.cluster.remote_store)
 {
     if (kafka::uses_tiered_storage(scenario))
         set_store_faults({});
-    relays.rewrite_client_ids(quota_client_ids(scenario));
+    host.network().rewrite_client_ids(quota_client_ids(scenario));
     std::vector<PlannedServer> const planned = planned_servers(scenario, folder);
-    std::vector<EnsemblePorts> const ensemble = plan_ensemble(scenario, planned);
+    std::vector<EnsemblePorts> const ensemble = plan_ensemble(scenario, planned, host);
     std::vector<ServerPorts> server_ports;
     for (PlannedServer const& server : planned) {
-        server_ports.push_back(allocate_ports(server, relays));
-        server_ports.back().zookeeper = zookeeper_connect(server, ensemble, relays);
+        server_ports.push_back(allocate_ports(server, host));
+        server_ports.back().zookeeper = zookeeper_connect(server, ensemble, host);
     }
-    cluster_ = new_cluster(scenario, planned, server_ports);
+    cluster_ = new_cluster(scenario, planned, server_ports, host.cluster_number());
     voters_can_change_ = cluster_.voters.has_value();
     quorum_ = quorum_addresses(planned, server_ports, voters_can_change_);
     for (std::size_t i = 0; i < planned.size(); ++i) {
         names_.push_back(planned[i].name);
         servers_.push_back(std::make_unique<Server>(Server{
             planned[i], server_ports[i], to_string(metadata_directory_id(cluster_, planned[i])),
-            kafka, MetadataFrom::log, std::nullopt, LogWatcher{}}));
+            kafka, MetadataFrom::log, nullptr, LogWatcher{}}));
         if (ensemble.empty())
             format_storage(cluster_, planned[i]);
         if (!planned[i].is_zookeeper)
@@ -176,7 +168,7 @@ void Servers::start_and_await(std::vector<std::string> const& servers)
 {
     for (std::string const& name : servers)
         start(name);
-    RealClock const since;
+    RealClock const since(host_);
     for (std::string const& name : servers)
         while (!is_ready(name)) {
             if (interrupted_flag())
@@ -187,8 +179,7 @@ void Servers::start_and_await(std::vector<std::string> const& servers)
                 throw UserError{ExitCode::io, name,
                                 fmt::format("is not ready after {} s: {}",
                                             start_timeout.ms() / 1'000, log_excerpt(name))};
-            constexpr int step_ms = 50;
-            ::poll(nullptr, 0, step_ms);
+            host_.wait(50_ms);
         }
 }
 
@@ -249,7 +240,7 @@ std::uint16_t Servers::controller_port(std::string const& server) const
 
 bool Servers::was_started(std::string const& server) const
 {
-    return find(server).process.has_value();
+    return find(server).process != nullptr;
 }
 
 void Servers::delete_znodes(std::vector<std::string> const& paths)
@@ -257,12 +248,12 @@ void Servers::delete_znodes(std::vector<std::string> const& paths)
     for (auto const& server : servers_)
         if (server->plan.is_broker)
             return cli::delete_znodes(paths, server->server_ports.zookeeper, server->kafka, jvm_,
-                                      server->plan.folder + "/shell.log");
+                                      server->plan.folder + "/shell.log", host_);
 }
 
 bool Servers::is_running(std::string const& server)
 {
-    std::optional<Child>& process = find(server).process;
+    auto const& process = find(server).process;
     return process && process->is_running();
 }
 
@@ -283,9 +274,8 @@ void Servers::crash(std::string const& server)
     Server& one = find(server);
     if (!is_running(server))
         return;
-    one.process->signal(SIGKILL);
-    one.process->wait(sim::Duration::forever());
-    relays_.disconnect(server);
+    one.process->kill();
+    host_.network().disconnect(server);
 }
 
 void Servers::shut_down(std::string const& server)
@@ -320,9 +310,9 @@ void Servers::start(std::string const& server, KafkaHome const* other)
                                                          store_class_path(one.kafka)});
     one.paused = false;
     one.ready.begin_at_end_of(one.plan.log_file());
-    relays_.allow_reconnect(server);
-    one.process.emplace(Child::Plan{
-        .command = std::move(command), .log = one.plan.log_file(), .folder = one.plan.folder});
+    host_.network().allow_reconnect(server);
+    one.process.reset();
+    one.process = host_.start({server, std::move(command), one.plan.log_file(), one.plan.folder});
 }
 
 void Servers::migrate(std::string const& server, MetadataFrom from)
@@ -338,7 +328,31 @@ void Servers::migrate(std::string const& server, MetadataFrom from)
     one.metadata = from;
     std::filesystem::create_directories(one.plan.folder);
     write_file(one.plan.properties_file(),
-               server_properties(one.plan, one.server_ports, quorum_, voters_can_change_, from));
+               host_.with_visible_paths(server_properties(one.plan, one.server_ports, quorum_,
+                                                          voters_can_change_, from)));
+    host_.on_files_written(one.plan.properties_file());
+}
+
+void Servers::wipe(std::string const& server)
+{
+    Server& one = find(server);
+    ENSURE(!is_running(server), "a server is stopped before its disk is replaced");
+    std::vector<std::string> directories = one.plan.log_dirs;
+    directories.push_back(one.plan.metadata_log_dir);
+    std::error_code absent;
+    std::vector<std::filesystem::path> entries;
+    for (std::string const& directory : directories)
+        for (auto const& entry : std::filesystem::directory_iterator(directory, absent))
+            if (entry.path().filename() != "myid")
+                entries.push_back(entry.path());
+    for (std::filesystem::path const& entry : entries)
+        std::filesystem::remove_all(entry, absent);
+    ++one.plan.disk_number;
+    one.plan.votes = false;  // The voters' record names its former disk.
+    one.metadata_directory = to_string(metadata_directory_id(cluster_, one.plan));
+    if (!one.plan.is_zookeeper && (one.metadata == MetadataFrom::log || !one.plan.is_broker))
+        format_storage(cluster_, one.plan);
+    host_.on_files_written(one.plan.folder);
 }
 
 void Servers::set_store_faults(std::vector<StoreFault> const& faults) const

@@ -15,13 +15,13 @@
 
 namespace odradek::cli {
 
-class Relays;
+class ClusterHost;
 
 class Servers {
 public:
     // Plans them and writes their files below `folder`, which is there; starts nothing.
     Servers(kafka::Scenario const& scenario, KafkaHome const& kafka, std::string const& folder,
-            Relays& relays);
+            ClusterHost& host);
     ~Servers();  // Kills those that run.
     Servers(Servers const&) = delete;
     Servers& operator=(Servers const&) = delete;
@@ -57,6 +57,8 @@ public:
     void migrate(std::string const& server, MetadataFrom from);
     // By ZooKeeper's own shell, which takes a second or two.
     void delete_znodes(std::vector<std::string> const& paths);
+    // Gives a stopped server a new, formatted disk.
+    void wipe(std::string const& server);
     void set_store_faults(std::vector<StoreFault> const& faults) const;
     void pause(std::string const& server);
     void resume(std::string const& server);
@@ -82,7 +84,7 @@ private:
     std::string quorum_;  // Where it is found.
     bool voters_can_change_{false};
     NewCluster cluster_;
-    Relays& relays_;
+    ClusterHost& host_;
     std::string folder_;
     kafka::RemoteStoreSettings healthy_store_;
 };

@@ -36,12 +36,14 @@ kafka::BrokerConfig current_broker_config(DirectorySteps const& cluster, std::in
     kafka::Scenario const& scenario = cluster.roster.situation().scenario;
     kafka::ConfigMap config = cluster.image.configs(fmt::format("broker {}", broker));
     config.merge(scenario.cluster.config_of_broker(broker));
-    // A dynamic value has the real paths.
+    // A dynamic value has the paths that the broker sees.
     if (auto const cordoned = config.find("cordoned.log.dirs"); cordoned != config.end()) {
-        std::string const prefix = path_on_broker(cluster, broker, "/");
+        std::string const disk = fmt::format("/broker-{}/data/", broker);
         std::string& paths = cordoned->second;
-        for (auto at = paths.find(prefix); at != std::string::npos; at = paths.find(prefix))
-            paths.replace(at, prefix.size(), "/");
+        for (auto at = paths.find(disk); at != std::string::npos; at = paths.find(disk)) {
+            std::size_t const begin = paths.rfind(',', at) + 1;
+            paths.replace(begin, at + disk.size() - begin, "/");
+        }
     }
     return kafka::resolve_broker_config(scenario.run.kafka, config);
 }

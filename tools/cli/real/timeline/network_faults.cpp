@@ -28,7 +28,7 @@ bool is_among(NetworkFaults::Processes const& processes, std::string const& name
 
 }  // namespace
 
-NetworkFaults::NetworkFaults(Relays& relays, Processes everybody)
+NetworkFaults::NetworkFaults(RelayNetwork& relays, Processes everybody)
     : relays_(relays), everybody_(std::move(everybody))
 {
 }

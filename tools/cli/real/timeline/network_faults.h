@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "model/scenario/action.h"
-#include "tools/cli/real/relay/relays.h"
+#include "tools/cli/real/relay/relay_network.h"
 
 namespace odradek::cli {
 
@@ -20,7 +20,7 @@ public:
     using Processes = std::vector<std::string>;  // "broker-1", "controller-0", "shop[0]"
 
     // `everybody` is who an isolated process is cut off from.
-    NetworkFaults(Relays& relays, Processes everybody);
+    NetworkFaults(RelayNetwork& relays, Processes everybody);
 
     // `by`: partition, isolate, hold or link; its selectors say `targets`, or `sides` if it has
     // `between`. `step` is whatever the caller numbers its steps by. The answer is for end().
@@ -43,7 +43,7 @@ private:
     void mend(std::function<bool(Fault const&)> const& is_meant);
     void set_anew(std::set<Pair> const& pairs);  // By what is left to be said of them.
 
-    Relays& relays_;
+    RelayNetwork& relays_;
     Processes everybody_;
     std::vector<Fault> faults_;  // In the order in which they began.
     int begun_{0};

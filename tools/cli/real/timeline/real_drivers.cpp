@@ -26,8 +26,8 @@ void RealProcessDriver::start(kafka::NodeId node)
         start_client(process_roster_.roster().plans()[*client]);
     else
         actors_.start(process_roster_.name(node), std::exchange(upgrades_[node], std::nullopt));
-    watches_.see({kafka::WorldEvent::Kind::process_started, process_roster_.name(node),
-                  process_roster_.roster().broker_id(node)});
+    listener_({kafka::WorldEvent::Kind::process_started, process_roster_.name(node),
+               process_roster_.roster().broker_id(node)});
 }
 
 Actors::Answer RealProcessDriver::on_exit(kafka::NodeId client)
@@ -40,6 +40,8 @@ bool RealProcessDriver::kill(kafka::NodeId node)
     if (!is_running(node))
         return false;
     states_[node].stopping = true;
+    if (!is_client(node))
+        paused_.erase(node);
     if (is_client(node))
         actors_.kill_client(process_roster_.name(node), on_exit(node));
     else
@@ -50,8 +52,8 @@ bool RealProcessDriver::kill(kafka::NodeId node)
 void RealProcessDriver::crash(kafka::NodeId node)
 {
     if (kill(node))
-        watches_.see({kafka::WorldEvent::Kind::process_crashed, process_roster_.name(node),
-                      process_roster_.roster().broker_id(node)});
+        listener_({kafka::WorldEvent::Kind::process_crashed, process_roster_.name(node),
+                   process_roster_.roster().broker_id(node)});
 }
 
 void RealProcessDriver::shut_down(kafka::NodeId node)

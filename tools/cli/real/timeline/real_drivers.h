@@ -30,9 +30,14 @@ using TraceLine = std::function<void(std::string const& line)>;
 
 class RealProcessDriver final : public kafka::ProcessDriver, public kafka::ClientDriver {
 public:
+    using Listener = std::function<void(kafka::WorldEvent const&)>;
+
     RealProcessDriver(ProcessRoster const& process_roster, Actors& actors,
-                      kafka::ProcessStates& states, kafka::Watches& watches)
-        : process_roster_(process_roster), actors_(actors), states_(states), watches_(watches)
+                      kafka::ProcessStates& states, Listener listener)
+        : process_roster_(process_roster),
+          actors_(actors),
+          states_(states),
+          listener_(std::move(listener))
     {
     }
 
@@ -60,7 +65,7 @@ private:
     ProcessRoster const& process_roster_;
     Actors& actors_;
     kafka::ProcessStates& states_;
-    kafka::Watches& watches_;
+    Listener listener_;
     std::set<kafka::NodeId> running_clients_;
     std::set<kafka::NodeId> paused_;
     std::map<kafka::NodeId, std::optional<kafka::KafkaVersion>> upgrades_;  // For the next start.

@@ -32,7 +32,7 @@ RealProcesses::Releases RealProcesses::find_others(kafka::Scenario const& scenar
 }
 
 RealProcesses::RealProcesses(Servers& servers, Releases const& others, Clients& clients,
-                             Relays& relays, Journal& journal, RealClock const& clock)
+                             RelayNetwork& relays, Journal& journal, RealClock const& clock)
     : servers_(servers),
       others_(others),
       clients_(clients),

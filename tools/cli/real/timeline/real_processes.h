@@ -14,7 +14,7 @@
 #include "tools/cli/real/host/kafka_home.h"
 #include "tools/cli/real/host/real_clock.h"
 #include "tools/cli/real/real_run.h"
-#include "tools/cli/real/relay/relays.h"
+#include "tools/cli/real/relay/relay_network.h"
 #include "tools/cli/real/servers/power_loss.h"
 #include "tools/cli/real/servers/servers.h"
 #include "tools/cli/real/timeline/actors.h"
@@ -28,7 +28,7 @@ public:
     // `others`: what servers are upgraded to.
     using Releases = std::map<kafka::KafkaVersion, KafkaHome>;
     static Releases find_others(kafka::Scenario const& scenario);
-    RealProcesses(Servers& servers, Releases const& others, Clients& clients, Relays& relays,
+    RealProcesses(Servers& servers, Releases const& others, Clients& clients, RelayNetwork& relays,
                   Journal& journal, RealClock const& clock);
 
     bool is_running(std::string const& server) override;
@@ -70,7 +70,7 @@ private:
     Servers& servers_;
     Releases const& others_;
     Clients& clients_;
-    Relays& relays_;
+    RelayNetwork& relays_;
     Journal& journal_;
     RealClock const& clock_;
     std::map<std::int64_t, Answer> awaited_;        // By the order's number.

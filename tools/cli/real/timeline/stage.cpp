@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/analysis/explain/deed_words.h"
+#include "model/analysis/shrink/written_out.h"
 #include "model/base/observations/share_consumer.h"
 #include "model/base/protocol/remote_log_metadata.h"
 #include "model/base/protocol/share_state.h"
@@ -91,13 +92,14 @@ std::string topic_request(kafka::Action const& action)
 }  // namespace
 
 Stage::Stage(std::shared_ptr<kafka::Scenario const> const& scenario,
-             ProcessRoster const& process_roster, Actors& actors, Relays& relays, Sight metadata,
-             TraceLine trace)
+             ProcessRoster const& process_roster, Actors& actors, RelayNetwork& relays,
+             Sight metadata, TraceLine trace, MachineFaults* machines)
     : process_roster_(process_roster),
       actors_(actors),
       metadata_(std::move(metadata)),
       trace_(std::move(trace)),
       network_(relays, process_roster.all_names()),
+      machines_(machines),
       state_(scenario, process_roster.situation().node_count()),
       random_(scenario->run.seed.value_or(1)),
       sequencer_(state_, process_roster.situation(), agenda_, random_, lifecycle_,
@@ -137,12 +139,15 @@ void Stage::begin()
         if (!client.later)
             processes_.start_client(client);
     state_.script.timeline().begin(agenda_, random_);
+    chaos_.begin();
 }
 
 void Stage::go_on(sim::Instant now)
 {
     while (agenda_.next_time() <= now) {
-        sequencer_.on_event(agenda_.take());
+        sim::Event const event = agenda_.take();
+        chaos_.on_event(event);
+        sequencer_.on_event(event);
         check_conditions(std::nullopt);
     }
     if (now > agenda_.now())
@@ -155,6 +160,7 @@ void Stage::see(sim::Instant now, kafka::Observation const& fact, kafka::Names c
 {
     go_on(now);
     state_.watches.see(fact, names);
+    chaos_.triggers.see(fact, names, now);
     state_.scalings.observe(now, fact);
     if (auto const* event = get_if<kafka::ShareConsumerEvent>(&fact);
         event != nullptr && there && event->kind == kafka::ShareConsumerEvent::Kind::crashed)
@@ -174,9 +180,26 @@ void Stage::crash_client(kafka::NodeId client)
 
 void Stage::check_conditions(std::optional<kafka::NodeId> there)
 {
-    state_.watches.check(agenda_, state_.script, there, [this](kafka::MetricCondition const& of) {
+    kafka::MetricSource const metrics = [this](kafka::MetricCondition const& of) {
         return metadata_metric(of, metadata_.image);
-    });
+    };
+    state_.watches.check(agenda_, state_.script, there, metrics);
+    chaos_.triggers.spring(agenda_, random_, state_.script, there, metrics);
+}
+
+void Stage::on_process_event(kafka::WorldEvent const& event)
+{
+    state_.watches.see(event);
+    chaos_.triggers.see(event, agenda_.now());
+}
+
+kafka::Scenario Stage::explicit_scenario() const
+{
+    kafka::Scenario const& scenario = process_roster_.situation().scenario;
+    return kafka::shrink::written_out(scenario, state_.applied,
+                                      machines_ != nullptr ? machines_->request_faults()
+                                                           : kafka::RequestFaults{},
+                                      scenario.run.seed.value_or(1));
 }
 
 void Stage::heal(sim::Instant now)
@@ -203,10 +226,14 @@ std::vector<kafka::Notice> Stage::notices() const
 {
     std::vector<kafka::Notice> all = rejections_;
     for (kafka::Asked const& step : in_flight_)
-        all.push_back(
-            {"step-refused", "",
-             step_label(state_.script, step) + " received no response before the run ended", true});
+        if (!state_.script.is_chaos(step.step))
+            all.push_back(
+                {"step-refused", "",
+                 step_label(state_.script, step) + " received no response before the run ended",
+                 true});
     add_step_notices(state_, process_roster_.situation(), all);
+    if (machines_ != nullptr)
+        add_unfired_fault_notices(state_.script, machines_->request_faults(), all);
     return all;
 }
 
@@ -260,6 +287,9 @@ void Stage::apply(kafka::ResolvedStep& step, kafka::Deed& /*record*/)
         return add_store_fault(step);
     case Verb::move_replica:
         return move_replicas(step);
+    case Verb::drop_request:
+    case Verb::drop_response:
+        return machines_->arm_request_fault(step);
     case Verb::note:
         return;
     default:
@@ -313,38 +343,63 @@ void Stage::heal_network(Nodes const& nodes, std::optional<std::uint32_t> step)
     actors_.set_store_faults(store_faults_);
 }
 
-void Stage::apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node)
+void Stage::lose_power(kafka::ResolvedStep& step, kafka::NodeId node)
 {
     kafka::Scenario const& scenario = process_roster_.situation().scenario;
-    if (step.action.verb == kafka::Verb::disk) {
+    std::string const& name = process_roster_.name(node);
+    auto const* const details = std::get_if<kafka::PowerLossDetails>(&step.action.with);
+    kafka::PowerLoss const model =
+        details != nullptr && details->model
+            ? *details->model
+            : scenario.storage.by_default.power_loss.value_or(kafka::PowerLoss::lose_unsynced);
+    if (machines_ != nullptr)
+        machines_->cut_power(node);
+    lifecycle_.crash(node);
+    chaos_.budget.lost_power(node);
+    on_process_event(
+        {kafka::WorldEvent::Kind::power_lost, name, process_roster_.roster().broker_id(node)});
+    if (step.action.verb == kafka::Verb::disk_wipe)
+        machines_->wipe(node);
+    else
+        for (std::string const& line :
+             machines_ != nullptr
+                 ? machines_->lose_unflushed(node, model)
+                 : actors_.lose_unflushed(name, model, scenario.run.seed.value_or(1)))
+            trace_(line);
+    if (step.action.lasts || step.action.verb == kafka::Verb::disk_wipe)
+        step.fault.undo.emplace_back(kafka::StartAgain{node});
+}
+
+void Stage::apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node)
+{
+    kafka::Verb const verb = step.action.verb;
+    if (verb == kafka::Verb::disk && machines_ != nullptr) {
+        machines_->add_disk_fault(step, node);
+    } else if (verb == kafka::Verb::disk) {
         actors_.stop_flushing(process_roster_.name(node));
         step.fault.undo.emplace_back(kafka::DiskFault{node});
-    } else if (step.action.verb == kafka::Verb::power_loss) {
-        lifecycle_.crash(node);
-        kafka::PowerLoss const model =
-            std::get<kafka::PowerLossDetails>(step.action.with)
-                .model.value_or(scenario.storage.by_default.power_loss.value_or(
-                    kafka::PowerLoss::lose_unsynced));
-        for (std::string const& line : actors_.lose_unflushed(process_roster_.name(node), model,
-                                                              scenario.run.seed.value_or(1)))
-            trace_(line);
-        if (step.action.lasts)
-            step.fault.undo.emplace_back(kafka::StartAgain{node});
+    } else if (verb == kafka::Verb::clock) {
+        machines_->add_clock_fault(step, node);
+    } else if (verb == kafka::Verb::power_loss || verb == kafka::Verb::disk_wipe) {
+        lose_power(step, node);
     } else {
-        ENSURE(step.action.verb == kafka::Verb::restart, "every real action is implemented");
+        ENSURE(verb == kafka::Verb::restart, "every real action is implemented");
         state_.processes[node].down_faults = 0;
         processes_.kill(node);
         lifecycle_.start(node);
     }
 }
 
-void Stage::fault_expired(kafka::ActiveFault const& /*fault*/, kafka::Deed const& record)
+void Stage::fault_expired(kafka::ActiveFault const& fault, kafka::Deed const& record)
 {
+    chaos_.budget.ended(fault.impact, agenda_.now(), process_roster_.roster());
     trace_(kafka::explain::end_of(record, process_roster_.cluster()));
 }
 
 void Stage::revert(kafka::Undo const& change)
 {
+    if (machines_ != nullptr && machines_->revert(change))
+        return;
     if (auto const* disk = std::get_if<kafka::DiskFault>(&change))
         actors_.flush_again(process_roster_.name(disk->node));
     else if (auto const* store = std::get_if<kafka::RemoteStoreFault>(&change)) {
@@ -388,7 +443,8 @@ void Stage::send_admin_request(kafka::Asked sent, nlohmann::json order)
 void Stage::rejected(kafka::Asked step, std::string const& reason)
 {
     std::string const text = step_label(state_.script, step) + " was rejected: " + reason;
-    rejections_.push_back({"step-refused", "", text, true});
+    if (!state_.script.is_chaos(step.step))
+        rejections_.push_back({"step-refused", "", text, true});
     trace_(text);
 }
 

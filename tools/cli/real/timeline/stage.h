@@ -10,16 +10,19 @@
 
 #include "model/cluster/actions/sequencer.h"
 #include "model/cluster/result.h"
+#include "tools/cli/real/timeline/machine_faults.h"
 #include "tools/cli/real/timeline/network_faults.h"
+#include "tools/cli/real/timeline/real_chaos.h"
 #include "tools/cli/real/timeline/real_drivers.h"
 
 namespace odradek::cli {
 
 class Stage final : kafka::StepDriver {
 public:
+    // `machines` is null in real time.
     Stage(std::shared_ptr<kafka::Scenario const> const& scenario,
-          ProcessRoster const& process_roster, Actors& actors, Relays& relays, Sight metadata,
-          TraceLine trace);
+          ProcessRoster const& process_roster, Actors& actors, RelayNetwork& relays, Sight metadata,
+          TraceLine trace, MachineFaults* machines = nullptr);
     Stage(Stage const&) = delete;
 
     // Starts the clients and the timeline at time 0.
@@ -48,6 +51,8 @@ public:
         sim::Instant answered;
     };
     std::vector<TopicRequest> const& requests() const { return requests_; }
+    // The scenario with the applied faults as fixed steps.
+    kafka::Scenario explicit_scenario() const;
     // Reports the steps that were rejected, never ran or did not finish.
     std::vector<kafka::Notice> notices() const;
 
@@ -56,6 +61,7 @@ private:
 
     Nodes resolve(kafka::Selector const& selector, kafka::Selection& selection,
                   std::uint32_t step) override;
+    bool admits(kafka::ResolvedStep const& step) override { return chaos_.admits(step, layout()); }
     void before_step(kafka::ResolvedStep const& step, kafka::Deed const& record) override;
     void apply(kafka::ResolvedStep& step, kafka::Deed& record) override;
     void rejected(kafka::Asked step, std::string const& reason) override;
@@ -70,6 +76,8 @@ private:
     void move_replicas(kafka::ResolvedStep const& step);
     void crash_client(kafka::NodeId client);
     void apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node);
+    void lose_power(kafka::ResolvedStep& step, kafka::NodeId node);
+    void on_process_event(kafka::WorldEvent const& event);
     void send_admin_request(std::uint32_t step, nlohmann::json order);
     void send_admin_request(kafka::Asked sent, nlohmann::json order);
     kafka::Situation layout() const;
@@ -80,10 +88,13 @@ private:
     Sight metadata_;
     TraceLine trace_;
     NetworkFaults network_;
+    MachineFaults* machines_;
     kafka::TimelineState state_;
     sim::Agenda agenda_;
     sim::Chance random_;
-    RealProcessDriver processes_{process_roster_, actors_, state_.processes, state_.watches};
+    RealChaos chaos_{process_roster_, actors_, metadata_, state_, agenda_, random_};
+    RealProcessDriver processes_{process_roster_, actors_, state_.processes,
+                                 [this](auto const& event) { on_process_event(event); }};
     RealUpgrades upgrades_{process_roster_, actors_, processes_, metadata_, trace_};
     kafka::ProcessLifecycle lifecycle_{state_.processes, processes_, agenda_};
     kafka::Sequencer sequencer_;

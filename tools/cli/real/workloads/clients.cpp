@@ -1,12 +1,10 @@
 #include "tools/cli/real/workloads/clients.h"
 
 #include <algorithm>
-#include <cerrno>
 #include <csignal>
 #include <utility>
 
 #include <nlohmann/json.hpp>
-#include <unistd.h>
 
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/whole_file.h"
@@ -22,11 +20,13 @@ namespace {
 
 constexpr std::size_t log_excerpt_bytes = 2000;
 
+void write_command(HostedProcess& to, json const& command) { to.write(command.dump() + "\n"); }
+
 }  // namespace
 
-Clients::Clients(KafkaHome const& home, std::string const& bootstrap, std::string const& folder,
-                 std::vector<std::string> const& pausable)
-    : log_(folder + "/clients.log")
+Clients::Clients(ClusterHost& host, KafkaHome const& home, std::string const& bootstrap,
+                 std::string const& folder, std::vector<std::string> const& pausable)
+    : host_(host), log_(folder + "/clients.log")
 {
     std::vector<std::string> const command{home.java,
                                            "-XX:+UseSerialGC",
@@ -39,10 +39,10 @@ Clients::Clients(KafkaHome const& home, std::string const& bootstrap, std::strin
                                            "odradek.Main",
                                            bootstrap};
     for (std::size_t i = 0; i <= pausable.size(); ++i) {
-        processes_.push_back(Child({.command = command, .log = log_, .piped = true}));
+        std::string const name = i > 0 ? pausable[i - 1] : "";
+        processes_.push_back(host.start({name, command, log_, folder, true, true}));
         if (i > 0)
-            pausable_.emplace(pausable[i - 1], i);
-        output_.add(processes_.back().out());
+            pausable_.emplace(name, i);
     }
 }
 
@@ -50,38 +50,29 @@ Clients::~Clients() = default;
 
 void Clients::begin(RealClock const& clock)
 {
-    for (Child& process : processes_)
-        write(process, {{"id", ++last_command_id_}, {"do", "begin"}, {"zero", clock.zero_ns()}});
+    for (auto const& process : processes_)
+        write_command(*process,
+                      {{"id", ++last_command_id_}, {"do", "begin"}, {"zero", clock.zero_ns()}});
 }
 
-Child& Clients::process_of(json const& command)
+HostedProcess& Clients::process_of(json const& command)
 {
     auto const pausable = pausable_.find(command.value("client", std::string{}));
-    return processes_[pausable == pausable_.end() ? 0 : pausable->second];
-}
-
-// Ignores a dead process, which is_running() reports.
-void Clients::write(Child& to, json const& command)
-{
-    std::string const line = command.dump() + "\n";
-    for (std::size_t at = 0; at < line.size();) {
-        ssize_t const written = ::write(to.in(), line.data() + at, line.size() - at);
-        if (written < 0 && errno != EINTR)
-            return;
-        at += static_cast<std::size_t>(std::max<ssize_t>(written, 0));
-    }
+    return *processes_[pausable == pausable_.end() ? 0 : pausable->second];
 }
 
 std::int64_t Clients::send(json command)
 {
     command["id"] = ++last_command_id_;
-    write(process_of(command), command);
+    write_command(process_of(command), command);
     return last_command_id_;
 }
 
 void Clients::wait_for_output(sim::Duration timeout)
 {
-    output_.read(timeout, [this](std::string_view line) { kept_.push_back(json::parse(line)); });
+    host_.wait(timeout);
+    for (std::string const& line : host_.take_lines())
+        kept_.push_back(json::parse(line));
 }
 
 std::vector<json> Clients::take_output()
@@ -92,7 +83,7 @@ std::vector<json> Clients::take_output()
 
 json Clients::request(json command, sim::Duration timeout)
 {
-    RealClock const since;
+    RealClock const since(host_);
     std::int64_t const number = send(std::move(command));
     while (sim::Duration{since.now().ns} < timeout && is_running() && !interrupted_flag()) {
         constexpr sim::Duration look_again{100'000'000};
@@ -113,12 +104,12 @@ void Clients::catch_up(sim::Duration timeout)
 {
     // A command for no client gets an immediate response, after all earlier output.
     std::int64_t const first = last_command_id_ + 1;
-    for (Child& process : processes_)
-        write(process, {{"id", ++last_command_id_}, {"do", "seek"}, {"client", ""}});
+    for (auto const& process : processes_)
+        write_command(*process, {{"id", ++last_command_id_}, {"do", "seek"}, {"client", ""}});
     auto const is_it = [&](json const& said) {
         return said.value("answer", std::int64_t{0}) >= first;
     };
-    RealClock const since;
+    RealClock const since(host_);
     std::size_t answered = 0;
     while (answered < processes_.size() && sim::Duration{since.now().ns} < timeout &&
            is_running() && !interrupted_flag()) {
@@ -135,19 +126,19 @@ void Clients::catch_up(sim::Duration timeout)
 void Clients::pause(std::string const& client)
 {
     if (auto const pausable = pausable_.find(client); pausable != pausable_.end())
-        processes_[pausable->second].signal(SIGSTOP);
+        processes_[pausable->second]->signal(SIGSTOP);
 }
 
 void Clients::resume(std::string const& client)
 {
     if (auto const pausable = pausable_.find(client); pausable != pausable_.end())
-        processes_[pausable->second].signal(SIGCONT);
+        processes_[pausable->second]->signal(SIGCONT);
 }
 
 bool Clients::is_running()
 {
     return std::all_of(processes_.begin(), processes_.end(),
-                       [](Child& process) { return process.is_running(); });
+                       [](auto const& process) { return process->is_running(); });
 }
 
 std::string Clients::log_excerpt() const

@@ -4,14 +4,14 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include <nlohmann/json_fwd.hpp>
 
 #include "sim/time.h"
-#include "tools/cli/real/host/child.h"
-#include "tools/cli/real/host/line_reader.h"
+#include "tools/cli/real/host/cluster_host.h"
 
 namespace odradek::cli {
 
@@ -23,8 +23,8 @@ public:
     // Compiles the Java program on first use of this Kafka release, and starts it. `bootstrap` is
     // bootstrap.servers; `folder` receives the log. Each client in `pausable` gets its own process,
     // so that it can be paused. The admin client accepts commands at once.
-    Clients(KafkaHome const& home, std::string const& bootstrap, std::string const& folder,
-            std::vector<std::string> const& pausable = {});
+    Clients(ClusterHost& host, KafkaHome const& home, std::string const& bootstrap,
+            std::string const& folder, std::vector<std::string> const& pausable = {});
     // Kills the processes.
     ~Clients();
     Clients(Clients const&) = delete;
@@ -51,15 +51,14 @@ public:
     std::string log_excerpt() const;
 
 private:
-    Child& process_of(nlohmann::json const& command);
-    void write(Child& to, nlohmann::json const& command);
+    HostedProcess& process_of(nlohmann::json const& command);
 
+    ClusterHost& host_;
     std::string log_;
-    std::vector<Child> processes_;                 // The first has the admin.
-    std::map<std::string, std::size_t> pausable_;  // Index into processes_, by client.
+    std::vector<std::unique_ptr<HostedProcess>> processes_;  // The first has the admin.
+    std::map<std::string, std::size_t> pausable_;            // Index into processes_, by client.
     std::vector<nlohmann::json> kept_;
     std::int64_t last_command_id_{0};
-    LineReader output_;
 };
 
 }  // namespace odradek::cli

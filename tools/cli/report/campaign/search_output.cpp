@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/scenario/reader.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/csv_line.h"
 #include "tools/cli/output/values.h"
@@ -78,10 +79,15 @@ std::string search_failure_footer(CampaignResult const& result, std::size_t part
         text += fmt::format("; run {} of this search added {}", finding->run,
                             counted(finding->steps, "step"));
     text += fmt::format("\n    repeat: {}\n", finding_command(campaign, number, finding));
-    if (finding != nullptr && !finding->file.empty() && finding->error.empty())
-        for (char const* verb : {"explain", "shrink"})
-            text += fmt::format("    {0}: odradek {0} {1} --violation {2}\n", verb,
-                                shell_word(finding->file), shell_word(finding->name));
+    if (finding == nullptr || finding->file.empty() || !finding->error.empty())
+        return text;
+    for (char const* verb : {"explain", "shrink"})
+        text += fmt::format("    {0}: odradek {0} {1} --violation {2}\n", verb,
+                            shell_word(finding->file), shell_word(finding->name));
+    kafka::ReadResult const read = kafka::read_scenario(finding->scenario, "");
+    for (kafka::Scenario const& saved : read.variants)
+        text += real_kafka_line("    on real Kafka: ", "odradek run " + shell_word(finding->file),
+                                saved);
     return text;
 }
 

@@ -22,6 +22,7 @@ struct SweepArguments : ScenarioArguments {
     std::string shard;                           // "3/8"
     std::vector<std::string> reports;            // "junit=FILE"
     std::vector<std::string> check_determinism;  // Which share of the runs.
+    std::string real_version;                    // With --real, a last value of --set.
     ProgramArguments programs;                   // For `test`.
 };
 

@@ -56,6 +56,7 @@ public:
         return {variant_of(parts_[part_of(run)]).scenario, seed_of(run), {}, {}};
     }
     bool has_programs() const;  // True for `odradek test`.
+    bool is_on_real_kafka() const { return sweeps_.front().is_on_real_kafka(); }
     // In a guided sweep, each "run" of the campaign is a search, which makes many runs.
     bool is_guided() const { return runs_per_search_ != 0; }
     std::uint64_t runs_per_search() const { return runs_per_search_; }

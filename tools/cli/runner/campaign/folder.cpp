@@ -123,6 +123,7 @@ Variant read_variant(Json const& json)
     variant.whole = json.at("whole");
     kafka::ReadOptions options;
     options.lenient_config = true;  // It was accepted once.
+    options.real_clients = true;
     kafka::ReadResult read =
         kafka::read_scenario(json.at("scenario").dump(), "sweep.json", options);
     if (read.has_errors())

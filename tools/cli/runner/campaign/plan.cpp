@@ -17,6 +17,7 @@
 #include "tools/cli/runner/campaign/scenario_files.h"
 #include "tools/cli/runner/loading/chosen_variants.h"
 #include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/options/options.h"
 
 namespace odradek::cli {
 
@@ -155,6 +156,8 @@ private:
             sweep.settings += " --instances " + shell_word(arguments_.instances);
         if (arguments_.with_programs)
             add_programs(sweep);
+        else if (!arguments_.real.empty())
+            sweep.options += real_options_text(arguments_);
         else if (!sweep.variants.empty() &&
                  sweep.variants.front().scenario->storage.backend != "memory")
             sweep.options += " --backend memory";
@@ -184,6 +187,8 @@ private:
             settings += " --set " + shell_word(setting.set);
             name += (name.empty() ? "" : ",") + setting.name;
         }
+        if (!arguments_.real_version.empty())
+            changed.set.push_back(arguments_.real_version);
         kafka::ReadResult read = load(sweep.file, changed);
         if (!arguments_.with_programs)
             read = refuse_external_workloads(std::move(read), sweep.file);
@@ -296,7 +301,7 @@ std::string command_of(SweepArguments const& arguments, std::vector<Sweep> const
     if (!arguments.instances.empty())
         command += " --instances " + shell_word(arguments.instances);
     return command + (arguments.lenient_config ? " --lenient-config" : "") +
-           sweeps.front().programs;
+           real_options_text(arguments) + sweeps.front().programs;
 }
 
 }  // namespace

@@ -77,7 +77,10 @@ std::uint64_t recorded_input_bytes(fs::path const& folder)
 
 std::string run_name(std::uint64_t seed, RealOrigin const* real)
 {
-    return real != nullptr ? path_part("real-" + real->release) : std::to_string(seed);
+    if (real == nullptr)
+        return std::to_string(seed);
+    return path_part("real-" + real->release) +
+           (real->virtual_time ? fmt::format("-seed-{}", seed) : "");
 }
 
 }  // namespace
@@ -160,6 +163,7 @@ void RunFolder::write_run_json(RunRecord const* record)
     json["seed"] = std::to_string(seed_);
     if (real_)
         json["real"] = {{"kafka", real_->release},
+                        {"virtualTime", real_->virtual_time},
                         {"servers", real_->servers},
                         {"zeroMs", real_->zero_ms},
                         {"metadataEnd", real_->metadata_end}};
@@ -267,6 +271,7 @@ static std::optional<RealOrigin> real_origin_in(Json const& json)
     RealOrigin origin;
     origin.release = text_of(real, "kafka");
     origin.servers = real.value("servers", std::vector<std::string>{});
+    origin.virtual_time = real.value("virtualTime", false);
     origin.zero_ms = real.value("zeroMs", std::int64_t{0});
     origin.metadata_end = real.value("metadataEnd", std::int64_t{0});
     return origin;
@@ -327,10 +332,12 @@ std::optional<std::string> newest_run(std::string const& out)
 void refuse_real_run(SavedRun const& saved, std::string const& given)
 {
     if (saved.real)
-        throw usage_error(fmt::format("{} is a run on real Kafka {} and cannot be replayed", given,
-                                      saved.real->release),
-                          fmt::format("simulate its scenario, {}, or run that again with --real {}",
-                                      saved.scenario_path, saved.real->release));
+        throw usage_error(
+            fmt::format("{} is a run on real Kafka {} and cannot be replayed", given,
+                        saved.real->release),
+            fmt::format("simulate its scenario, {}, or run that again with --real {}{}",
+                        saved.scenario_path, saved.real->release,
+                        saved.real->virtual_time ? " --virtual-time" : ""));
 }
 
 std::shared_ptr<kafka::Scenario const> scenario_to_replay(kafka::Scenario scenario, SavedRun& saved,

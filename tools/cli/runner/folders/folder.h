@@ -36,9 +36,11 @@ struct RealOrigin {
     std::vector<std::string> servers;  // "broker-1"
     std::int64_t zero_ms{0};           // When time 0 was, since 1970.
     std::int64_t metadata_end{0};      // Of the metadata log at the end, before servers stopped.
+    bool virtual_time{false};
 };
 
-// DIR/<name>/<variant or ->/<seed>; of a real run `real-4.4.0` in place of the seed.
+// DIR/<name>/<variant or ->/<seed>; of a real run `real-4.4.0` in place of the seed, or in
+// virtual time `real-4.4.0-seed-7`.
 std::string run_folder_path(std::string const& out, kafka::Scenario const& scenario,
                             std::uint64_t seed, RealOrigin const* real = nullptr);
 

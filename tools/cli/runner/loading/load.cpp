@@ -123,6 +123,7 @@ static kafka::ReadOptions load_options(std::string const& file, ScenarioArgument
     options.with_fix = arguments.with_fix;
     options.lenient_config = arguments.lenient_config || options.of_saved_run;
     options.with_programs = arguments.with_programs;
+    options.real_clients = arguments.virtual_time || options.of_saved_run;
     if (!arguments.instances.empty())
         options.instances = read_count("--instances", arguments.instances);
     return options;

@@ -31,6 +31,8 @@ struct ScenarioArguments : OutputArguments {
     std::string jobs;
     bool with_programs{false};  // The command starts the programs of the scenario.
     std::string instances;      // Of each program.
+    std::string real;           // A release or a folder of Kafka; empty: only simulated.
+    bool virtual_time{false};   // With `real`.
 };
 
 }  // namespace odradek::cli

@@ -99,6 +99,22 @@ void Options::seed(ScenarioArguments& a)
     value("--seed", a.seed, "N|random", "Run only this seed.");
 }
 
+void Options::real(ScenarioArguments& a, std::string const& doc)
+{
+    value("--real", a.real, "RELEASE|FOLDER", doc);
+    flag("--virtual-time", a.virtual_time,
+         "With --real, run Kafka in virtual time on a simulated network, so that a seed repeats "
+         "exactly.");
+}
+
+std::string real_options_text(ScenarioArguments const& arguments)
+{
+    if (arguments.real.empty())
+        return {};
+    return " --real " + shell_word(arguments.real) +
+           (arguments.virtual_time ? " --virtual-time" : "");
+}
+
 void Options::time_budget(std::string& time, std::string const& doc)
 {
     value("--time-budget,--budget", time, "TIME", doc);

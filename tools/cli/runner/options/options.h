@@ -51,6 +51,7 @@ public:
     void lenient_config(ScenarioArguments& a);
     void jobs(ScenarioArguments& a);
     void seed(ScenarioArguments& a);  // Beside --seeds; see selected_seeds().
+    void real(ScenarioArguments& a, std::string const& doc);  // With --virtual-time.
     void time_budget(std::string& time, std::string const& doc);
 
 private:
@@ -61,5 +62,7 @@ private:
 
 // The value of --seeds, or --seed as a range. Draws and prints the seed for `--seed random`.
 std::string selected_seeds(ScenarioArguments const& arguments);
+// " --real 4.4.0 --virtual-time", or empty.
+std::string real_options_text(ScenarioArguments const& arguments);
 
 }  // namespace odradek::cli

@@ -11,6 +11,7 @@
 #include "tools/cli/runner/results/headline.h"
 #include "tools/cli/runner/results/violation_causes.h"
 #include "tools/cli/runner/results/words.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 
@@ -106,7 +107,16 @@ void add_failure_entry(ScreenSection& section, RunRecord const& only, std::strin
                                cause.empty() && !kinds.empty() ? kinds.front().name : cause});
 }
 
-ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const& paint)
+std::string real_kafka_line(std::string_view lead, std::string const& run_command,
+                            kafka::Scenario const& scenario)
+{
+    std::string const options =
+        entry_points.real_confirmation != nullptr ? entry_points.real_confirmation(scenario) : "";
+    return options.empty() ? "" : fmt::format("{}{}{}\n", lead, run_command, options);
+}
+
+ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const& paint,
+                                    bool offers_real_kafka)
 {
     ScreenSection section{"failure"};
     for (Report const& report : reports)
@@ -122,12 +132,16 @@ ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const
                 if (count.accepted || kind == kinds.end())
                     continue;
                 std::size_t const number = sweep.run_of(variant, count.first_seed);
+                std::string footer =
+                    fmt::format("    in {} of {}; repeat: {}\n", count.runs,
+                                counted(runs.size(), "run"), sweep.command(number));
+                if (offers_real_kafka && sweep.options.empty())
+                    footer += real_kafka_line("    on real Kafka: ", sweep.command(number),
+                                              *sweep.variants[variant].scenario);
                 add_failure_entry(
                     section, only_of(*kind), *kind->cause,
                     fmt::format("{}, seed {}", title_of(sweep.variants[variant]), count.first_seed),
-                    fmt::format("    in {} of {}; repeat: {}\n", count.runs,
-                                counted(runs.size(), "run"), sweep.command(number)),
-                    paint);
+                    footer, paint);
             }
         }
     return section;

@@ -52,6 +52,7 @@ struct Sweep {
     // " --out DIR", because a new `out` directory beside a program can change its run.
     std::string out_option{};
 
+    bool is_on_real_kafka() const { return options.ends_with(" --virtual-time"); }
     std::size_t run_count() const;
     // Runs are numbered by variant, then seed.
     std::size_t variant_of(std::size_t run) const;

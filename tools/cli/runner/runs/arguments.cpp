@@ -45,9 +45,9 @@ void run_options(Options& options, RunArguments& a)
     options.flag("--no-fsync", a.no_fsync,
                  "Skip fsync in the posix or plugin backend. Written data still survives if "
                  "odradek is killed.");
-    options.value("--real", a.real, "RELEASE|FOLDER",
-                  "Also run the scenario in real time on a local Kafka release, such as 4.4.0, and "
-                  "compare the results.");
+    options.real(a,
+                 "Also run the scenario on a local Kafka release, such as 4.4.0, and compare the "
+                 "results.");
     options.value("--until", a.until, "TIME",
                   "Stop at this virtual time, such as 9.5s, without checking the final state.");
     options.jobs(a);

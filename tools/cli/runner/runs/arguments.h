@@ -19,7 +19,6 @@ struct RunArguments : ScenarioArguments {
     bool no_fsync{false};
     bool print_resolved{false};
     std::vector<std::string> reports;  // "html=FILE"
-    std::string real;                  // A release or a folder of Kafka; empty: only simulated.
     // Empty when it was not asked for; an empty text is the default share.
     std::vector<std::string> check_determinism;
     bool check_reckoning{false};

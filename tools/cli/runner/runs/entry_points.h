@@ -22,19 +22,29 @@ struct RealVisitOptions;
 struct Report;
 struct ReportFile;
 struct RunArguments;
+struct ScenarioArguments;
+struct ShrinkArguments;
+struct SweepArguments;
 struct Visit;
 
 // `run --report`.
 void write_run_reports(std::vector<ReportFile> const& files, Report const& report,
                        RunArguments const& arguments, std::optional<sim::Instant> until);
-// `run --real` and `museum run --real`.
+// The commands with --real.
+ExitCode sweep_on_real_kafka(SweepArguments const& arguments);
+ExitCode shrink_on_real_kafka(ShrinkArguments const& arguments);
 ExitCode run_beside_real(RunArguments const& arguments);
 std::vector<Visit> run_real_exhibits(std::vector<FoundExhibit> const& exhibits,
                                      RealVisitOptions const& options);
+// " --real 4.4.0 --virtual-time", or empty if real servers cannot run the scenario.
+std::string real_confirmation_options(kafka::Scenario const& scenario);
 
 struct EntryPoints {
     decltype(&write_run_reports) run_reports;
     decltype(&run_beside_real) real_run;
+    decltype(&sweep_on_real_kafka) real_sweep;
+    decltype(&shrink_on_real_kafka) real_shrink;
+    decltype(&real_confirmation_options) real_confirmation;  // Null in a build without --real.
     decltype(&run_real_exhibits) real_exhibits;
     std::shared_ptr<kafka::Scenario const> (*recording)(kafka::Scenario const&, std::string const&,
                                                         sim::Instant);
@@ -48,7 +58,7 @@ void initialize_program(char** argv);
 // In the base program, the launcher replaces this process, builds the complete program and repeats
 // the command. So call this before reading stdin or writing anything.
 void require_complete_program();
-// The same, but throws UserError in a build without --real.
-void require_real_support();
+// The same if --real is given, which it returns. Throws UserError in a build without that option.
+bool require_real_support(ScenarioArguments const& arguments);
 
 }  // namespace odradek::cli

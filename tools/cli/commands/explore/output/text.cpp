@@ -12,6 +12,7 @@
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/results/cause_summary.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
 namespace odradek::cli::explore {
@@ -194,8 +195,15 @@ std::string finding_text(Exploration const& all, Finding const& finding)
         if (finding.symptom.fails && !cause->cause.allowed)
             text += "  allow:    " + allow_text(*cause) + "\n";
     }
+    auto const on_real_kafka = [&](std::string const& file, kafka::Scenario const& scenario) {
+        return file.empty() || !finding.symptom.fails
+                   ? ""
+                   : real_kafka_line("  on Kafka: ",
+                                     "odradek run " + shell_word(file) + all.run_options, scenario);
+    };
     if (!finding.is_searched())
-        return text + command("  repeat:   ", finding.file);
+        return text + command("  repeat:   ", finding.file) +
+               on_real_kafka(finding.file, finding.full.scenario);
     PartitionClass const& origin = all.classes[finding.origin];
     text += wrapped_item("  aimed at: ", fmt::format("{}-{} ({})", origin.full.topic,
                                                      origin.full.partition, origin.description()));
@@ -206,6 +214,7 @@ std::string finding_text(Exploration const& all, Finding const& finding)
                                              counted(all.partitions_of(finding), "partition") +
                                              " of " + abridged_topics(all.topics_of(finding)));
     text += command("  repeat:   ", finding.file) + command("  reduced:  ", finding.reduced_file);
+    text += on_real_kafka(finding.reduced_file, finding.reduced);
     if (finding.confirmed)
         text += wrapped_item("  remedy:   ", remedy_sentence(finding));
     return finding.remedy ? text + command("            ", finding.remedy->file) : text;

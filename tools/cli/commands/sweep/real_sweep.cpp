@@ -1,0 +1,98 @@
+// `odradek sweep FILE... --real RELEASE --virtual-time`: every run is made on real Kafka.
+#include <sys/resource.h>
+
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/real/host/kafka_home.h"
+#include "tools/cli/real/real_target.h"
+#include "tools/cli/report/campaign/command.h"
+#include "tools/cli/report/campaign/output.h"
+#include "tools/cli/runner/runs/determinism.h"
+#include "tools/cli/runner/runs/entry_points.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// Of this process and of the servers that it has waited for.
+std::int64_t cpu_us_with_children()
+{
+    std::int64_t total = 0;
+    for (auto const owner : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
+        rusage usage{};
+        ::getrusage(owner, &usage);
+        for (timeval const& time : {usage.ru_utime, usage.ru_stime})
+            total += time.tv_sec * 1'000'000 + time.tv_usec;
+    }
+    return total;
+}
+
+// A run is expensive, so a failed one keeps its folder at once, and none is rerun for that.
+class RealExecutor final : public RunExecutor {
+public:
+    RealExecutor(Campaign const& campaign, SweepOptions const& options,
+                 SweepArguments const& arguments)
+        : campaign_(campaign),
+          options_(options),
+          out_(arguments.out),
+          kafka_(prepare_kafka(arguments.real))
+    {
+    }
+
+    RunRecord execute(std::size_t run) const override
+    {
+        std::int64_t const begun = cpu_us_with_children();
+        kafka::Scenario const& scenario = campaign_.scenario_of(run);
+        RealRun real = run_in_virtual_time(scenario, campaign_.seed_of(run), kafka_, out_);
+        real.record.cpu_us = cpu_us_with_children() - begun;
+        if (options_.run_twice && is_in_share(run, *options_.run_twice) && !interrupted_flag())
+            compare_repetition(real, run_in_virtual_time(scenario, campaign_.seed_of(run), kafka_));
+        return std::move(real.record);
+    }
+    RunRecord rerun(std::size_t run) const override { return execute(run); }
+    std::vector<std::size_t> choose_reruns(RunsDone const& /*done*/) const override { return {}; }
+    void compare(RunRecord& /*first*/, RunRecord const& /*second*/) const override {}
+
+private:
+    Campaign const& campaign_;
+    SweepOptions const& options_;
+    std::string out_;
+    KafkaHome kafka_;
+};
+
+void check_real_sweep_options(SweepArguments const& arguments)
+{
+    if (!arguments.virtual_time)
+        throw usage_error("sweep needs --virtual-time with --real",
+                          "in real time, a failed seed would not repeat");
+    if (arguments.files.empty())
+        throw usage_error("sweep needs a scenario with --real",
+                          "to resume a sweep on real Kafka, repeat its whole command");
+    if (arguments.strategy == "guided")
+        throw usage_error("--strategy guided cannot be used with --real",
+                          "search with the simulator, and confirm each finding with --real");
+    if (!arguments.run_limit.empty())
+        throw usage_error("--run-limit cannot be used with --real", "use --time-budget");
+    for (std::string const& setting : arguments.set)
+        if (setting.starts_with("/run/kafka="))
+            throw usage_error("--set /run/kafka cannot be used with --real",
+                              "the release determines the version");
+}
+
+}  // namespace
+
+ExitCode sweep_on_real_kafka(SweepArguments const& given)
+{
+    check_real_sweep_options(given);
+    SweepArguments arguments = given;
+    arguments.real_version = version_setting(given.real);
+    SweepOptions const options = read_sweep_options(arguments);
+    std::unique_ptr<Campaign> const campaign = read_or_refuse(arguments);
+    if (campaign == nullptr)
+        return ExitCode::invalid;
+    for (Campaign::Part const& part : campaign->parts())
+        require_runnable(*campaign->variant_of(part).scenario, campaign->sweep_of(part).file, true);
+    return run_campaign(*campaign, arguments, options, RealExecutor{*campaign, options, arguments});
+}
+
+}  // namespace odradek::cli
