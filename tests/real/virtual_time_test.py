@@ -1,0 +1,139 @@
+"""Real Kafka in virtual time. `tools/test real --virtual-time [CLASS...]` runs this."""
+
+import json
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from launcher import PROGRAM, main
+
+REAL = ("--real", "4.4.0", "--virtual-time")
+ONE_BROKER = {
+    "brokers": {"count": 1},
+    "controllers": {"count": 1, "combined": True},
+    "config": {
+        "offsets.topic.num.partitions": 1,
+        "offsets.topic.replication.factor": 1,
+        "transaction.state.log.num.partitions": 1,
+        "transaction.state.log.replication.factor": 1,
+        "transaction.state.log.min.isr": 1,
+        "group.initial.rebalance.delay.ms": 0,
+    },
+}
+SHOP = {"type": "producer", "topic": "orders", "rate": "10/s", "start": "1s", "stop": "9s"}
+POWER_LOSS = {"at": "5s", "do": "power-loss", "target": "broker:1", "for": "1s"}
+
+
+class RealCase(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+
+    def write(self, **parts):
+        scenario = {
+            "version": 1,
+            "name": "t",
+            "run": {"kafka": "4.4", "seed": 1, "duration": "10s"},
+            "cluster": ONE_BROKER,
+            "topics": {"orders": {"replicationFactor": 1}},
+            "workloads": {"shop": SHOP},
+        }
+        (self.folder / "t.json").write_text(json.dumps(scenario | parts))
+        return "t.json"
+
+    def call(self, *arguments, code):
+        command = [PROGRAM, *arguments, "--format", "json"]
+        done = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, code, done.stderr + done.stdout[-3000:])
+        return json.loads(done.stdout)
+
+    def run_real(self, code, *options, **parts):
+        report = self.call("run", self.write(**parts), *REAL, "--seeds", "5", *options, code=code)
+        return report, {(one["about"], one["name"]): one["real"] for one in report["figures"]}
+
+
+class Repetition(RealCase):
+    def test_a_seed_with_chaos_a_group_and_transactions_repeats_to_the_byte(self):
+        every = {"dist": "uniform", "min": "3s", "max": "4s"}
+        config = {"isolation.level": "read_committed", "auto.offset.reset": "earliest"}
+        parts = {
+            "workloads": {
+                "shop": SHOP | {"config": {"transactional.id": "shop"}},
+                "billing": {
+                    "type": "consumer-group",
+                    "group": "billing",
+                    "topics": ["orders"],
+                    "config": config,
+                },
+            },
+            "chaos": {
+                "until": "6s",
+                "faults": [
+                    {"every": every, "do": "crash", "target": "broker:1", "for": "1s"},
+                    {"every": every, "do": "isolate", "target": "clients(1)", "for": "500ms"},
+                ],
+            },
+        }
+        logs = []
+        for out in ("a", "b"):
+            report, figures = self.run_real(0, "--out", out, **parts)
+            self.assertTrue(report["starts"])
+            self.assertGreater(figures["billing", "records consumed"], 0)
+            files = sorted((self.folder / out).glob("t/*/real-*/servers/**/*.log"))
+            logs.append([report["real"]["digest"], *(file.read_bytes() for file in files)])
+        self.assertGreater(len(logs[0]), 5)
+        self.assertTrue(logs[0] == logs[1])
+
+
+class Faults(RealCase):
+    def test_a_power_loss_takes_exactly_the_unflushed_records(self):
+        _, figures = self.run_real(1, timeline=[POWER_LOSS])
+        self.assertAlmostEqual(figures["records", "lost"], 40, delta=2)
+        flushed = {"orders": {"replicationFactor": 1, "config": {"flush.messages": 1}}}
+        self.run_real(0, timeline=[POWER_LOSS], topics=flushed)
+
+    def test_a_stalled_disk_delays_writes_and_a_wrong_clock_rejects_them(self):
+        limit = {"message.timestamp.before.max.ms": 60_000}
+        timeline = [
+            {"at": "2s", "do": "disk", "target": "broker:1", "with": {"stall": True}, "for": "2s"},
+            {"at": "6s", "do": "clock", "target": "broker:1", "with": {"skew": "1h"}, "for": "1s"},
+        ]
+        topics = {"orders": {"replicationFactor": 1, "config": limit}}
+        _, figures = self.run_real(0, timeline=timeline, topics=topics)
+        self.assertAlmostEqual(figures["shop", "latency max"] / 1e9, 2, delta=0.2)
+        self.assertAlmostEqual(figures["client errors", "shop INVALID_TIMESTAMP"], 10, delta=1)
+
+    def test_a_dropped_response_duplicates_one_record_and_a_request_triggers_a_step(self):
+        drop = {"at": "3s", "do": "drop-response", "with": {"api": "Produce", "skip": 2}}
+        event = {"event": "RequestReceived", "where": {"api": "Produce"}}
+        pause = {"when": event, "do": "pause", "target": "there", "for": "1s"}
+        workloads = {"shop": SHOP | {"config": {"enable.idempotence": False}}}
+        _, figures = self.run_real(1, timeline=[drop, pause], workloads=workloads)
+        self.assertEqual(figures["violated", "duplicate"], 1)
+        self.assertGreater(figures["shop", "latency max"], 1e9)
+
+
+class Commands(RealCase):
+    def test_a_sweep_keeps_its_failures_and_each_seed_has_its_own_digest(self):
+        file = self.write(timeline=[POWER_LOSS])
+        self.call("sweep", file, *REAL, "--seeds", "2", "--keep-going", "--out", "o", code=1)
+        results = [
+            json.loads(path.read_text())
+            for path in self.folder.glob("o/t/*/real-4.4.0-seed-*/result.json")
+        ]
+        self.assertEqual(len({result["runs"][0]["digest"] for result in results}), 2)
+
+    def test_shrink_removes_the_needless_step_and_its_result_fails_again(self):
+        pause = {"at": "2s", "do": "pause", "target": "broker:1", "for": "100ms"}
+        file = self.write(timeline=[pause, POWER_LOSS])
+        shrunk = self.call("shrink", file, *REAL, "-o", "small.json", code=0)
+        self.assertEqual([one["do"] for one in shrunk["scenario"]["timeline"]], ["power-loss"])
+        self.call("run", "small.json", *REAL, "--seeds", "1", code=1)
+
+
+if __name__ == "__main__":
+    main()
