@@ -67,6 +67,14 @@ class Brokers(Case):
                         step(20, "rolling-restart"))
         self.assertFalse(notices(self.result(with_zookeeper(case)), "server-halted"))
 
+    def test_a_broker_in_controlled_shutdown_stops_fetching_when_it_leaves_the_isr(self):
+        # Broker 3 leads u, so its shutdown waits two seconds for the other brokers' heartbeats.
+        case = scenario(step(9.9, "shutdown", "broker:3", 8), step(14.9, "crash", "broker:1", 20),
+                        topic={"assignment": {"0": [1, 3]},
+                               "config": {"unclean.leader.election.enable": True}})
+        case["topics"]["u"] = {"assignment": {"0": [3, 2]}}
+        self.assertEqual(self.result(case, code=1)["records"]["lost"], 25)
+
     def test_a_record_is_not_committed_before_its_flush(self):
         case = scenario(
             step(9.5, "disk", "broker:1", 1, fsync="500ms"),

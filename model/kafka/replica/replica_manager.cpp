@@ -90,7 +90,10 @@ void ReplicaManager::apply(Env const& env, std::vector<PartitionState> const& ch
                                             ? partition.become_leader(at, state)
                                             : partition.become_follower(at, state);
         // ReplicaManager.makeFollowers. Its leader would wait for it, and for nothing.
-        if (!follows_anew_ && partition.follower_role() != nullptr && state.leader != no_broker)
+        // applyLocalFollowersDelta does the same once the broker has left the ISR (KIP-841).
+        bool const is_leaving = shutting_down_ && std::ranges::count(state.isr, self_) == 0;
+        if ((!follows_anew_ || is_leaving) && partition.follower_role() != nullptr &&
+            state.leader != no_broker)
             partition.fail(at, words::StopsFollowing::Why::shuts_down);
         if (what.role || what.high_watermark)
             changed_.push_back(slot);
