@@ -102,6 +102,9 @@ class Causes(Case):
                        "timeline": [
             {"at": "5s", "do": "crash", "target": ["broker:2", "broker:3"], "for": "15s"},
             {"at": "17s", "do": "disk-wipe", "target": "broker:1", "for": "5s"}]}
+        self.assertEqual(self.names(*scenario(parts)), {"last-known-leader-lacks-records"})
+        # The report of the new directory needs a new connection, so it now arrives too late.
+        parts["network"] = {"default": {"latency": "20ms"}}
         self.assertEqual(self.names(*scenario(parts)), {"last-leader-disk-replaced"})
         rebalanced = {**parts, "cluster/config/leader.imbalance.check.interval.seconds": 20}
         self.assertEqual(self.names(*scenario(rebalanced)), {"last-known-leader-lacks-records"})

@@ -206,6 +206,11 @@ void KafkaRaftServer::look_at_broker(Env const& env, Out& out)
     if (!ready_ && broker_->serves()) {
         ready_ = true;
         lifecycle_->set_ready_to_unfence(env, out);
+        // Kafka reports changed log directories when it publishes its metadata, at least one
+        // heartbeat earlier. Here both happen at once, so the report gets that head start.
+        constexpr Duration head_start{10'000'000};
+        if (broker_->directory_assignments().waiting() != 0)
+            out.arm(timer(TimerKind::broker_heartbeat), head_start);
     }
 }
 
