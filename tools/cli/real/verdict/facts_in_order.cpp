@@ -43,8 +43,8 @@ public:
         std::size_t const count = stated.size();
         for (std::size_t i = 0; i < count; ++i) {
             if (auto const* told = get_if<kafka::RecordsAcknowledged>(&stated[i].is))
-                acknowledged_.insert_or_assign({told->partition, told->base_offset},
-                                               Acknowledged{stated[i].at, told->acks == -1});
+                acknowledged_.insert(
+                    {{told->partition, told->base_offset}, {stated[i].at, told->acks == -1}});
             else if (auto const* change = get_if<kafka::PartitionChanged>(&stated[i].is))
                 find_reign(*change, stated[i].at);
         }
@@ -97,10 +97,12 @@ private:
     {
         Offset const offset = fact.batch->base_offset;
         sim::Instant at = before_reign(one, fact.broker, fact.partition, offset);
-        auto const told = acknowledged_.find({fact.partition, offset});
-        if (told != acknowledged_.end() && told->second.at > one.since && told->second.at < at &&
-            (fact.as_leader || told->second.by_all))
-            at = told->second.at;
+        // After a truncation, one offset can be acknowledged again.
+        for (auto [told, end] = acknowledged_.equal_range({fact.partition, offset}); told != end;
+             ++told)
+            if (told->second.at > one.since && told->second.at < at &&
+                (fact.as_leader || told->second.by_all))
+                at = told->second.at;
         return at;
     }
     // What it has when it begins to lead it had before.
@@ -118,7 +120,7 @@ private:
     std::vector<TimedFact> const& stated_;
     std::vector<TimedFact> leaders_;
     std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts_;
-    std::map<std::pair<TopicPartition, Offset>, Acknowledged> acknowledged_;
+    std::multimap<std::pair<TopicPartition, Offset>, Acknowledged> acknowledged_;
     std::map<std::pair<BrokerId, TopicPartition>, std::vector<LeadershipStart>> reigned_;
     std::set<std::pair<TopicPartition, kafka::Epoch>> known_;
 };
