@@ -117,6 +117,20 @@ class Faults(RealCase):
         self.assertGreater(figures["shop", "latency max"], 1e9)
 
 
+class ZooKeeper(RealCase):
+    def test_a_broker_that_restarts_within_its_session_tries_again(self):
+        cluster = {
+            "brokers": {"count": 1},
+            "controllers": {"mode": "zookeeper"},
+            "zookeeper": {"count": 1},
+            "config": {"zookeeper.session.timeout.ms": 6000},
+        }
+        crash = {"at": "5s", "do": "crash", "target": "broker:1", "for": "1s"}
+        file = self.write(cluster=cluster, timeline=[crash])
+        report = self.call("run", file, "--real", "3.9.1", "--virtual-time", "--seeds", "1", code=0)
+        self.assertGreater(report["starts"][0]["atNs"], 10e9)
+
+
 class Commands(RealCase):
     def test_a_sweep_keeps_its_failures_and_each_seed_has_its_own_digest(self):
         file = self.write(timeline=[POWER_LOSS])
@@ -125,7 +139,8 @@ class Commands(RealCase):
             json.loads(path.read_text())
             for path in self.folder.glob("o/t/*/real-4.4.0-seed-*/result.json")
         ]
-        self.assertEqual(len({result["runs"][0]["digest"] for result in results}), 2)
+        digests = {result["variants"][0]["runs"][0]["digest"] for result in results}
+        self.assertEqual(len(digests), 2)
 
     def test_shrink_removes_the_needless_step_and_its_result_fails_again(self):
         pause = {"at": "2s", "do": "pause", "target": "broker:1", "for": "100ms"}

@@ -348,9 +348,17 @@ private:
     void detect_exits()
     {
         for (kafka::NodeId const server : process_roster_.roster().servers()) {
-            if (!stage_->gave_up(server) || !dead_.insert(server).second)
+            if (!stage_->gave_up(server) || dead_.contains(server))
                 continue;
             std::string const& name = process_roster_.name(server);
+            // The simulator retries too, as a service manager would.
+            if (servers_.log_excerpt(name).find("NodeExistsException") != std::string::npos) {
+                happened(name + " exited because its former ZooKeeper session has not expired; it "
+                                "restarts in 5 s");
+                stage_->restart_later(server, 5_s);
+                continue;
+            }
+            dead_.insert(server);
             journal_.gave_up(clock_.now(), name);
             happened(fmt::format("{} exited unexpectedly: {}", name, servers_.log_excerpt(name)));
         }

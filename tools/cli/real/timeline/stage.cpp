@@ -214,6 +214,12 @@ bool Stage::gave_up(kafka::NodeId server)
     return !processes_.is_running(server) && !process.must_stay_down() && !process.stopping;
 }
 
+void Stage::restart_later(kafka::NodeId server, sim::Duration delay)
+{
+    state_.processes[server].stopping = true;
+    lifecycle_.start_later(server, delay);
+}
+
 std::vector<std::uint64_t> Stage::sometimes() const
 {
     std::vector<std::uint64_t> counts;

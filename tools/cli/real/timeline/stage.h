@@ -39,6 +39,7 @@ public:
 
     // Whether the server has exited although no step stopped it.
     bool gave_up(kafka::NodeId server);
+    void restart_later(kafka::NodeId server, sim::Duration delay);  // One that has exited.
     std::vector<kafka::BrokerId> present_brokers() const;
     std::vector<std::string> absent_brokers() const;
     kafka::Scalings const& scalings() const { return state_.scalings; }
