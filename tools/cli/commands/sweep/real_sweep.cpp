@@ -71,6 +71,9 @@ void check_real_sweep_options(SweepArguments const& arguments)
     if (arguments.strategy == "guided")
         throw usage_error("--strategy guided cannot be used with --real",
                           "search with the simulator, and confirm each finding with --real");
+    if (reports_show_runs(arguments))
+        throw usage_error("a report that shows runs cannot be used with --real",
+                          "use --report junit=FILE");
     if (!arguments.run_limit.empty())
         throw usage_error("--run-limit cannot be used with --real", "use --time-budget");
     for (std::string const& setting : arguments.set)

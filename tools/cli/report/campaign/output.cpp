@@ -89,6 +89,9 @@ static void write_reports_with_runs(std::vector<ReportFile> const& files,
     std::vector<Sweep> const& sweeps = result.campaign->sweeps();
     std::string const title = sweeps.size() == 1 ? sweeps.front().variants.front().scenario->name
                                                  : fmt::format("{} scenarios", sweeps.size());
+    if (result.campaign->is_on_real_kafka())
+        throw usage_error("a report that shows runs needs simulated runs",
+                          "use --report junit=FILE");
     if (result.campaign->is_guided()) {
         write_search_reports(files, title, result);
         return;

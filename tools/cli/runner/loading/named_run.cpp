@@ -167,6 +167,10 @@ NamedRun find_run(std::string const& given, RunChoice const& choice)
             throw usage_error(fmt::format("\"{}\" is neither a file nor a repeat command", given),
                               "a repeat command begins with `odradek run`");
         arguments = arguments_of(words, line);
+        if (!arguments.real.empty())
+            throw usage_error("a command with --real cannot be replayed",
+                              "remove --real and --virtual-time to use the simulated run; `shrink "
+                              "FILE` accepts both as its own options");
         file = arguments.files.empty() ? need_exhibit(arguments.exhibit).file
                                        : arguments.files.front();
         if (!arguments.until.empty())
