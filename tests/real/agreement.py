@@ -3,7 +3,9 @@
     tools/test real                      all of them on each release, which takes an hour or two;
                                          then the other tests that need a real Kafka
     tools/test real leader-crash ...     these, by name
-    tools/test real --short              runs three small scenarios on the newest release
+    tools/test real --short              runs two small scenarios on the newest release
+    tools/test real --virtual-time       tests --real in virtual time
+    tools/test real --generated 1..60    compares generated scenarios; it has its own --help
     tools/test real --pages              writes the recorded results into the pages that quote them
 
 Every attempt is appended to tests/real/attempts.ndjson, including errors and interruptions; only
@@ -67,8 +69,8 @@ SCENARIOS = {path.stem: str(path.relative_to(ROOT)) for path in [
     *(ROOT / "scenarios" / f"{name}.json" for name in GALLERY),
     *sorted((ROOT / "tests" / "real" / "scenarios").glob("*.json")),
     *sorted((ROOT / "tests" / "real" / "features").glob("*.json"))]}
-# Three minutes together. The second ends in a violation; the last has brokers that crash.
-SHORT = ["offsets-of-two-transactions", "retry-without-idempotence", "commits-and-aborts"]
+# Two minutes together. The first ends in a violation, and the second has brokers that crash.
+SHORT = ["retry-without-idempotence", "commits-and-aborts"]
 
 
 class Runs:
@@ -203,7 +205,7 @@ def main(arguments: list[str]) -> int:
     parser.add_argument("--program", default=str(ROOT / "tools" / "odradek"),
                         help="use this odradek binary instead of the checkout's")
     parser.add_argument("--release", action="append", help="use this Kafka release; repeatable")
-    parser.add_argument("--short", action="store_true", help="run three small scenarios")
+    parser.add_argument("--short", action="store_true", help="run two small scenarios")
     parser.add_argument("--again", action="store_true", help="add an attempt even if there is one")
     parser.add_argument("--retry", action="store_true",
                         help="try once more after a different verdict, but not after an error")

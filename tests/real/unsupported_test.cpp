@@ -55,6 +55,24 @@ TEST_CASE("each thing that cannot be done for real is named with its place in th
     CHECK(said.find("HighWatermarkAdvanced cannot be observed") != std::string::npos);
 }
 
+TEST_CASE("virtual time refuses only the parts of a fault that it cannot do")
+{
+    std::string const text = file_with(R"("chaos": {"profile": "heavy"}, "timeline": [
+{"at": "1s", "do": "power-loss", "target": "broker:1", "for": "5s"},
+{"at": "2s", "do": "clock", "target": "broker:1", "with": {"skew": "1h"}},
+{"at": "3s", "do": "clock", "target": "broker:1", "with": {"freeze": true}, "for": "1s"},
+{"at": "4s", "do": "disk", "target": "broker:1", "with": {"fsync": "1s"}},
+{"at": "5s", "do": "disk", "target": "broker:1", "with": {"fsyncLies": 0.5}},
+{"at": "6s", "do": "disk-corrupt", "target": "broker:1"}])");
+    ReadResult const read = read_scenario(text, "");
+    REQUIRE_MESSAGE(!read.has_errors(), render(read.diagnostics));
+    std::vector<std::string> refused;
+    for (Diagnostic const& one : unsupported_features(read.variants.front(), text, true))
+        refused.push_back(one.pointer);
+    CHECK(refused ==
+          std::vector<std::string>{"/timeline/2/do", "/timeline/4/do", "/timeline/5/do"});
+}
+
 TEST_CASE("a supervisor, Strimzi's policy and librdkafka's partitioners are refused by name")
 {
     std::string const text = R"({"version": 1, "name": "refused", "topics": {"t": {}},
