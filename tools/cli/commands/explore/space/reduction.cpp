@@ -252,9 +252,6 @@ Subject reduce_to_partition(Subject const& full)
     std::ranges::sort(scenario.workloads, {}, &kafka::Workload::name);
     scenario.cluster.config["offsets.topic.num.partitions"] = "1";
     scenario.cluster.config["transaction.state.log.num.partitions"] = "1";
-    // Replicating the idle controller's no-op records would take a third of the time.
-    if (!scenario.cluster.zookeeper)
-        scenario.cluster.config.try_emplace("metadata.max.idle.interval.ms", "0");
     remove_dangling_references(scenario, full.topic);
     reduce_features(scenario, full);
     if (kafka::uses_tiered_storage(scenario) || kafka::uses_share_groups(scenario))
