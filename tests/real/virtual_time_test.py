@@ -134,7 +134,8 @@ class ZooKeeper(RealCase):
 class Commands(RealCase):
     def test_a_sweep_keeps_its_failures_and_each_seed_has_its_own_digest(self):
         file = self.write(timeline=[POWER_LOSS])
-        self.call("sweep", file, *REAL, "--seeds", "2", "--keep-going", "--out", "o", code=1)
+        self.call("sweep", file, *REAL, "--seeds", "2", "--keep-going", "--out", "s", code=1)
+        self.call("merge", "s", "--out", "o", code=1)
         results = [
             json.loads(path.read_text())
             for path in self.folder.glob("o/t/*/real-4.4.0-seed-*/result.json")

@@ -142,8 +142,13 @@ void copy_run_folders(Shards const& shards, std::string const& out)
         std::uint64_t const seed = campaign.seed_of(run);
         for (Part const& part : shards.parts) {
             std::error_code error;
-            fs::path const from = run_folder_path(part.folder, scenario, seed);
-            fs::path const to = run_folder_path(out, scenario, seed);
+            fs::path from = run_folder_path(part.folder, scenario, seed);
+            if (campaign.is_on_real_kafka())  // The name also has the release.
+                for (auto const& entry : fs::directory_iterator(from.parent_path(), error))
+                    if (entry.path().string().ends_with(fmt::format("-seed-{}", seed)))
+                        from = entry.path();
+            fs::path const to =
+                fs::path(run_folder_path(out, scenario, seed)).replace_filename(from.filename());
             if (!fs::is_directory(from, error))
                 continue;
             fs::create_directories(to, error);
