@@ -19,9 +19,10 @@ def seconds(value: float) -> str:
 
 
 def step(at: float, action: str, length: float | None = None, **fields: object) -> Json:
-    return {"at": seconds(at), "do": action, **fields} | (
-        {} if length is None else {"for": seconds(length)}
-    )
+    result: Json = {"at": seconds(at), "do": action}
+    if length is not None:
+        result["for"] = seconds(length)
+    return result | fields
 
 
 def base(number: int, draw: random.Random) -> Json:

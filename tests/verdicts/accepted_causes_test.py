@@ -170,12 +170,13 @@ class Sweeps(unittest.TestCase):
         self.assertRegex(merged["text"].stderr, "::error.*cause: acks-1")
 
     def test_a_late_commit_at_a_new_coordinator_is_a_known_bug(self):
-        for name, seed in ("compact", 60522), ("txn", 60766):
+        for name, seed, evidence in (("compact", 60522, "disappears"),
+                                     ("txn", 60766, "new coordinator")):
             _, result = call_json("run", ROOT / f"tests/verdicts/clusters/{name}.json", "--seed",
                                   seed, "--set", "/chaos/profile=moderate", code=0)
             (violation, *_) = result["variants"][0]["runs"][0]["violations"]
             self.assertEqual(violation["cause"]["name"], "commits-in-order")
-            self.assertIn("new coordinator", violation["cause"]["evidence"])
+            self.assertIn(evidence, violation["cause"]["evidence"])
 
     def test_a_guided_search_continues_after_an_accepted_cause(self):
         guided = ("--strategy", "guided", "--seeds", 1, "--runs", 8)
@@ -190,6 +191,7 @@ class Sweeps(unittest.TestCase):
         wipe = {"every": "10s", "do": "disk-wipe", "target": "broker:*(1)", "for": "1s"}
         scenario = {"version": 1, "name": "case", "run": {"kafka": "4.4", "duration": "50s"},
                     "cluster": {"brokers": {"count": 3}}, "chaos": {"faults": [wipe]},
+                    "network": {"default": {"latency": "20ms"}},  # The new disk is reported late.
                     "topics": {"t": {"assignment": {"0": [3]}}}}
         code, result = call_json("sweep", scenario, "--strategy=guided", "--seeds=1", "--runs=8")
         self.assertEqual(code, 2)

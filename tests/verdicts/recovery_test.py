@@ -130,6 +130,7 @@ class SettleExtension(RunCase):
         case = scenario(step("20s", "disk-wipe", "coordinator:g", "5s"),
                         c={**GROUP, "commit": "sync"},
                         config={"offsets.topic.replication.factor": 1})
+        case["network"] = {"default": {"latency": "20ms"}}  # The new disk is reported late.
         self.ends_with(1, case)  # The preferred leader election reveals the lost commits.
         case["cluster"]["config"]["auto.leader.rebalance.enable"] = False
         self.assertIn("__consumer_offsets-0",

@@ -169,7 +169,7 @@ TEST_CASE("records are not deleted while a broker is down, unless the budget per
     auto const deletions = [](std::vector<std::string> set) {
         set.emplace_back(R"(/timeline=[{"at":"4s","do":"crash","target":"broker:3","for":"1m"}])");
         int count = 0;
-        for (Trial const& trial : trials_of(small_scenario(set), 200))
+        for (Trial const& trial : trials_of(small_scenario(set), 400))
             for (Step const& step : trial.steps)
                 count += step.action.verb == Verb::delete_records && begin_of(step) > 15_s;
         return count;
