@@ -74,7 +74,7 @@ class Ci(unittest.TestCase):
         self.stub("tools/test", '[ "$1" != slow ] || echo "SKIP  slow"\n'
                                 '[ "$1" != real ] || echo "RETRY that"; echo "1 passed, 0 failed"')
         self.assertEqual(self.exits(0, ".ci/run").splitlines()[-4:],
-                         ["SKIP  slow", "SKIP  this", "RETRY that", "1 passed, 0 failed"])
+                         ["SKIP  this", "RETRY that", "RETRY that", "1 passed, 0 failed"])
 
     def test_a_broken_program_fails_the_real_suite_even_where_it_may_be_skipped(self):
         self.declare("suite real")

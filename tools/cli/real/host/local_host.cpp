@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <chrono>
 #include <csignal>
+#include <ctime>
 #include <utility>
 
 #include <unistd.h>
@@ -60,8 +60,9 @@ sim::Instant LocalHost::now() const { return {RealClock{}.zero_ns()}; }
 
 sim::Duration LocalHost::wall_clock_offset() const
 {
-    std::chrono::nanoseconds const date = std::chrono::system_clock::now().time_since_epoch();
-    return sim::Instant{date.count()} - now();
+    timespec date{};
+    clock_gettime(CLOCK_REALTIME, &date);
+    return sim::Instant{std::int64_t{date.tv_sec} * 1'000'000'000 + date.tv_nsec} - now();
 }
 
 void LocalHost::wait(sim::Duration timeout)

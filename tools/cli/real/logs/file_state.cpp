@@ -1,5 +1,8 @@
 #include "tools/cli/real/logs/file_state.h"
 
+#include <map>
+#include <mutex>
+#include <thread>
 #include <utility>
 
 #include <fcntl.h>
@@ -8,18 +11,31 @@
 
 namespace odradek::cli {
 
-static thread_local FileDateOverride::Source file_date_source;
+// Each run in virtual time has its own thread.
+static std::mutex file_date_mutex;
+static std::map<std::thread::id, FileDateOverride::Source> file_date_sources;
 
-FileDateOverride::FileDateOverride(Source source) { file_date_source = std::move(source); }
-FileDateOverride::~FileDateOverride() { file_date_source = nullptr; }
+FileDateOverride::FileDateOverride(Source source)
+{
+    std::lock_guard const lock(file_date_mutex);
+    file_date_sources[std::this_thread::get_id()] = std::move(source);
+}
+
+FileDateOverride::~FileDateOverride()
+{
+    std::lock_guard const lock(file_date_mutex);
+    file_date_sources.erase(std::this_thread::get_id());
+}
 
 FileState file_state(std::string const& path)
 {
     struct stat is {};
     if (::stat(path.c_str(), &is) != 0)
         return {};
-    if (file_date_source)
-        return {is.st_size, file_date_source(path)};
+    std::lock_guard const lock(file_date_mutex);
+    if (auto const source = file_date_sources.find(std::this_thread::get_id());
+        source != file_date_sources.end())
+        return {is.st_size, source->second(path)};
     return {is.st_size, std::int64_t{is.st_mtim.tv_sec} * 1'000'000'000 + is.st_mtim.tv_nsec};
 }
 
