@@ -73,7 +73,7 @@ std::vector<Home> const& homes()
          "Boost.Graph lives in the .cpp of model/analysis/explain and model/analysis/history"},
         {"boost/asio/",
          {"tools/cli/commands/course/local_server.cpp", "tools/cli/real/host/line_reader.cpp",
-          "tools/cli/real/relay/relays.cpp", "tools/cli/real/relay/relay_connection",
+          "tools/cli/real/relay/relays.cpp", "tools/cli/real/relay/tcp_relay",
           "tools/cli/real/relay/relay_socket", "tools/cli/host/http/",
           "tools/cli/serving/transport/"},
          true,
