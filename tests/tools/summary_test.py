@@ -58,7 +58,7 @@ class Summary(Case):
                                   "workloads/p/value": {"size": 20000}})
             result = self.loads(code, "run", *arguments, "--seeds=1..2", "--format", "json")
             first, second = (run["records"]["unreadable"] for run in result["variants"][0]["runs"])
-            self.assertRegex(unwrapped(self.summary(code, *arguments, "--seed=1", height=34)),
+            self.assertRegex(unwrapped(self.summary(code, *arguments, "--seed=1")),
                              rf" {first} acknowledged records [a-z ]*cannot be read")
             self.assertIn(f" {first + second} unreadable in 2 of 2 runs",
                           self.summary(code, *arguments, "--seeds=1..2"))

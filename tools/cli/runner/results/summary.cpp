@@ -250,12 +250,13 @@ std::string violation_lines(Report const& report, RunRecord const& run, std::siz
 }
 
 // The featured violation, and one violation for every other cause.
-void show_violations(ScreenSection& section, Report const& report, RunRecord const& featured)
+void show_violations(ScreenSection& section, Report const& report, RunRecord const& featured,
+                     bool in_detail)
 {
     std::set<std::string> causes;
     if (auto const index = featured_violation(featured);
         index && *index < featured.result.violations.size()) {
-        section.entries.push_back({violation_lines(report, featured, *index, true), true});
+        section.entries.push_back({violation_lines(report, featured, *index, in_detail), true});
         if (auto const* const found = find_cause(featured, *index))
             causes.insert(found->cause.name);
     }
@@ -278,7 +279,7 @@ void show_violations(ScreenSection& section, Report const& report, RunRecord con
              true});
 }
 
-ScreenSection cause_section(Report const& report, Paint const& paint)
+ScreenSection cause_section(Report const& report, bool in_detail, Paint const& paint)
 {
     ScreenSection section = has_many_seeds(report) ? sweep_failure_section({&report, 1}, paint)
                                                    : ScreenSection{"failure"};
@@ -289,7 +290,7 @@ ScreenSection cause_section(Report const& report, Paint const& paint)
     };
     if (RunRecord const* const run = featured_run(report);
         run != nullptr && section.entries.empty()) {
-        show_violations(section, report, *run);
+        show_violations(section, report, *run, in_detail);
         std::string const prefix = run_prefix(report, run->variant, run->seed);
         for (kafka::ExpectationResult const& each : run->result.expectations)
             if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes) {
@@ -338,10 +339,18 @@ std::string summary_body(Report const& report, std::string const& next, Paint co
     SummaryRuns runs;
     for (RunRecord const& run : report.runs)
         runs.push_back(&run);
-    return result_header(report, paint) + "\n" +
-           fit_on_screen({verdict_section(report, runs, paint), cause_section(report, paint),
-                          summary_table(report)},
-                         body_height) +
+    auto const fitted = [&](bool in_detail) {
+        return fit_on_screen({verdict_section(report, runs, paint),
+                              cause_section(report, in_detail, paint), summary_table(report)},
+                             body_height);
+    };
+    auto const fits = [&](std::string const& text) {
+        return static_cast<std::size_t>(std::ranges::count(text, '\n')) <= body_height;
+    };
+    std::string body = fitted(true);
+    if (std::string brief = fits(body) ? body : fitted(false); fits(brief))
+        body = std::move(brief);
+    return result_header(report, paint) + "\n" + body +
            (runs.size() == 1 ? section_summaries(runs.front()->result.sections) : "") +
            "  Add -v for the full result.\n" + (next.empty() ? "" : "  next: " + next + "\n") +
            "\n";
