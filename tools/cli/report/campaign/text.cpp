@@ -41,6 +41,16 @@ std::string header(CampaignResult const& result, Paint const& paint)
     return text + "\n\n";
 }
 
+void remove_column(Table& table, std::string_view key)
+{
+    auto const column = std::ranges::find(table.columns, key, &TableColumn::key);
+    if (column == table.columns.end())
+        return;
+    for (TableRow& row : table.rows)
+        row.cells.erase(row.cells.begin() + (column - table.columns.begin()));
+    table.columns.erase(column);
+}
+
 // Omits the least important columns until the table fits the page in one block.
 std::string narrow_table_text(Table table)
 {
@@ -51,9 +61,7 @@ std::string narrow_table_text(Table table)
         auto const column = std::ranges::find(table.columns, key, &TableColumn::key);
         if (text.find("\n\n") == text.size() - 2 || column == table.columns.end())
             break;
-        for (TableRow& row : table.rows)
-            row.cells.erase(row.cells.begin() + (column - table.columns.begin()));
-        table.columns.erase(column);
+        remove_column(table, key);
         note = "  Add -v for more columns.\n";
     }
     std::string text = table_text(table);
@@ -172,6 +180,8 @@ std::string numbers(CampaignResult const& result)
 {
     Campaign const& campaign = *result.campaign;
     std::string text;
+    if (campaign.is_on_real_kafka())  // Such a run does not count its faults.
+        return text;
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
         std::string const about =
             numbers_text(result.of_part(part), campaign.variant_of(campaign.parts()[part]), false);
@@ -232,13 +242,18 @@ Table campaign_table(CampaignResult const& result)
     }
     if (result.campaign->is_guided())
         return search_table(variants);
-    return result.campaign->has_programs() ? test_table(variants) : variants_table(variants);
+    Table table = result.campaign->has_programs() ? test_table(variants) : variants_table(variants);
+    if (result.campaign->is_on_real_kafka())  // Its results have no outages.
+        for (char const* const key : {"leaderless", "unwritable"})
+            remove_column(table, key);
+    return table;
 }
 
 std::string campaign_text(CampaignResult const& result, bool verbose, Paint const& paint)
 {
     bool const is_test = result.campaign->has_programs();
-    bool const is_plain = !verbose && !is_test && !result.campaign->is_guided();
+    bool const is_plain = !verbose && !is_test && !result.campaign->is_guided() &&
+                          !result.campaign->is_on_real_kafka();
     std::string const footer = painted_verdict(result.code, paint) + "  " + summary(result) + "\n";
     Report const& first = result.reports.front();
     // `run` can make the same runs. Its summary of a single run needs more than a sweep stores.
