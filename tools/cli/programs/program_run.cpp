@@ -1,14 +1,12 @@
 #include "tools/cli/programs/program_run.h"
 
-#include <ctime>
 #include <utility>
-
-#include <sys/resource.h>
 
 #include "model/base/text/datetime.h"
 #include "model/scenario/passwords.h"
 #include "model/serving/gateway/gateway.h"
 #include "model/serving/programs/program_text.h"
+#include "tools/cli/host/cpu_time.h"
 #include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
@@ -19,18 +17,6 @@
 namespace odradek::cli {
 
 namespace {
-
-// The children's share is per process, so it is too high while other threads run programs.
-std::int64_t thread_and_children_cpu_us()
-{
-    timespec own{};
-    ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &own);
-    rusage children{};
-    ::getrusage(RUSAGE_CHILDREN, &children);
-    return std::int64_t{own.tv_sec + children.ru_utime.tv_sec + children.ru_stime.tv_sec} *
-               1'000'000 +
-           own.tv_nsec / 1000 + children.ru_utime.tv_usec + children.ru_stime.tv_usec;
-}
 
 RunRequest with_driver_setup(RunRequest request, ProgramDriver& driver)
 {

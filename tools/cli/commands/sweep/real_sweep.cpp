@@ -1,6 +1,5 @@
 // `odradek sweep FILE... --real RELEASE --virtual-time`: every run is made on real Kafka.
-#include <sys/resource.h>
-
+#include "tools/cli/host/cpu_time.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/real/host/kafka_home.h"
@@ -13,19 +12,6 @@
 namespace odradek::cli {
 
 namespace {
-
-// Of this process and of the servers that it has waited for.
-std::int64_t cpu_us_with_children()
-{
-    std::int64_t total = 0;
-    for (auto const owner : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
-        rusage usage{};
-        ::getrusage(owner, &usage);
-        for (timeval const& time : {usage.ru_utime, usage.ru_stime})
-            total += time.tv_sec * 1'000'000 + time.tv_usec;
-    }
-    return total;
-}
 
 // A run is expensive, so a failed one keeps its folder at once, and none is rerun for that.
 class RealExecutor final : public RunExecutor {
@@ -41,10 +27,10 @@ public:
 
     RunRecord execute(std::size_t run) const override
     {
-        std::int64_t const begun = cpu_us_with_children();
+        std::int64_t const begun = thread_and_children_cpu_us();
         kafka::Scenario const& scenario = campaign_.scenario_of(run);
         RealRun real = run_in_virtual_time(scenario, campaign_.seed_of(run), kafka_, out_);
-        real.record.cpu_us = cpu_us_with_children() - begun;
+        real.record.cpu_us = thread_and_children_cpu_us() - begun;
         if (options_.run_twice && is_in_share(run, *options_.run_twice) && !interrupted_flag())
             compare_repetition(real, run_in_virtual_time(scenario, campaign_.seed_of(run), kafka_));
         return std::move(real.record);
