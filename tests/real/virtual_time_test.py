@@ -126,9 +126,9 @@ class ZooKeeper(RealCase):
             "config": {"zookeeper.session.timeout.ms": 6000},
         }
         crash = {"at": "5s", "do": "crash", "target": "broker:1", "for": "1s"}
-        file = self.write(cluster=cluster, timeline=[crash])
+        file = self.write(cluster=cluster, timeline=[crash], run={"seed": 1, "duration": "20s"})
         report = self.call("run", file, "--real", "3.9.1", "--virtual-time", "--seeds", "1", code=0)
-        self.assertGreater(report["starts"][0]["atNs"], 10e9)
+        self.assertTrue(11e9 < report["starts"][0]["atNs"] < 20e9, report["starts"])
 
 
 class Commands(RealCase):

@@ -73,8 +73,9 @@ class Ci(unittest.TestCase):
         self.stub("tools/lint", "[ \"$1\" = --only ] || echo 'SKIP  this'")
         self.stub("tools/test", '[ "$1" != slow ] || echo "SKIP  slow"\n'
                                 '[ "$1" != real ] || echo "RETRY that"; echo "1 passed, 0 failed"')
-        self.assertEqual(self.exits(0, ".ci/run").splitlines()[-4:],
-                         ["SKIP  this", "RETRY that", "RETRY that", "1 passed, 0 failed"])
+        self.assertEqual(self.exits(0, ".ci/run").splitlines()[-5:],
+                         ["SKIP  slow", "SKIP  this", "RETRY that", "RETRY that",
+                          "1 passed, 0 failed"])
 
     def test_a_broken_program_fails_the_real_suite_even_where_it_may_be_skipped(self):
         self.declare("suite real")
