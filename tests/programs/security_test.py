@@ -79,6 +79,13 @@ class SecurityTest(ProgramTest):
         self.assertLess(document["results"][0]["virtualSeconds"], 60)
         self.assertIn("does not use TLS", json.dumps(document["results"][0]["violations"]))
 
+    def test_only_a_program_that_has_read_the_certificate_can_have_rejected_it(self):
+        for wait, expected in (("none", 0), ("peek", 0), ("read", 1)):
+            code, document, _ = self.run_test(scenario(), "--tls",
+                                              command=fixture("abandoned_handshake", wait))
+            self.assertEqual(code, expected, wait)
+            self.assertIn("never sent a request", json.dumps(document))
+
     def test_the_virtual_date_follows_a_given_certificate(self):
         subprocess.run(
             "openssl req -x509 -newkey rsa:2048 -noenc -subj /CN=kafka -out own.pem "

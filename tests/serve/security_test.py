@@ -2,6 +2,7 @@
 import base64
 import contextlib
 import json
+import socket
 import ssl
 import subprocess
 import tempfile
@@ -130,7 +131,7 @@ class WrongClientTest(SecurityCase):
                 self.assertEqual(produce(staying), 0)
                 self.assertIn("tls-unconfirmed", json.dumps(self.finish(server, 2)["notices"]))
 
-    def test_a_client_that_shuts_down_may_abandon_a_handshake(self):
+    def test_a_rejection_during_a_shutdown_is_inconclusive(self):
         for order in (1, -1):
             with self.subTest(order), Server(scenario(), "--tls") as server:
                 connections = [self.connect(server, trusting(server)) for _ in range(2)]
@@ -138,6 +139,22 @@ class WrongClientTest(SecurityCase):
                 for connection in connections[::order]:
                     connection.close()
                 server.control("/v1/cluster")
+                self.assertIn("tls-unconfirmed", json.dumps(self.finish(server, 2)["notices"]))
+
+    def test_a_client_that_has_not_read_the_certificate_has_not_rejected_it(self):
+        for has_arrived in (False, True):
+            with self.subTest(has_arrived), Server(scenario(), "--tls") as server:
+                working, leaving = self.connect(server, trusting(server)), self.connect(server)
+                self.assertEqual(produce(working), 0)
+                hello = ssl.MemoryBIO()
+                with contextlib.suppress(ssl.SSLWantReadError):
+                    trusting(server).wrap_bio(ssl.MemoryBIO(), hello,
+                                              server_hostname="localhost").do_handshake()
+                leaving.socket.sendall(hello.read())
+                if has_arrived:
+                    leaving.socket.recv(1, socket.MSG_PEEK)
+                leaving.close()
+                self.assertEqual(produce(working), 0)
                 self.assertIn("tls-abandoned", json.dumps(self.finish(server)["notices"]))
 
 

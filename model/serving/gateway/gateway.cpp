@@ -226,7 +226,6 @@ void Gateway::schedule(Connection const& connection)
 void Gateway::close(World const& world, Connection& connection)
 {
     connection.closing = true;
-    security_.on_close(context(world, connection.origin), connection.security);
     for (auto const& lost : std::exchange(connection.dispatched, {}))
         observer_.on_abandoned(context(world, lost->request->origin), lost->message);
     observer_.on_closed(context(world, connection.origin));

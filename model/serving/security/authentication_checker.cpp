@@ -30,28 +30,22 @@ void AuthenticationChecker::on_login(std::uint32_t client, std::string const& cl
     });
 }
 
-static bool is_within_shutdown_time(sim::Instant time, std::optional<sim::Instant> close)
+static bool is_within_shutdown_time(sim::Instant time, sim::Instant close)
 {
-    return close && time - *close <= max_shutdown_time;
+    return time - close <= max_shutdown_time;
 }
 
 void AuthenticationChecker::on_close_by_client(std::uint32_t client, sim::Instant time)
 {
     decide_until(time);
-    Client& state = clients_[client];
-    state.last_close = time;
-    if (--state.working_connections != 0)
-        return;
-    state.last_shutdown = time;
-    std::erase_if(undecided_, [&](Failure const& failure) { return failure.client == client; });
+    last_closes_[client] = time;
 }
 
 // A close cannot be too late, because it first decides all older failures.
 bool AuthenticationChecker::is_near_close(Failure const& failure) const
 {
-    auto const client = clients_.find(failure.client);
-    return client != clients_.end() &&
-           is_within_shutdown_time(failure.time, client->second.last_close);
+    auto const close = last_closes_.find(failure.client);
+    return close != last_closes_.end() && is_within_shutdown_time(failure.time, close->second);
 }
 
 void AuthenticationChecker::decide_until(sim::Instant time)
@@ -89,10 +83,7 @@ bool AuthenticationChecker::on_failure(Failure failure)
     if (failure.excuse != Excuse::shutdown)
         return add(failures_, std::move(failure));
     decide_until(failure.time);
-    if (auto const client = clients_.find(failure.client);
-        client == clients_.end() ||
-        !is_within_shutdown_time(failure.time, client->second.last_shutdown))
-        undecided_.push_back(std::move(failure));
+    undecided_.push_back(std::move(failure));
     return true;
 }
 

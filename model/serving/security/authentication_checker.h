@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
-#include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -31,9 +31,8 @@ public:
     };
 
     // A connection works from its first request on.
-    void on_first_request(std::uint32_t client) { ++clients_[client].working_connections; }
+    void on_first_request(std::uint32_t client) { clients_.insert(client); }
     void on_close_by_client(std::uint32_t client, sim::Instant time);
-    void on_close_by_server(std::uint32_t client) { --clients_[client].working_connections; }
     void on_login(std::uint32_t client, std::string const& client_id, std::string const& user);
     // Returns false if the message is known to be a repetition.
     bool on_failure(Failure failure);
@@ -42,7 +41,7 @@ public:
         return !failures_.empty() && failures_.begin()->first.first == Excuse::none;
     }
     void finish(check::Verdicts& verdicts) const;
-    // The message of a handshake that was abandoned while its client closed only some of its
+    // The message of a handshake that was abandoned while its client closed working
     // connections, which does not tell a shutdown from a rejected certificate. Empty: none.
     std::string ambiguous_failure() const;
 
@@ -53,20 +52,15 @@ private:
     };
     using Failures = std::map<std::pair<Excuse, std::string>, Repeated>;
 
-    struct Client {
-        std::uint32_t working_connections{0};
-        std::optional<sim::Instant> last_close;
-        std::optional<sim::Instant> last_shutdown;  // A close that left no working connection.
-    };
-
     bool is_near_close(Failure const& failure) const;
     void decide_until(sim::Instant time);
     static bool add(Failures& failures, Failure failure);
 
     Failures failures_;
-    std::deque<Failure> undecided_;  // Recent ones that a shutdown can still excuse.
+    std::deque<Failure> undecided_;  // Recent ones that may yet be part of a shutdown.
     std::string ambiguous_;
-    std::map<std::uint32_t, Client> clients_;  // Those that have sent a request.
+    std::set<std::uint32_t> clients_;                    // Those that have sent a request.
+    std::map<std::uint32_t, sim::Instant> last_closes_;  // Of a working connection, by its client.
 };
 
 }  // namespace odradek::kafka::wire

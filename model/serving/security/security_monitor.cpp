@@ -162,16 +162,10 @@ void SecurityMonitor::on_transport_input(Context const& context, ConnectionSecur
         findings_.notice("tls-abandoned", connection.client_name, std::move(message));
 }
 
-void SecurityMonitor::on_client_close(Context const& context, ConnectionSecurity& connection)
+void SecurityMonitor::on_client_close(Context const& context, ConnectionSecurity const& connection)
 {
-    if (std::exchange(connection.is_working, false))
+    if (connection.is_working)
         logins_.on_close_by_client(context.origin.client, context.now);
-}
-
-void SecurityMonitor::on_close(Context const& context, ConnectionSecurity& connection)
-{
-    if (std::exchange(connection.is_working, false))
-        logins_.on_close_by_server(context.origin.client);
 }
 
 void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connection,

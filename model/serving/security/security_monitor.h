@@ -39,8 +39,7 @@ public:
     void apply(SecuritySteps::Change const& change);
     void on_transport_input(Context const& context, ConnectionSecurity& connection,
                             ExternalInput const& input);
-    void on_client_close(Context const& context, ConnectionSecurity& connection);
-    void on_close(Context const& context, ConnectionSecurity& connection);  // By either side.
+    void on_client_close(Context const& context, ConnectionSecurity const& connection);
     // Decodes the frame, and sets the request's admission and authorizer.
     void admit(Context const& context, ConnectionSecurity& connection, RequestPayload& request,
                std::string_view bytes, KafkaVersion release);

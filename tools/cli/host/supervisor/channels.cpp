@@ -127,13 +127,14 @@ void Channels::shut_down(ConnectionId id)
     }
 }
 
-void Channels::send(ConnectionId id, std::string_view bytes)
+bool Channels::send(ConnectionId id, std::string_view bytes)
 {
-    if (auto const found = channels_.find(id);
-        found != channels_.end() && !found->second.is_closing) {
-        found->second.unsent += bytes;
-        flush(found->second);
-    }
+    auto const found = channels_.find(id);
+    if (found == channels_.end() || found->second.is_closing)
+        return false;
+    found->second.unsent += bytes;
+    flush(found->second);
+    return true;
 }
 
 void Channels::close(ConnectionId id)
@@ -210,6 +211,7 @@ bool Channels::drain(ConnectionId id, Channel& channel)
     ssize_t size = 0;
     while ((size = ::read(channel.end.number(), buffer_.data(), buffer_.size())) > 0)
         event.bytes.append(buffer_.data(), static_cast<std::size_t>(size));
+    bool const is_reset = size < 0 && errno == ECONNRESET;
     bool is_open = (size < 0 && errno == EAGAIN) || channel.stream != Event::Kind::received;
     pollfd hang_up{channel.end.number(), 0, 0};
     bool const is_half_closed = !is_open && size == 0 && ::poll(&hang_up, 1, 0) == 0;
@@ -222,7 +224,10 @@ bool Channels::drain(ConnectionId id, Channel& channel)
     if (is_half_closed && !channel.is_closing && !std::exchange(channel.has_reported_end, true))
         events_.push_back({Event::Kind::shut_down, channel.program.id, id});
     if (!is_open && !channel.is_closing)
-        events_.push_back({Event::Kind::disconnected, channel.program.id, id});
+        events_.push_back({.kind = Event::Kind::disconnected,
+                           .program = channel.program.id,
+                           .connection = id,
+                           .is_reset = is_reset});
     return is_open;
 }
 

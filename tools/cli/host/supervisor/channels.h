@@ -32,7 +32,7 @@ public:
     std::optional<ConnectionId> connect(Program& program, std::uint16_t port);
     void on_accepted(ConnectionId id, ino_t socket);  // The program has taken that connection.
 
-    void send(ConnectionId id, std::string_view bytes);
+    bool send(ConnectionId id, std::string_view bytes);
     void shut_down(ConnectionId id);
     void close(ConnectionId id);
     void set_receiving(ConnectionId id, bool is_receiving);

@@ -122,9 +122,9 @@ std::optional<ConnectionId> Supervisor::connect(ProgramId id, std::uint16_t port
 
 void Supervisor::shut_down(ConnectionId id) { state_->machine.channels.shut_down(id); }
 
-void Supervisor::send(ConnectionId id, std::string_view bytes)
+bool Supervisor::send(ConnectionId id, std::string_view bytes)
 {
-    state_->machine.channels.send(id, bytes);
+    return state_->machine.channels.send(id, bytes);
 }
 
 void Supervisor::close(ConnectionId id) { state_->machine.channels.close(id); }

@@ -91,6 +91,7 @@ struct Event {
     std::string bytes{};
     // connected: the program that listens there. It gets nothing unless the caller relays.
     std::optional<ProgramId> server{};
+    bool is_reset{false};  // disconnected: the program left bytes unread.
 };
 
 // Afterwards, only take_events() may be called. The message of `unsupported` is a predicate
@@ -143,8 +144,8 @@ public:
     // Empty unless the program listens on that port.
     std::optional<ConnectionId> connect(ProgramId id, std::uint16_t port);
     // These four ignore a closed connection. Sent bytes are buffered, and precede the close.
-    void send(ConnectionId id, std::string_view bytes);
-    void shut_down(ConnectionId id);  // Ends only our direction.
+    bool send(ConnectionId id, std::string_view bytes);  // Returns false if it is closed.
+    void shut_down(ConnectionId id);                     // Ends only our direction.
     void close(ConnectionId id);
     // While this is false, the program's writes fill the socket buffer and then block.
     void set_receiving(ConnectionId id, bool is_receiving);

@@ -20,12 +20,12 @@ void SupervisedConnections::receive(supervisor::ConnectionId socket, std::string
         return;
     found->second.stream.append(bytes);
     output_.clear();
-    if (found->second.stream.write_handshake(output_))
-        supervisor_.send(socket, output_);
+    if (found->second.stream.write_handshake(output_) && !supervisor_.send(socket, output_))
+        found->second.stream.on_unread_output();
     forward_requests(socket);
 }
 
-void SupervisedConnections::close(supervisor::ConnectionId socket)
+void SupervisedConnections::close(supervisor::ConnectionId socket, bool is_reset)
 {
     auto const found = connections_.find(socket);
     if (found == connections_.end())
@@ -33,6 +33,8 @@ void SupervisedConnections::close(supervisor::ConnectionId socket)
     auto& [id, stream] = found->second;
     while (stream.has_frame())
         cluster_.send(id, stream.take_frame());
+    if (is_reset)
+        stream.on_unread_output();
     stream.close();
     cluster_.close(id);
     erase(socket);

@@ -23,7 +23,7 @@ public:
     void open(supervisor::ConnectionId socket, BrokerPort const& port);
     void receive(supervisor::ConnectionId socket, std::string_view bytes);
     // As with TCP, the requests that were written before the close still arrive.
-    void close(supervisor::ConnectionId socket);
+    void close(supervisor::ConnectionId socket, bool is_reset = false);
 
     bool any_blocked() const { return !blocked_.empty(); }
     void resume_blocked();

@@ -131,7 +131,7 @@ private:
             return connections_.receive(event.connection, event.bytes);
         case Kind::shut_down:
         case Kind::disconnected:
-            return connections_.close(event.connection);
+            return connections_.close(event.connection, event.is_reset);
         case Kind::listening:
             return cluster_.on_listening(event.program, event.port);
         case Kind::refused:

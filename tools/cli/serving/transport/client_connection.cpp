@@ -25,6 +25,15 @@ static std::string java_address_text(boost::asio::ip::address const& address)
     return text.substr(1);
 }
 
+// A reset that follows the peer's close is not reported by a read.
+static bool has_pending_error(tcp::socket& socket)
+{
+    int error = 0;
+    socklen_t size = sizeof error;
+    return ::getsockopt(socket.native_handle(), SOL_SOCKET, SO_ERROR, &error, &size) == 0 &&
+           error != 0;
+}
+
 ClientConnection::ClientConnection(Table& table, tcp::socket socket, kafka::ConnectionId id,
                                    kafka::BrokerId broker)
     : table_(table),
@@ -85,6 +94,8 @@ void ClientConnection::on_read(error_code error, std::size_t size)
     if (!error)
         return forward_requests();
     peer_closed_ = true;
+    if (error == boost::asio::error::connection_reset || has_pending_error(socket_))
+        stream_.on_unread_output();
     close_in_cluster();
     write();
 }
@@ -127,6 +138,7 @@ void ClientConnection::on_written(error_code error)
         table_.before_input();  // The next flush resumes a blocked connection.
     if (!error)
         return write();
+    stream_.on_unread_output();
     close_in_cluster();
     destroy();
 }

@@ -83,14 +83,16 @@ void ClientStream::fail(std::string problem)
     cluster_.report(id_, ExternalInput::Kind::protocol_error, std::move(problem));
 }
 
-// Node.js rejects a certificate by closing the socket. A probe ends its session in good order.
+// Node.js rejects a certificate by closing the socket, but only after reading the whole handshake.
+// A probe ends its session in good order.
 void ClientStream::close()
 {
     if (!std::exchange(is_closed_, true) && tls_ && has_input_ && !has_plaintext_ &&
         problem_.empty())
         cluster_.report(id_,
-                        tls_->has_close_notice() ? ExternalInput::Kind::protocol_error
-                                                 : ExternalInput::Kind::tls_abandoned,
+                        tls_->has_close_notice() || has_unread_output_
+                            ? ExternalInput::Kind::protocol_error
+                            : ExternalInput::Kind::tls_abandoned,
                         {});
 }
 

@@ -26,6 +26,8 @@ public:
     void append(std::string_view bytes);
     // Call it before closing the connection in the cluster.
     void close();
+    // The client has closed its socket without reading all of our output.
+    void on_unread_output() { has_unread_output_ = true; }
     void discard_input() { is_closed_ = true; }
 
     bool has_frame() const { return frames_.has_frame(); }
@@ -51,6 +53,7 @@ private:
     std::string problem_;
     bool has_input_{false};
     bool has_plaintext_{false};
+    bool has_unread_output_{false};
     bool is_closed_{false};
 };
 
