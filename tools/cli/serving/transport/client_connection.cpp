@@ -3,6 +3,7 @@
 #include <boost/asio/write.hpp>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <sys/ioctl.h>
 
 #include "tools/cli/serving/transport/addresses.h"
 
@@ -25,13 +26,11 @@ static std::string java_address_text(boost::asio::ip::address const& address)
     return text.substr(1);
 }
 
-// A reset that follows the peer's close is not reported by a read.
-static bool has_pending_error(tcp::socket& socket)
+// The peer's close acknowledges all that it had received by then.
+static bool has_unacknowledged_bytes(tcp::socket& socket)
 {
-    int error = 0;
-    socklen_t size = sizeof error;
-    return ::getsockopt(socket.native_handle(), SOL_SOCKET, SO_ERROR, &error, &size) == 0 &&
-           error != 0;
+    int bytes = 0;
+    return ::ioctl(socket.native_handle(), TIOCOUTQ, &bytes) == 0 && bytes > 0;
 }
 
 ClientConnection::ClientConnection(Table& table, tcp::socket socket, kafka::ConnectionId id,
@@ -94,7 +93,7 @@ void ClientConnection::on_read(error_code error, std::size_t size)
     if (!error)
         return forward_requests();
     peer_closed_ = true;
-    if (error == boost::asio::error::connection_reset || has_pending_error(socket_))
+    if (error == boost::asio::error::connection_reset || has_unacknowledged_bytes(socket_))
         stream_.on_unread_output();
     close_in_cluster();
     write();
