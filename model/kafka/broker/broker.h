@@ -236,6 +236,7 @@ private:
     std::map<TopicPartition, Epoch> without_log_;  // Taken over all the same: before KAFKA-9769.
     BrokerEpoch kraft_epoch_{no_broker_epoch};
     bool has_kraft_controller_{false};
+    bool is_in_request_{false};
     ConfigMap server_;  // config_.server with the dynamic configuration over it.
     // Topics configured in ZooKeeper at startup, until the controller sends their ids.
     std::vector<std::string> startup_topics_;

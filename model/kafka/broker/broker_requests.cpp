@@ -102,6 +102,7 @@ void Broker::on_request(Env const& env, RequestId request, Message const& messag
     if (!serves())
         return out.hang_up(request);
     Answers const answers{*this, env, request, out};
+    is_in_request_ = true;
     if (quotas_.enabled())
         quotas_.on_request(env, request, message);
     if (services_.empty() || !offer_to_services(env, request, message, out)) {
@@ -111,6 +112,8 @@ void Broker::on_request(Env const& env, RequestId request, Message const& messag
             BrokerRequests::answer(message, answers);
     }
     settle(env, out);
+    is_in_request_ = false;
+    replicas_.complete_actions(env, out);
     look_at_directories(out);
 }
 

@@ -27,7 +27,9 @@ public:
              out},
           broker_(broker),
           acks_(whose.kind().acks),
-          guard_(guard)
+          guard_(guard),
+          // Only request threads run the action queue, which the other coordinators bypass.
+          defers_wake_(whose.kind().type == CoordinatorType::transaction && !broker.is_in_request_)
     {
     }
     CoordinatorContext const at;
@@ -37,7 +39,7 @@ public:
     {
         return broker_.replicas_.append_internal(at.env, partition, std::move(batch), acks_,
                                                  timeout, ticket, ImageLeaders(at.image), at.out,
-                                                 guard_);
+                                                 guard_, defers_wake_);
     }
     std::vector<BatchRef> read(TopicPartition id) const override
     {
@@ -83,6 +85,7 @@ private:
     Broker& broker_;
     std::int16_t acks_;
     VerificationGuard guard_;
+    bool defers_wake_;
 };
 
 }  // namespace odradek::kafka

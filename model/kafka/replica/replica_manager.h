@@ -137,10 +137,18 @@ public:
 
     // -- Transactions (replica_manager_transactions.cpp) --------------------------------------
     // For a coordinator; how it ended is told by take_appended() when it is replicated or that time
-    // is over, maybe at once. Refused at once: also the answer.
+    // is over, maybe at once. Refused at once: also the answer. With `defers_wake`, waiting fetches
+    // are not woken before complete_actions(), as with Kafka's DelayedActionQueue.
     Error append_internal(Env const& env, TopicPartition partition, BatchRef batch,
                           std::int16_t acks, Duration timeout, AppendTicket ticket,
-                          Leaders const& leaders, Out& out, VerificationGuard guard = no_guard);
+                          Leaders const& leaders, Out& out, VerificationGuard guard,
+                          bool defers_wake);
+    // After every request.
+    void complete_actions(Env const& env, Out& out)
+    {
+        if (fetches_.any_deferred())
+            fetches_.wake_deferred(context(env, out), partitions_);
+    }
     // Is that transaction known to have the partition, where a coordinator is about to write for
     // it? What came of it is told by take_vouched(), maybe at once.
     void verify(Env const& env, AddPartitionsToTxnTransaction const& asked, AppendTicket ticket,

@@ -39,7 +39,8 @@ void ReplicaManager::append_all(ReplicaContext const& at, AppendAsker asker, Dur
 
 Error ReplicaManager::append_internal(Env const& env, TopicPartition partition, BatchRef batch,
                                       std::int16_t acks, Duration timeout, AppendTicket ticket,
-                                      Leaders const& leaders, Out& out, VerificationGuard guard)
+                                      Leaders const& leaders, Out& out, VerificationGuard guard,
+                                      bool defers_wake)
 {
     ReplicaContext const at = context(env, out);
     std::vector<ProduceStatus> statuses(1);
@@ -49,6 +50,12 @@ Error ReplicaManager::append_internal(Env const& env, TopicPartition partition, 
     origin.guard = guard;
     produce_one(at, {partition, std::move(batch)}, acks, leaders, statuses[0], origin);
     Error const refused = statuses[0].response.error;
+    if (Partition const* const written = partitions_.find(partition);
+        defers_wake && refused == Error::none &&
+        written->log().high_watermark() < statuses[0].required) {
+        std::erase(changed_, statuses[0].slot);
+        fetches_.defer_wake(at, partitions_, statuses[0].slot);
+    }
     append_all(at, ticket, timeout, std::move(statuses));
     return refused;
 }

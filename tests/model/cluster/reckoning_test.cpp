@@ -58,6 +58,24 @@ TEST_CASE("a follower that is paused past its socket timeout goes on alike, what
     }
 }
 
+// Kafka 4.4.0 takes 27 ms for the first Produce of each transaction here, and 3 to 8 ms for others.
+TEST_CASE("a quiet coordinator replicates the end of a transaction only after its next request")
+{
+    std::vector<std::string> const quiet{"/run/kafka=\"4.4\"", "/workloads/payments/rate=10/s",
+                                         "/workloads/audit/start=59s",
+                                         "/workloads/payments/config/transactional.id=payments",
+                                         R"(/workloads/payments/transactions={"records":1})"};
+    Outcome const parked = outcome_of(quiet, true);
+    CHECK(parked.digest == outcome_of(quiet, false).digest);
+    CHECK(parked.latencies.percentile_us({1, 2}) >= 20'000);
+
+    std::vector<std::string> busy = quiet;
+    busy.emplace_back(R"(/topics/clicks={"partitions":3})");
+    busy.emplace_back(R"(/workloads/web={"type":"producer","topic":"clicks","rate":"200/s",
+                                         "key":{"gen":"sequence","cardinality":30}})");
+    CHECK(outcome_of(busy, true).latencies.percentile_us({1, 2}) < 20'000);
+}
+
 TEST_CASE("runs of equal records make the same batches and latencies as single records")
 {
     std::string const of = "/workloads/payments/";

@@ -66,6 +66,10 @@ public:
     void touch(ReplicaContext const& at, PartitionTable& partitions, std::uint32_t slot);
     // The same, and answers who waited for it.
     void wake(ReplicaContext const& at, PartitionTable& partitions, std::uint32_t slot);
+    // Waiting fetches notice the change only at their deadline, or at the next wake_deferred().
+    void defer_wake(ReplicaContext const& at, PartitionTable& partitions, std::uint32_t slot);
+    bool any_deferred() const { return !deferred_.empty(); }
+    void wake_deferred(ReplicaContext const& at, PartitionTable& partitions);
     void answer_ready(ReplicaContext const& at, PartitionTable& partitions)
     {
         if (!ready_.empty())
@@ -161,6 +165,7 @@ private:
     // By connection: the session whose request was parked on it last.
     std::map<std::uint32_t, FetchSessions::Index> parked_on_;
     std::vector<FetchPurgatory::Ready> ready_;
+    std::vector<std::uint32_t> deferred_;  // Slots.
     // Room that is kept between calls.
     FetchResponse response_;
     std::vector<std::uint32_t> drafted_;        // Parts of a session in the order of `response_`.

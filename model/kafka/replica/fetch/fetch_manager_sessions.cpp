@@ -165,6 +165,23 @@ void FetchManager::touch(ReplicaContext const& at, PartitionTable& partitions, s
         wake_session(at, partitions, watch);
 }
 
+// Any request ends the delay, so no fetch can stay parked.
+void FetchManager::defer_wake(ReplicaContext const& at, PartitionTable& partitions,
+                              std::uint32_t slot)
+{
+    sessions_.touch(at.env, slot, partitions);
+    deferred_.push_back(slot);
+    for (auto const& [connection, index] : std::exchange(parked_on_, {}))
+        if (sessions_[index].parked)
+            unpark(at, sessions_[index]);
+}
+
+void FetchManager::wake_deferred(ReplicaContext const& at, PartitionTable& partitions)
+{
+    for (std::uint32_t const slot : std::exchange(deferred_, {}))
+        wake(at, partitions, slot);
+}
+
 std::vector<FetchSessions::Watch>
 FetchManager::free_slot(Env const& env, PartitionTable& partitions, std::uint32_t slot)
 {
@@ -249,7 +266,7 @@ bool FetchManager::maybe_park(ReplicaContext const& at, WaitId id)
 {
     FetchPurgatory::Waiting const& waiting = *purgatory_.find(id);
     FetchSession& session = sessions_[waiting.in.session];
-    if (!session.of_follower() || waiting.in.full || !session.asks_again ||
+    if (!session.of_follower() || waiting.in.full || !session.asks_again || any_deferred() ||
         waiting.in.disturbances != at.env.disturbances || !at.env.may_park(waiting.request))
         return false;
     std::erase_if(session.attention, [&](std::uint32_t part) {
