@@ -249,6 +249,16 @@ def crash_in_thread():
     time.sleep(9)
 
 
+def work_after_polling():
+    end = time.monotonic() + 3
+    while time.monotonic() < end:
+        pass
+    for _ in range(20):
+        time.sleep(0.001)
+        readings = [time.monotonic() for _ in range(1000)]
+    assert readings[-1] - readings[0] < 0.002, readings[-1] - readings[0]
+
+
 def spin():
     while True:
         pass

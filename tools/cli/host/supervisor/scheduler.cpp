@@ -24,6 +24,13 @@ constexpr int idle_weight = 4;  // Busy time accumulates above 80 % utilization.
 // run to end. The growth is slow, so that a burst of real work does not cause timeouts.
 Time tick_after(Time busy) { return 1us + 1us * (busy / 250ms); }
 
+// Longer ticks alone can keep ordinary work above that utilization after the polling has ended.
+// A polling thread leaves no long gap, so each one shortens them.
+Time busy_after_gap(Time busy, Time gap)
+{
+    return std::max((gap >= 1ms ? busy / 2 : busy) - idle_weight * std::min(gap, busy), Time{});
+}
+
 Time next_activity(Program const& program)
 {
     Time next = never;
@@ -75,7 +82,7 @@ bool Scheduler::run_slice()
     if (runnable_.empty())
         return false;
     Time const start = machine_.clock.now();
-    busy_ = std::max(busy_ - idle_weight * std::min(start - last_slice_end_, busy_), Time{});
+    busy_ = busy_after_gap(busy_, start - last_slice_end_);
     Thread& thread = *runnable_[random_.below(runnable_.size())];
     machine_.clock.set_cpu_times(thread.process.cpu_time, thread.cpu_time);
     Program& program = thread.process.program;
