@@ -1,3 +1,4 @@
+#include "tools/cli/host/user_error.h"
 #include "tools/cli/real/verdict/journal.h"
 
 #include <algorithm>
@@ -124,6 +125,19 @@ bool speaks_of(kafka::RunResult const& result, std::string const& law)
 }
 
 }  // namespace
+
+TEST_CASE("a metadata log that starts over is refused instead of being misread")
+{
+    Told before(scenario_in(read_file("scenarios/replication/leader-crash.json")));
+    Told after(scenario_in(read_file("scenarios/first-failure.json")));
+    before.run([](Facts const&) {});
+    after.run([](Facts const&) {});
+    MetadataTail tail = before.tail();
+    REQUIRE_FALSE(tail.read_new().empty());
+    std::filesystem::remove_all(before.controllers.front().path);
+    std::filesystem::rename(after.controllers.front().path, before.controllers.front().path);
+    CHECK_THROWS_AS(tail.read_new(), UserError);
+}
 
 TEST_CASE("what clients say and disks hold is enough for the verdict of a simulated run")
 {

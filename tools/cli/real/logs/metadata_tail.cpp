@@ -40,9 +40,11 @@ struct CopyOfMetadata {
     std::optional<std::int32_t> node;
     std::deque<Proposed> tail;  // Behind what is committed.
     std::int64_t end{0};
+    bool has_restarted{false};  // It begins at offset 0 again, and has not caught up.
 
     void read_new(std::int64_t committed)
     {
+        has_restarted = has_restarted && end < committed;
         if (!log) {
             auto const found = find_partition_folder(folder, metadata_log_folder);
             if (!found)
@@ -56,6 +58,7 @@ struct CopyOfMetadata {
                 tail.pop_back();
         for (std::string const& bytes : news.batches) {
             kafka::BatchInFile const batch = *kafka::BatchReader(bytes).next();
+            has_restarted = has_restarted || (batch.base_offset == 0 && committed > 0);
             if (batch.last_offset() >= committed)
                 tail.push_back(
                     {batch.base_offset, batch.last_offset() + 1, batch.leader_epoch, bytes});
@@ -289,6 +292,11 @@ std::vector<MetadataChange> MetadataTail::read_new()
     Reading& reading = *reading_;
     for (CopyOfMetadata& copy : reading.copies)
         copy.read_new(reading.log_end);
+    if (!reading.copies.empty() &&
+        std::ranges::all_of(reading.copies, &CopyOfMetadata::has_restarted))
+        throw UserError{ExitCode::invalid, "--real",
+                        "cannot check a cluster whose controllers have all lost the metadata log",
+                        "wipe only a minority of their disks, or simulate this scenario"};
     std::vector<MetadataChange> changes;
     reading.read_zookeeper(changes);
     for (Proposed const& batch : reading.committed_now()) {
