@@ -132,6 +132,7 @@ test('museum', odradek, args: ['museum', 'run', '--all'], suite: 'museum', timeo
 # So do those that are staged for real clusters: each with its control.
 test('museum-found', odradek,
   args: ['museum', 'run', '--seeds', '3', files(
+    '../scenarios/found/auto-commit-omits-current-poll.json',
     '../scenarios/found/commits-in-order.json',
     '../scenarios/found/coordinator-loads-what-is-committed.json',
     '../scenarios/found/deposed-coordinator-is-silent.json',

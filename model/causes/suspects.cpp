@@ -160,6 +160,9 @@ constexpr BugDetails bug_details[] = {
     {.name = "retried-commit-is-worked-on",
      .summary = "A retried auto-commit before a rebalance includes records that the application is "
                 "still processing."},
+    {.name = "auto-commit-omits-current-poll",
+     .summary = "Since 4.2, the auto-commit of a KIP-848 consumer includes the records that poll() "
+                "has just returned. Commit manually, or use group.protocol=classic."},
 };
 
 // "KAFKA-20785" from "KAFKA-20785, which is open".

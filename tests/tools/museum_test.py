@@ -235,17 +235,23 @@ class FoundInKafka(Case):
             bug = index[entry.split()[0]]
             self.assertEqual("| ticket | no ticket found" in entry, not bug.known_from, bug)
             self.assertEqual("| versions | seen on" in entry, bool(bug.real_version), bug)
+            if bug.is_confirmed:
+                self.assertIn(f"{bug.exhibit} --real ", entry)
             if bug.real_version:
                 self.assertRegex(entry, rf"{bug.exhibit} --real |There is no `--real` command: ")
 
     def test_the_counts_separate_harm_and_discovery_and_omit_arguable_entries(self):
         claims = runpy.run_path(os.path.join(ROOT, "tools/scripts/claims.py"))
         text = claims["bug_counts"]([claims["Bug"]("x", "KRaft", *row) for row in (
-            ("", "simulation", "loses", ""), ("", "reading", "blocks", "4.4.0"),
-            ("", "not recorded", "other", ""), ("", "simulation", "not counted", "4.4.0"),
-            ("KAFKA-1", "simulation", "loses", "4.4.0"))])
-        self.assertEqual(re.findall(r"\s(\d+)[\s,]", text.split("|")[0]), list("32130"))
-        self.assertIn("| 1 / 0 / 1 | 1 / 0 / 0 |", text)
+            ("", "simulation", "loses", ""), ("", "reading", "blocks", "4.4.0", "1 of 2", "1 of 1"),
+            ("", "simulation", "loses", "4.4.0", "1 of 1", "1 of 1"),
+            ("", "simulation", "loses", "4.4.0", "0 of 1", "1 of 1"),
+            ("", "simulation", "loses", "4.4.0", "1 of 1", ""),
+            ("", "not recorded", "other", "4.4.0", "1 of 1", "1 of 1"),
+            ("", "simulation", "not counted", "4.4.0", "1 of 1", "1 of 1"),
+            ("KAFKA-1", "simulation", "loses", "4.4.0", "1 of 1", "1 of 1"))])
+        self.assertEqual(re.findall(r"\s(\d+)[\s,]", text.split("|")[0]), ["2", "1"])
+        self.assertIn("| 4 / 0 / 1 | 1 / 0 / 0 |", text)
         reasons = claims["PAGE"].read_text(encoding="utf-8").split("\n## Not counted\n")[1]
         self.assertCountEqual(
             re.findall(r"^\| `(.*?)`", reasons.split("\n## ")[0], re.M),

@@ -21,6 +21,7 @@ MODES = {"KRaft": "Kafka 4.x", "ZooKeeper": "Kafka 3.9 with ZooKeeper"}
 DISCOVERIES = {
     "simulation": "found by simulation",
     "reading": "found by reading Kafka's code",
+    "real run": "found by a run on real brokers",
     "report": "taken from a report",
     "not recorded": "discovery not recorded",
 }
@@ -35,11 +36,17 @@ class Bug(NamedTuple):
     found_by: str
     effect: str
     real_version: str  # Empty: not reproduced on real brokers.
+    runs: str = ""  # Of its `--real` command: "2 of 3".
+    controls: str = ""
+
+    @property
+    def is_confirmed(self) -> bool:
+        return all(cell and not cell.startswith("0 ") for cell in (self.runs, self.controls))
 
 
 def read_index() -> list[Bug]:
     section = PAGE.read_text(encoding="utf-8").split("\n## Index\n")[1].split("\n## ")[0]
-    rows = [line.split("|")[1:7] for line in section.splitlines() if line.startswith("| `")]
+    rows = [line.split("|")[1:9] for line in section.splitlines() if line.startswith("| `")]
     bugs = [Bug(*(cell.strip(" `") for cell in row)) for row in rows]
     for bug in bugs:
         for value, valid in (
@@ -53,16 +60,20 @@ def read_index() -> list[Bug]:
 
 
 def headline(new: list[Bug]) -> str:
-    found = [bug for bug in new if bug.found_by == "simulation"]
+    confirmed = [bug for bug in new if bug.effect in HARMFUL and bug.is_confirmed]
     return textwrap.fill(
-        f"**Odradek reproduces {len(new)} new bugs in Kafka 4.x, of which "
-        f"{sum(bug.effect in HARMFUL for bug in new)} lose, duplicate or block records.** "
-        f"Simulation found {len(found)} of the {len(new)}, and real brokers confirmed "
-        f"{sum(bool(bug.real_version) for bug in found)} of those. "
+        f"**Odradek reproduces {len(confirmed)} new bugs that lose, duplicate or block records on "
+        "real Kafka 4.4.0**, each with one command and a control. Simulation found "
+        f"{sum(bug.found_by == 'simulation' for bug in confirmed)} of them. "
         '"New" means that no report was found. It is an upper bound, because '
         "Kafka's JIRA was not searched.",
         120,
     )
+
+
+def unconfirmed_list(index: list[Bug]) -> str:
+    names = [f"`{bug.exhibit}`" for bug in index if bug.effect in HARMFUL and not bug.is_confirmed]
+    return "\n\n" + textwrap.fill(", ".join(names), 120, break_on_hyphens=False) + "\n\n"
 
 
 def bug_counts(index: list[Bug]) -> str:
@@ -88,7 +99,7 @@ def bug_counts(index: list[Bug]) -> str:
         "|---" * (len(columns) + 1) + "|",
         row("**bugs**", bool, True),
         row("lose / duplicate / block records", lambda bug: bug.effect, *HARMFUL),
-        row("reproduced on real brokers", lambda bug: bool(bug.real_version), True),
+        row("of those, confirmed", lambda bug: bug.effect in HARMFUL and bug.is_confirmed, True),
         *(row(title, lambda bug: bug.found_by, way) for way, title in DISCOVERIES.items()),
     ]
     return "\n\n" + "\n".join(lines) + "\n\n"
@@ -103,12 +114,14 @@ def with_block(text: str, name: str, content: str) -> str:
 
 def current_pages(exhibits: int) -> dict[Path, str]:
     readme = ROOT / "README.md"
-    counts = bug_counts(read_index())
+    index = read_index()
+    counts = bug_counts(index)
+    page = with_block(PAGE.read_text(encoding="utf-8"), "unconfirmed", unconfirmed_list(index))
     headline_only = counts.partition("|")[0]
     text = with_block(readme.read_text(encoding="utf-8"), "bug counts", headline_only)
     return {
         readme: with_block(text, "exhibits", str(exhibits)),
-        PAGE: with_block(PAGE.read_text(encoding="utf-8"), "bug counts", counts),
+        PAGE: with_block(page, "bug counts", counts),
     }
 
 

@@ -85,6 +85,7 @@ ConsumerConfig resolve_consumer_config(KafkaVersion version, ConfigMap const& ov
     read_offset_reset(v, config);
     config.assignors = client_assignors(v);
     config.consumer_protocol = v.text("group.protocol") == "consumer";
+    config.polls_asynchronously = config.consumer_protocol && version >= KafkaVersion{4, 2};
     config.remote_assignor = v.text("group.remote.assignor").value_or("");
     if (version < KafkaVersion{4, 2})
         config.leave_group_on_close = v.truth("internal.leave.group.on.close");

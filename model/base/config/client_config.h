@@ -123,6 +123,7 @@ struct ConsumerConfig : ClientKeys, ConsumerKeys {
     sim::Duration auto_offset_reset_duration;  // With by_duration: so long ago (KIP-1106).
     std::vector<std::string> assignors;        // partition.assignment.strategy, the best first.
     bool consumer_protocol{false};             // group.protocol=consumer (KIP-848).
+    bool polls_asynchronously{false};          // poll() does not wait for the background thread.
     std::string remote_assignor;               // Of the broker; empty: which one does not matter.
     bool broker_matches_topics{true};  // What a subscription's expression stands for; since 4.0.
     bool leave_group_on_close{true};

@@ -229,6 +229,17 @@ void add_open_switches(std::vector<Switch>& switches)
                "last poll()",
          .judge = "lost-processing: the application stops, and records below the committed offset "
                   "are never processed"}));
+    switches.push_back(row<&S::auto_commit_omits_current_poll>(
+        {.name = "auto-commit-omits-current-poll",
+         .doc = "Which offsets the periodic auto-commit of a KIP-848 consumer includes, since 4.2.",
+         .source = "proposed fix to AsyncKafkaConsumer, not in Kafka",
+         .read_in = "AsyncKafkaConsumer.collectFetch",
+         .since = no_release,
+         .off = "poll() returns buffered records before the background thread reads the positions, "
+                "so the commit includes those records",
+         .on = "the commit includes only the records of earlier poll() calls",
+         .judge = "lost-processing: the application stops, and records below the committed offset "
+                  "are never processed"}));
     switches.push_back(row<&S::written_isr_recognized>(
         {.name = "written-isr-recognized",
          .doc = "How a ZooKeeper-mode controller handles an ISR write that succeeded, but whose "

@@ -320,6 +320,7 @@ struct ProtocolSwitches {
     bool removed_replica_not_eligible{false};
     bool static_rejoin_heeds_subscription{false};  // KAFKA-12759
     bool retried_commit_is_worked_on{false};
+    bool auto_commit_omits_current_poll{false};
     bool written_isr_recognized{false};
     bool states_in_zookeepers_epoch{false};  // KAFKA-20488
     bool bump_waits_for_earlier{false};

@@ -61,7 +61,11 @@ void ConsumerMembershipManager::consider(NextOf& next) const
 
 void ConsumerMembershipManager::on_poll(GroupTurn const& at)
 {
-    at.commits.maybe_auto_commit(at);
+    // AsyncPollEvent: poll() takes buffered records without waiting for the background thread.
+    if (at.config.polls_asynchronously && !at.plan.switches.auto_commit_omits_current_poll)
+        has_poll_event_ = true;
+    else
+        at.commits.maybe_auto_commit(at);
     if (at.plan.switches.retried_commit_is_worked_on && at.config.enable_auto_commit &&
         reconciliation_.step == ReconciliationStep::committing)
         at.commits.look_at_consumed(at);
@@ -225,7 +229,7 @@ void ConsumerMembershipManager::on_beat(GroupTurn const& at, NextOf& next)
 {
     if (!is_.is(MembershipState::fatal))
         at.coordinator.look_up(at);
-    if (!at.plan.switches.committed_before_fetched)
+    if (std::exchange(has_poll_event_, false) || !at.plan.switches.committed_before_fetched)
         at.commits.maybe_auto_commit(at);
     begin_reconciliation(at, false);
     go_on_with_reconciliation(at);

@@ -84,9 +84,10 @@ private:
     int times_left_{0};
     // The last epoch that the coordinator assigned. It outlives the membership.
     std::int32_t last_epoch_{no_generation};
-    Instant polled_at_;         // The application called poll() then, and waits in it.
-    Instant round_at_;          // It calls poll() again then, and has something to do there.
-    bool resubscribed_{false};  // It has found its topics by itself (before 4.0).
+    Instant polled_at_;           // The application called poll() then, and waits in it.
+    Instant round_at_;            // It calls poll() again then, and has something to do there.
+    bool resubscribed_{false};    // It has found its topics by itself (before 4.0).
+    bool has_poll_event_{false};  // The background thread has yet to handle the last poll().
 };
 
 }  // namespace odradek::kafka

@@ -125,6 +125,7 @@ TEST_CASE("a version has the rules that its last release has, and no others")
         "static-rejoin-heeds-subscription",
         "target-counts-as-owned",
         "unclean-leader-cuts-to-stable",
+        "auto-commit-omits-current-poll",
         "written-isr-recognized",
         "rebuild-downloads-first",
         "deletion-lowers-remote-offset",
