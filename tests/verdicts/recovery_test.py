@@ -187,7 +187,9 @@ class Evidence(RunCase):
         config = {"transactional.id": "writer", "retry.backoff.ms": 1500,
                   "retry.backoff.max.ms": 1500, "max.block.ms": 10000}
         old = {**PRODUCER, "transactions": {"records": 20}, "config": config}
-        case = scenario(p=old, new={**old, "start": "13s"})
+        one_replica = {"transaction.state.log.replication.factor": 1,
+                       "transaction.state.log.min.isr": 1}
+        case = scenario(p=old, new={**old, "start": "13s"}, config=one_replica)
         self.assertIn('"writer"',
                       self.is_inconclusive_unless_required("workload-not-started", case))
 
