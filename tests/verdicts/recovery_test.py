@@ -186,10 +186,13 @@ class Evidence(RunCase):
     def test_a_producer_that_never_gets_its_transactional_id(self):
         config = {"transactional.id": "writer", "retry.backoff.ms": 1500,
                   "retry.backoff.max.ms": 1500, "max.block.ms": 10000}
-        old = {**PRODUCER, "transactions": {"records": 20}, "config": config}
+        old = {**PRODUCER, "rate": "4/s", "transactions": {"records": 20}, "config": config}
         one_replica = {"transaction.state.log.replication.factor": 1,
                        "transaction.state.log.min.isr": 1}
-        case = scenario(p=old, new={**old, "start": "13s"}, config=one_replica)
+        case = scenario(p=old, new={**old, "start": "25s"}, config=one_replica,
+                        topic={"replicationFactor": 1})
+        case["cluster"]["brokers"]["count"] = 1
+        case["run"]["duration"] = "45s"
         self.assertIn('"writer"',
                       self.is_inconclusive_unless_required("workload-not-started", case))
 
