@@ -162,8 +162,14 @@ struct MetadataTail::Reading {
             is.voters.push_back({voter, {}});
         return is;
     }
-    // Nothing: it changes nothing that anybody asks for.
-    std::optional<MetadataChange> apply(Proposed const& proposed)
+    // Kafka can write several operations in one batch. These records are the last of theirs.
+    static bool ends_operation(kafka::MetadataRecord const& record)
+    {
+        auto const* const change = std::get_if<kafka::BrokerRegistrationChangeRecord>(&record);
+        return std::holds_alternative<kafka::RegisterBrokerRecord>(record) ||
+               (change != nullptr && change->fenced.value_or(false));
+    }
+    void apply(Proposed const& proposed, std::vector<MetadataChange>& changes)
     {
         kafka::BatchInFile const in_file = *kafka::BatchReader(proposed.bytes).next();
         std::vector<kafka::MetadataRecord> list = records.records_of(in_file);
@@ -177,13 +183,17 @@ struct MetadataTail::Reading {
         log_end = proposed.end;
         if (zookeeper) {
             list = zookeeper->decided(std::move(list));
-            if (list.empty() && elections.empty())
-                return std::nullopt;
-            if (list.empty())
+            if (list.empty() && !elections.empty())
                 list.emplace_back(kafka::NoOpRecord{});
         }
-        return commit(std::move(list), zookeeper ? image.end_offset() : Offset{proposed.base},
-                      moment(in_file.max_timestamp), epoch, std::move(elections));
+        for (auto first = list.begin(); first != list.end();) {
+            auto const last = std::find_if(first, list.end() - 1, ends_operation);
+            Offset const base =
+                zookeeper ? image.end_offset() : Offset{proposed.base + (first - list.begin())};
+            changes.push_back(commit({first, last + 1}, base, moment(in_file.max_timestamp), epoch,
+                                     std::exchange(elections, {})));
+            first = last + 1;
+        }
     }
     MetadataChange commit(std::vector<kafka::MetadataRecord> list, Offset base, sim::Instant at,
                           kafka::Epoch epoch, std::vector<kafka::Observation> elections = {})
@@ -199,12 +209,6 @@ struct MetadataTail::Reading {
             if (!is_prelude(fact))
                 change.means.push_back(std::move(fact));
         image.apply(*change.batch);
-        // A busy controller can fence and unfence a broker in one batch. observations_of()
-        // compares with the image before the batch, and so misses the second change.
-        for (std::size_t i = 0, count = change.means.size(); i < count; ++i)
-            if (auto const* fenced = get_if<kafka::BrokerFenced>(&change.means[i]);
-                fenced != nullptr && image.is_active(fenced->broker))
-                change.means.emplace_back(kafka::BrokerUnfenced{fenced->broker});
         return change;
     }
     // With ZooKeeper a partition is assigned first, and then has a state. Whom it begins with was
@@ -307,8 +311,7 @@ std::vector<MetadataChange> MetadataTail::read_new()
                 if (copy.log && copy.log->start() == batch.base && reading.log_end == 0)
                     reading.load_snapshot(copy);
         try {
-            if (auto change = reading.apply(batch))
-                changes.push_back(*std::move(change));
+            reading.apply(batch, changes);
         } catch (sim::BrokenLaw const& broken) {
             throw io_error(reading.copies.front().folder,
                            fmt::format("cannot replay the metadata log at offset {}: {}",

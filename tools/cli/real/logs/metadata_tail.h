@@ -14,8 +14,8 @@
 
 namespace odradek::cli {
 
-// One batch of the metadata log, and what it means: elections, ISR changes, fencings. The first of
-// `means` is MetadataCommitted; without an epoch it was ZooKeeper that has taken a step.
+// A batch of the metadata log or a part of one, and its elections, ISR changes and fencings. The
+// first of `means` is MetadataCommitted; without an epoch it was ZooKeeper that has taken a step.
 struct MetadataChange {
     sim::Instant at;  // By its timestamp, a whole ms; what was before time 0 is at 0.
     std::vector<kafka::Observation> means;
