@@ -28,11 +28,12 @@ import subprocess
 import sys
 import threading
 
-from agreement_record import Attempt, Record
+from agreement_record import Attempt, Record, generated_summary
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 RESULTS = ROOT / "build" / "agreement"
 RECORD = ROOT / "tests" / "real" / "attempts.ndjson"
+GENERATED_RECORD = ROOT / "tests" / "real" / "generated.ndjson"
 PAGES = [ROOT / "README.md", ROOT / "tests/real/README.md",
          ROOT / "tools/manual/guides/real-kafka.md"]
 RELEASES = ["4.4.0", "4.1.2"]
@@ -172,7 +173,7 @@ def passes(test: str, program: str) -> bool:
 
 
 def write_pages() -> int:
-    """The table goes between `<!-- agreement -->` and `<!-- end -->`, the summaries likewise."""
+    """The table goes between `<!-- agreement -->` and `<!-- end -->`, the summary likewise."""
     record = Record(RECORD)
     missing = [name for name in SCENARIOS if not record.of(name)]
     if missing:
@@ -182,8 +183,7 @@ def write_pages() -> int:
     for page in PAGES:
         text = page.read_text()
         for name, new in (("agreement", record.table(SCENARIOS)),
-                          ("agreement headline", record.headline()),
-                          ("agreement in short", record.summary(SCENARIOS))):
+                          ("agreement headline", generated_summary(GENERATED_RECORD))):
             before, mark, rest = text.partition(f"<!-- {name} -->\n")
             if mark:
                 text = f"{before}{mark}{new}\n<!-- end -->{rest.partition('<!-- end -->')[2]}"

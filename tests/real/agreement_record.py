@@ -12,10 +12,8 @@ import textwrap
 from typing import Any
 
 SECOND = 1_000_000_000
-# As implemented in tools/cli/real/comparison/compared_metrics.cpp.
-TOLERANCE = ("A metric matches if it is within the range of the simulated seeds, widened by half. "
-             "Times may differ by another 1 s plus server restart times (so 2 ms matches 500 ms), "
-             "and record counts by 1 % plus the records sent in that time.")
+# Generated scenarios up to this number have been used to correct the model.
+LAST_TRAINING_NUMBER = 60
 
 
 @dataclasses.dataclass
@@ -75,7 +73,6 @@ class Record:
         self.path = path
         text = path.read_text() if path.exists() else ""
         lines = [json.loads(line) for line in text.splitlines()]
-        self.pooled_equal = sum(line.get("pooled_equal", 0) for line in lines)
         self.attempts = [Attempt(**line) for line in lines if "pooled_equal" not in line]
 
     def append(self, attempt: Attempt) -> None:
@@ -107,34 +104,20 @@ class Record:
                 ", ".join(dict.fromkeys(one.build for one in attempts))])
         return "\n".join(f"| {' | '.join(row)} |" for row in rows)
 
-    def headline(self) -> str:
-        attempts = self.attempts
-        same = sum(one.passed for one in attempts)
-        without = sum(one.verdict is None for one in attempts)
-        older = sum(one.build != attempts[-1].build for one in attempts)
-        return textwrap.fill(
-            f"Kafka {' and '.join(self.releases())} reached the simulator's verdict in {same} of "
-            f"{len(attempts)} recorded attempts; {len(attempts) - same - without} disagreed, and "
-            f"{without} have no recorded verdict. Timings agree only roughly, and {older} of the "
-            "attempts predate the last measured build.", 120)
-
-    def summary(self, suite: dict[str, str]) -> str:
-        attempts = self.attempts
-        violating = [name for name in suite
-                     if any(one.simulated == ["violated"] for one in self.of(name))]
-        of_violating = [one for one in attempts if one.scenario in violating]
-        equal = self.pooled_equal + sum(one.passed and not one.differs_in and not one.pooled
-                                        for one in attempts)
-        retired = sum(one.scenario not in suite for one in attempts)
-        return self.headline() + "\n\n" + textwrap.fill(
-            "The simulator finds a violation in "
-            f"{len(violating)} of the {len(suite)} scenarios, and real Kafka confirmed it in "
-            f"{sum(one.passed for one in of_violating)} of {len(of_violating)} attempts. All "
-            f"metrics also matched in {equal} of the {len(attempts)} attempts. {TOLERANCE} Times "
-            f"were at most {max(one.apart for one in attempts):.1f} s apart. The attempts include "
-            f"{retired} with retired scenarios.", 120)
-
 
 def cell(attempt: Attempt) -> str:
     verdict = "passed" if attempt.verdict == "held" else attempt.verdict or "no verdict"
     return verdict if attempt.passed else f"**{verdict}**"
+
+
+def generated_summary(path: pathlib.Path) -> str:
+    """Counts every attempt with a generated scenario that did not shape the model."""
+    lines = [json.loads(line) for line in path.read_text().splitlines()]
+    fresh = [line for line in lines if line["number"] > LAST_TRAINING_NUMBER]
+    same_verdict = [line for line in fresh if line.get("verdict") in line.get("simulated", {})]
+    return textwrap.fill(
+        f"In {len(fresh)} generated scenarios that were not used to correct the model, Kafka 4.4.0 "
+        f"reached a simulated verdict {len(same_verdict)} times, "
+        f"{sum(line['verdict'] == 'violated' for line in same_verdict)} of them violations. "
+        f"Record counts and client errors also agreed in {sum(line['agrees'] for line in fresh)}.",
+        120)

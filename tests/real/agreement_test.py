@@ -6,6 +6,7 @@ import io
 import json
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import sys
@@ -110,8 +111,7 @@ class Agreement(unittest.TestCase):
 
     def test_the_table_says_what_differs_and_how_far_times_are_apart(self):
         page = self.folder / "page.md"
-        page.write_text("a\n<!-- agreement -->\nold\n<!-- end -->\nb\n"
-                        "<!-- agreement in short -->\n<!-- end -->\n")
+        page.write_text("a\n<!-- agreement -->\nold\n<!-- end -->\nb\n")
         self.run_suite("leader-crash", "--release", "4.1.2")
         self.report("violated", figure("latency p99", 4_000_000_000, True),
                     figure("latency max", 5_500_000_000, True))
@@ -122,19 +122,20 @@ class Agreement(unittest.TestCase):
                       "**violated** | passed |  | shop: latency | 2.5 s | aaaaaaaa |", text)
         self.assertNotIn("old", text)
 
-    def test_the_summary_counts_errors_repeats_and_retired_scenarios(self):
+    def test_the_summary_counts_errors_and_omits_training_scenarios(self):
         page = self.folder / "page.md"
-        page.write_text("<!-- agreement in short -->\n<!-- end -->\n")
-        self.run_suite("majority-lost", "--release", "4.4.0")
-        for verdict, ending in (("held", "exit 70"), ("held", ""), ("violated", "")):
-            self.report(verdict, figure("latency max", 5_000_000_000, True), simulated="violated")
-            self.program.write_text(PRETENDS + ending)
-            self.run_suite("leader-crash", "--release", "4.4.0", "--again")
+        page.write_text("<!-- agreement headline -->\n<!-- end -->\n")
+        self.run_suite("leader-crash", "--release", "4.4.0")
+        self.agreement.GENERATED_RECORD = self.folder / "generated.ndjson"
+        same = {"verdict": "violated", "simulated": {"violated": 20}, "agrees": True}
+        self.agreement.GENERATED_RECORD.write_text("\n".join(map(json.dumps, (
+            same | {"number": 60},
+            same | {"number": 61},
+            same | {"number": 62, "agrees": False, "verdict": "held", "simulated": {"held": 1}},
+            same | {"number": 63, "agrees": False, "simulated": {"held": 20}},
+            {"number": 64, "agrees": False}))))
         self.assertEqual(self.pages(page), (0, ""))
-        for part in ("a violation in 1 of the 1 scenarios", "confirmed it in 1 of 3 attempts",
-                     "verdict in 2 of 4 recorded attempts; 1 disagreed, and 1 have no",
-                     "matched in 1 of the 4 attempts", "another 1 s", "1 with retired"):
-            self.assertIn(part, page.read_text().replace("\n", " "))
+        self.assertEqual(re.findall(r"\s(\d+)\.?\s", page.read_text()), ["4", "2", "1", "1"])
 
     def test_a_page_keeps_its_table_until_every_scenario_was_run(self):
         page = self.folder / "page.md"

@@ -20,10 +20,18 @@ import subprocess
 import sys
 from typing import Any
 
-from agreement import RESULTS, ROOT, SEEDS, TIMEOUT, VERDICT_CODES, at_least_one, build_of
+from agreement import (
+    GENERATED_RECORD,
+    RESULTS,
+    ROOT,
+    SEEDS,
+    TIMEOUT,
+    VERDICT_CODES,
+    at_least_one,
+    build_of,
+)
 from generator import generate, is_unsafe
 
-RECORD = ROOT / "tests" / "real" / "generated.ndjson"
 RELEASE = "4.4.0"
 
 
@@ -68,7 +76,7 @@ def number_range(text: str) -> range:
     return range(at_least_one(first), at_least_one(last or first) + 1)
 
 
-def main(arguments: list[str], record: pathlib.Path = RECORD) -> int:
+def main(arguments: list[str], record: pathlib.Path = GENERATED_RECORD) -> int:
     parser = argparse.ArgumentParser(
         prog="tools/test real --generated",
         description=__doc__,
