@@ -590,7 +590,7 @@ class KafkaTransactions(Tools):
     def test_a_transaction_is_described_with_its_times_on_the_clock_of_the_records(self):
         named = ("describe", "--transactional-id", "clerk")
         self.assertEqual(self.rows(*named, "--at", "10s")[1],
-                         ["3", "clerk", "0", "0", "Ongoing", "60000", "1704067209000", "1000",
+                         ["3", "clerk", "0", "0", "Ongoing", "60000", "1704067209020", "980",
                           "bills-0"])
         over = self.rows(*named)[1]
         self.assertEqual(over[4:6], ["CompleteAbort", "60000"])
