@@ -1,4 +1,5 @@
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/real/logs/log_folders.h"
 #include "tools/cli/real/verdict/journal.h"
 
 #include <algorithm>
@@ -128,14 +129,17 @@ bool speaks_of(kafka::RunResult const& result, std::string const& law)
 
 TEST_CASE("a metadata log that starts over is refused instead of being misread")
 {
-    Told before(scenario_in(read_file("scenarios/replication/leader-crash.json")));
-    Told after(scenario_in(read_file("scenarios/first-failure.json")));
-    before.run([](Facts const&) {});
-    after.run([](Facts const&) {});
-    MetadataTail tail = before.tail();
+    Told told(scenario_in(read_file("scenarios/first-failure.json")));
+    told.run([](Facts const&) {});
+    MetadataTail tail = told.tail();
     REQUIRE_FALSE(tail.read_new().empty());
-    std::filesystem::remove_all(before.controllers.front().path);
-    std::filesystem::rename(after.controllers.front().path, before.controllers.front().path);
+    std::string const segment =
+        *find_partition_folder(told.controllers.front().path, metadata_log_folder) +
+        "/00000000000000000000.log";
+    std::string const bytes = read_file(segment);
+    write_file(segment, "");
+    CHECK(tail.read_new().empty());
+    write_file(segment, bytes.substr(0, bytes.size() / 2));
     CHECK_THROWS_AS(tail.read_new(), UserError);
 }
 
