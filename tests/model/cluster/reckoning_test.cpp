@@ -58,7 +58,7 @@ TEST_CASE("a follower that is paused past its socket timeout goes on alike, what
     }
 }
 
-// Kafka 4.4.0 takes 27 ms for the first Produce of each transaction here, and 3 to 8 ms for others.
+// The next transaction meets CONCURRENT_TRANSACTIONS, which the leader retries after 20 ms.
 TEST_CASE("a quiet coordinator replicates the end of a transaction only after its next request")
 {
     std::vector<std::string> const quiet{"/run/kafka=\"4.4\"", "/workloads/payments/rate=10/s",
