@@ -112,6 +112,8 @@ std::vector<Home> const& homes()
         {"valijson/", {"model/serving/formats/json_schema", "tests/"}, false, formats_live},
         {"avro.h", {"model/serving/formats/avro_"}, true, formats_live},
         {"google/protobuf/", {"model/serving/formats/protobuf_"}, true, formats_live},
+        {"absl/log/", {"model/serving/formats/protobuf_library.h"}, true, formats_live},
+        {"absl/strings/", {"model/serving/formats/protobuf_library.h"}, true, formats_live},
         {"xxhash.h", {"sim/"}, false, "the digest is made in sim"},
         {"unistd.h", {"tools/", "tests/", "sim/storage/posix"}, false, "the system is for tools"},
         {"sys/", {"tools/", "tests/", "sim/storage/posix"}, false, "the system is for tools"},

@@ -9,9 +9,8 @@
 #include <google/protobuf/descriptor.pb.h>
 #include <google/protobuf/io/tokenizer.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
-#include <google/protobuf/stubs/logging.h>
-#include <google/protobuf/stubs/strutil.h>
 
+#include "model/serving/formats/protobuf_library.h"
 #include "model/serving/programs/program_text.h"
 
 namespace odradek::kafka::wire {
@@ -51,17 +50,15 @@ std::string_view registry_protobuf_text(std::string_view name)
 }
 
 // Keeps the first error of the parser or of the pool.
-struct ProtobufErrors final : protobuf::io::ErrorCollector,
-                              protobuf::DescriptorPool::ErrorCollector {
+struct ProtobufErrors final : protobuf_library::ErrorCollector {
     std::string first;
 
-    void AddError(int line, int column, std::string const& message) override
+    void on_syntax_error(int line, int column, std::string_view message) override
     {
         if (first.empty())
             first = fmt::format(":{}:{}: {}", line + 1, column + 1, message);
     }
-    void AddError(std::string const&, std::string const& element, protobuf::Message const*,
-                  ErrorLocation, std::string const& message) override
+    void on_element_error(std::string_view element, std::string_view message) override
     {
         if (first.empty())
             first = fmt::format(": {}: {}", element, message);
@@ -93,10 +90,11 @@ void check_protobuf_nesting(SchemaFile const& file)
 protobuf::FileDescriptorProto parse_protobuf_file(SchemaFile const& file)
 {
     // The library would print to stderr about invalid input.
-    [[maybe_unused]] static auto* const earlier_handler = protobuf::SetLogHandler(nullptr);
+    [[maybe_unused]] static bool const is_silent = (protobuf_library::silence_log(), true);
     protobuf::FileDescriptorProto parsed;
     std::string serialized;
-    if (!protobuf::Base64Unescape(file.text, &serialized) || !parsed.ParseFromString(serialized)) {
+    if (!protobuf_library::Base64Unescape(file.text, &serialized) ||
+        !parsed.ParseFromString(serialized)) {
         check_protobuf_nesting(file);
         parsed.Clear();
         ProtobufErrors errors;
@@ -135,6 +133,17 @@ protobuf::FileDescriptor const& add_protobuf_file(protobuf::DescriptorPool& pool
     return *built;
 }
 
+protobuf::FileDescriptor const& add_protobuf_files(protobuf::DescriptorPool& pool,
+                                                   std::vector<SchemaFile> const& files)
+{
+    // A newer copy of a built-in file may use syntax that this library does not know.
+    for (std::size_t i = 0; i + 1 < files.size(); ++i)
+        if (!files[i].name.starts_with("google/protobuf/") ||
+            !is_built_in_protobuf_file(files[i].name))
+            add_protobuf_file(pool, parse_protobuf_file(files[i]));
+    return add_protobuf_file(pool, parse_protobuf_file(files.back()));
+}
+
 }  // namespace
 
 bool is_built_in_protobuf_file(std::string const& name)
@@ -151,15 +160,16 @@ std::vector<std::string> protobuf_imports(SchemaFile const& file)
 
 protobuf::FileDescriptor const& build_protobuf_files(protobuf::DescriptorPool& pool,
                                                      std::vector<SchemaFile> const& files)
-try {
-    // A newer copy of a built-in file may use syntax that this library does not know.
-    for (std::size_t i = 0; i + 1 < files.size(); ++i)
-        if (!files[i].name.starts_with("google/protobuf/") ||
-            !is_built_in_protobuf_file(files[i].name))
-            add_protobuf_file(pool, parse_protobuf_file(files[i]));
-    return add_protobuf_file(pool, parse_protobuf_file(files.back()));
-} catch (protobuf::FatalException const& error) {
-    throw FormatError(files.back().name + ": " + printable_line(error.message(), 300));
+{
+#if GOOGLE_PROTOBUF_VERSION < 4022000
+    try {
+        return add_protobuf_files(pool, files);
+    } catch (protobuf::FatalException const& error) {
+        throw FormatError(files.back().name + ": " + printable_line(error.message(), 300));
+    }
+#else
+    return add_protobuf_files(pool, files);
+#endif
 }
 
 }  // namespace odradek::kafka::wire

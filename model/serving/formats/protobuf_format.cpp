@@ -8,13 +8,14 @@
 #include <google/protobuf/dynamic_message.h>
 #include <google/protobuf/io/coded_stream.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
-#include <google/protobuf/stubs/strutil.h>
 #include <google/protobuf/util/json_util.h>
 #include <google/protobuf/util/type_resolver_util.h>
 
+#include "model/base/record_bytes/schema_reader.h"
 #include "model/scenario/decoder.h"
 #include "model/serving/formats/json_values.h"
 #include "model/serving/formats/protobuf_files.h"
+#include "model/serving/formats/protobuf_library.h"
 #include "model/serving/programs/program_text.h"
 
 namespace odradek::kafka::wire {
@@ -29,6 +30,22 @@ constexpr char const* protobuf_type_prefix = "type.googleapis.com";
 void adapt_protobuf_message(protobuf::Descriptor const& type, Node& value,
                             std::string const& pointer);
 
+// The library also takes a number in a string.
+void check_protobuf_symbol(protobuf::EnumDescriptor const& type, std::string const& symbol,
+                           std::string const& pointer)
+{
+    if (type.FindValueByName(symbol) != nullptr ||
+        (!symbol.empty() && symbol.find_first_not_of("-0123456789") == std::string::npos))
+        return;
+    std::vector<std::string_view> names;
+    names.reserve(static_cast<std::size_t>(type.value_count()));
+    for (int i = 0; i < type.value_count(); ++i)
+        names.emplace_back(type.value(i)->name());
+    throw FormatError(fmt::format("\"{}\" is not a symbol of {}; {}", printable_line(symbol, 100),
+                                  type.full_name(), choices_text(names, symbol)),
+                      pointer);
+}
+
 void adapt_protobuf_value(ProtobufField const& field, Node& value, std::string const& pointer)
 {
     if (field.message_type() != nullptr)
@@ -37,6 +54,8 @@ void adapt_protobuf_value(ProtobufField const& field, Node& value, std::string c
         value.kind = Node::Kind::string;
     else if (auto const number = placeholder_number(value))
         value = number_node(*number);
+    else if (field.enum_type() != nullptr && value.kind == Node::Kind::string)
+        check_protobuf_symbol(*field.enum_type(), value.text, pointer);
 }
 
 // Gives placeholders the types of their fields, and finds mistakes that the library would accept
@@ -133,7 +152,7 @@ public:
         auto const status = protobuf::util::JsonToBinaryString(resolver_.get(), type_url(type),
                                                                to_json_text(adapted), &bytes);
         if (!status.ok())
-            throw FormatError(printable_line(status.message().ToString(), 300));
+            throw FormatError(printable_line(std::string{status.message()}, 300));
         return bytes;
     }
 
@@ -144,7 +163,7 @@ public:
         protobuf::Descriptor const& type = message_at(message);
         std::unique_ptr<protobuf::Message> const parsed{factory_.GetPrototype(&type)->New()};
         if (!parsed->ParsePartialFromArray(bytes.data(), static_cast<int>(bytes.size())))
-            throw FormatError("it is not a valid " + type.full_name());
+            throw FormatError(fmt::format("it is not a valid {}", type.full_name()));
         if (!parsed->IsInitialized())
             throw FormatError("it lacks the required field " +
                               printable_line(parsed->InitializationErrorString(), 200));
@@ -156,14 +175,12 @@ public:
             output.SetSerializationDeterministic(true);
             parsed->SerializePartialToCodedStream(&output);
         }
-        protobuf::util::JsonPrintOptions options;
-        options.always_print_primitive_fields = options.preserve_proto_field_names = true;
         std::string json;
-        auto const status = protobuf::util::BinaryToJsonString(resolver_.get(), type_url(type),
-                                                               sorted, &json, options);
+        auto const status = protobuf::util::BinaryToJsonString(
+            resolver_.get(), type_url(type), sorted, &json, protobuf_library::complete_json());
         if (!status.ok())
             throw FormatLimitError("it has no JSON form: " +
-                                   printable_line(status.message().ToString(), 200));
+                                   printable_line(std::string{status.message()}, 200));
         return json;
     }
 
@@ -183,9 +200,7 @@ public:
             return text_;
         protobuf::FileDescriptorProto file;
         file_.CopyTo(&file);
-        std::string text;
-        protobuf::Base64Escape(file.SerializeAsString(), &text);
-        return text;
+        return base64(file.SerializeAsString());
     }
 
     MessageIndexes find_message(std::string const& name) const override
@@ -196,7 +211,7 @@ public:
         std::vector<std::string_view> names;
         for (auto const& [type, indexes] : all)
             if (name.empty() || names.emplace_back(type->full_name()) == name ||
-                type->full_name() == file_.package() + "." + name)
+                type->full_name() == fmt::format("{}.{}", file_.package(), name))
                 return indexes;
         throw FormatError(names.empty() ? "the file defines no message"
                                         : fmt::format("the file has no message \"{}\"; {}", name,

@@ -46,13 +46,15 @@ TlsIdentity issue_certificate(openssl::Library const& library, TlsIdentity const
     std::uint64_t serial = 1;
     for (char const byte : library.random_bytes(sizeof serial - 1))
         serial = serial << 8U | static_cast<unsigned char>(byte);
-    require(X509_set_version(certificate, X509_VERSION_3) == 1 &&
+    std::unique_ptr<X509_NAME, void (*)(X509_NAME*)> const name(X509_NAME_new(), X509_NAME_free);
+    require(name && X509_set_version(certificate, X509_VERSION_3) == 1 &&
                 ASN1_INTEGER_set_uint64(X509_get_serialNumber(certificate), serial) == 1 &&
                 ASN1_TIME_set_string_X509(X509_getm_notBefore(certificate), "20000101000000Z") &&
                 ASN1_TIME_set_string_X509(X509_getm_notAfter(certificate), "21991231235959Z") &&
-                X509_NAME_add_entry_by_NID(X509_get_subject_name(certificate), NID_commonName,
-                                           MBSTRING_UTF8, openssl::bytes_of(common_name),
+                X509_NAME_add_entry_by_NID(name.get(), NID_commonName, MBSTRING_UTF8,
+                                           openssl::bytes_of(common_name),
                                            static_cast<int>(common_name.size()), -1, 0) == 1 &&
+                X509_set_subject_name(certificate, name.get()) == 1 &&
                 X509_set_issuer_name(certificate, X509_get_subject_name(issuer.chain[0].get())) &&
                 X509_set_pubkey(certificate, identity.key.get()) == 1,
             "fill in a certificate");
