@@ -19,6 +19,8 @@ add_project_arguments(
   cxx.get_supported_arguments([
     # Decisions are integers everywhere; this keeps the few reported decimals equal everywhere too.
     '-ffp-contract=off',
+    # arm64 has an unsigned char by default, which would change comparisons and hashes of bytes.
+    '-fsigned-char',
     # A variable somebody forgot to set is then wrong alike in every build, not now and then.
     '-ftrivial-auto-var-init=pattern',
     # An index past the end stops the run in release builds too. Newer mesons do this themselves.

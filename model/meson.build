@@ -1,9 +1,11 @@
 # Kafka. Each role is a state machine over sim's clock, network and disk.
 json_dep = dependency('nlohmann_json', fallback: ['nlohmann_json', 'nlohmann_json_dep'])
+# Snappy's own installation has no pkg-config file; only some distributions add one.
+snappy_dep = dependency('snappy', required: false)
 # The codecs of record batches; Kafka uses the same libraries.
 codec_deps = [
   dependency('zlib'),
-  dependency('snappy'),
+  snappy_dep.found() ? snappy_dep : cxx.find_library('snappy', has_headers: 'snappy.h'),
   dependency('liblz4'),
   dependency('libzstd'),
 ]

@@ -308,7 +308,7 @@ void PosixStorage::write_journal(JournalEntry::Kind kind, Instant now)
     // What is in the files is in the journal, also after the machine has failed.
     if (options_.sync) {
         ++counts_.syncs;
-        if (::fdatasync(journal_.number()) != 0)
+        if (!sync_data(journal_.number()))
             fail(full(data_journal), "cannot be synced", errno);
     }
 }
@@ -419,7 +419,7 @@ void PosixStorage::replace_content(std::uint32_t number, std::string_view bytes)
         return fail(beside, "cannot be written", errno);
     if (options_.sync) {
         ++counts_.syncs;
-        if (::fdatasync(made.number()) != 0)
+        if (!sync_data(made.number()))
             return fail(beside, "cannot be synced", errno);
     }
     if (::rename(beside.c_str(), full(file.path).c_str()) != 0)
@@ -467,7 +467,7 @@ void PosixStorage::sync_all()
             continue;
         int const open = descriptor(number);
         ++counts_.syncs;
-        if (open >= 0 && ::fdatasync(open) != 0)
+        if (open >= 0 && !sync_data(open))
             fail(full(file.path), "cannot be synced", errno);
     }
     for (std::string const& folder : std::exchange(touched_folders_, {})) {

@@ -146,6 +146,15 @@ std::string error_text(int error)
     return fmt::format("system error {}", error);
 }
 
+bool sync_data(int file)
+{
+#ifdef __APPLE__
+    return ::fcntl(file, F_FULLFSYNC) == 0;
+#else
+    return ::fdatasync(file) == 0;
+#endif
+}
+
 bool sync_directory(std::string const& path)
 {
     Descriptor const directory(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));

@@ -69,6 +69,8 @@ private:
 // "No space left on device", for an errno; never of the locale.
 std::string error_text(int error);
 
+// Makes the contents of an open file durable. False with errno.
+bool sync_data(int file);
 // fsync of a directory: the names in it are durable. False with errno.
 bool sync_directory(std::string const& path);
 // The whole content at once, by a temporary file beside it, fsync and rename. False with errno.

@@ -30,7 +30,13 @@ static std::string java_address_text(boost::asio::ip::address const& address)
 static bool has_unacknowledged_bytes(tcp::socket& socket)
 {
     int bytes = 0;
-    return ::ioctl(socket.native_handle(), TIOCOUTQ, &bytes) == 0 && bytes > 0;
+#ifdef __APPLE__
+    socklen_t size = sizeof bytes;
+    int const result = ::getsockopt(socket.native_handle(), SOL_SOCKET, SO_NWRITE, &bytes, &size);
+#else
+    int const result = ::ioctl(socket.native_handle(), TIOCOUTQ, &bytes);
+#endif
+    return result == 0 && bytes > 0;
 }
 
 ClientConnection::ClientConnection(Table& table, tcp::socket socket, kafka::ConnectionId id,
