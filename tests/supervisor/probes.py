@@ -228,7 +228,8 @@ def native_clocks():
     import mmap
 
     code = mmap.mmap(-1, 4096, prot=mmap.PROT_READ | mmap.PROT_WRITE | mmap.PROT_EXEC)
-    code.write(b"\x0f\x31\xc3")  # rdtsc; ret
+    # rdtsc; ret, and mrs x0, cntvct_el0; ret
+    code.write(bytes.fromhex({"x86_64": "0f31 c3", "aarch64": "40e03bd5 c0035fd6"}[os.uname()[4]]))
     print(ctypes.CFUNCTYPE(ctypes.c_uint)(ctypes.addressof(ctypes.c_char.from_buffer(code)))())
     time.sleep(2.5)
     value = (ctypes.c_long * 2)()

@@ -5,55 +5,10 @@
 #include <new>
 
 #include <elf.h>
+#include <fmt/format.h>
 #include <sys/shm.h>
 
 #include "tools/cli/host/supervisor/host/tracee.h"
-
-// The code is copied to offset 1024 of the shared memory; VirtualClock::Page is at offset 4096.
-// When the slice is over, or for unusual arguments, it makes the real system call.
-asm(R"(
-    .pushsection .rodata
-    .globl odradek_vdso_nanoseconds, odradek_vdso_microseconds, odradek_vdso_end
-odradek_vdso_nanoseconds:           # (clock ID, timespec*)
-0:  mov $228, %eax
-    cmp $12, %edi
-    jae 3f
-    mov %edi, %edx
-    mov %rsi, %r8
-    mov $1, %r9d
-    jmp 2f
-odradek_vdso_microseconds:          # (timeval*, timezone*)
-    mov $96, %eax
-    test %rsi, %rsi
-    jnz 3f
-    xor %edx, %edx
-    mov %rdi, %r8
-    mov $1000, %r9d
-2:  test %r8, %r8                   # rdx: the clock; r8: the result; r9: its unit
-    jz 3f
-    lea 0b + 3072(%rip), %rcx
-    decq 16(%rcx)
-    js 3f
-    mov 8(%rcx), %rax
-    add (%rcx), %rax
-    mov %rax, (%rcx)
-    add 24(%rcx, %rdx, 8), %rax
-    xor %edx, %edx
-    mov $1000000000, %ecx
-    div %rcx
-    mov %rax, (%r8)
-    mov %edx, %eax
-    xor %edx, %edx
-    div %r9d
-    mov %rax, 8(%r8)
-    xor %eax, %eax
-    ret
-3:  syscall
-    ret
-odradek_vdso_end:
-    .popsection
-)");
-extern "C" char const odradek_vdso_nanoseconds[], odradek_vdso_microseconds[], odradek_vdso_end[];
 
 namespace odradek::supervisor {
 
@@ -68,35 +23,35 @@ struct VdsoHeaders {
     Elf64_Phdr segments[2];
     Elf64_Dyn dynamic[10];
     Elf64_Sym symbols[3];
-    Elf32_Word hash[6] = {1, 3, 1, 0, 2, 0};  // One bucket, with a chain through both symbols.
-    char names[4][32] = {"\0linux-vdso.so.1", "__vdso_clock_gettime", "__vdso_gettimeofday",
-                         "LINUX_2.6"};
+    Elf32_Word hash[6] = {1, 3, 1, 0, 2, 0};    // One bucket, with a chain through both symbols.
+    char names[4][32] = {"\0linux-vdso.so.1"};  // Then both symbols, and their version.
     Elf64_Verdef version{.vd_version = VER_DEF_CURRENT,
                          .vd_ndx = 2,
                          .vd_cnt = 1,
-                         .vd_hash = 0x3ae75f6,  // Of its name.
+                         .vd_hash = processor().vdso_version_hash,
                          .vd_aux = sizeof(Elf64_Verdef)};
     Elf64_Verdaux version_name{.vda_name = 3 * sizeof names[0]};
     Elf64_Versym symbol_versions[3] = {0, 2, 2};
 };
 static_assert(sizeof(VdsoHeaders) <= vdso_code_offset);
 
-Elf64_Sym vdso_symbol(Elf64_Word name_index, char const* code)
+Elf64_Sym vdso_symbol(Elf64_Word name_index, std::size_t offset)
 {
     return {.st_name = name_index * Elf64_Word{sizeof VdsoHeaders::names[0]},
             .st_info = ELF64_ST_INFO(STB_GLOBAL, STT_FUNC),
             .st_shndx = 1,
-            .st_value = vdso_code_offset + static_cast<Address>(code - odradek_vdso_nanoseconds)};
+            .st_value = vdso_code_offset + offset};
 }
 
 void write_vdso(char* memory)
 {
     constexpr std::size_t dynamic = offsetof(VdsoHeaders, dynamic);
     constexpr std::size_t dynamic_bytes = sizeof VdsoHeaders::dynamic;
-    new (memory) VdsoHeaders{
+    Processor const& cpu = processor();
+    auto* const headers = new (memory) VdsoHeaders{
         .file = {.e_ident = {ELFMAG0, 'E', 'L', 'F', ELFCLASS64, ELFDATA2LSB, EV_CURRENT},
                  .e_type = ET_DYN,
-                 .e_machine = EM_X86_64,
+                 .e_machine = cpu.elf_machine,
                  .e_version = EV_CURRENT,
                  .e_phoff = offsetof(VdsoHeaders, segments),
                  .e_ehsize = sizeof(Elf64_Ehdr),
@@ -114,10 +69,12 @@ void write_vdso(char* memory)
                     {DT_VERSYM, {offsetof(VdsoHeaders, symbol_versions)}},
                     {DT_STRTAB, {offsetof(VdsoHeaders, names)}},
                     {DT_STRSZ, {sizeof VdsoHeaders::names}}},
-        .symbols = {{},
-                    vdso_symbol(1, odradek_vdso_nanoseconds),
-                    vdso_symbol(2, odradek_vdso_microseconds)}};
-    std::copy(odradek_vdso_nanoseconds, odradek_vdso_end, memory + vdso_code_offset);
+        .symbols = {{}, vdso_symbol(1, 0), vdso_symbol(2, cpu.gettimeofday_offset)}};
+    fmt::format_to(headers->names[1], "{}clock_gettime", cpu.vdso_prefix);
+    fmt::format_to(headers->names[2], "{}gettimeofday", cpu.vdso_prefix);
+    std::ranges::copy(cpu.vdso_version, headers->names[3]);
+    std::ranges::copy(cpu.vdso_code, memory + vdso_code_offset);
+    __builtin___clear_cache(memory, memory + vdso_bytes);
 }
 
 }  // namespace
@@ -170,8 +127,7 @@ void VirtualClock::set_cpu_times(Time process, Time thread)
 
 void VirtualClock::charge_call()
 {
-    constexpr std::int64_t ticks_per_call = 4;
-    page_->now_ns += ticks_per_call * page_->tick_ns;
+    page_->now_ns += call_cost().count();
     page_->ticks_left -= ticks_per_call;
 }
 

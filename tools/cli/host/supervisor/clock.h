@@ -36,10 +36,12 @@ public:
     void begin_slice(Time tick, std::int64_t ticks);
     // The CPU clocks start at these readings, and run during the slice.
     void set_cpu_times(Time process, Time thread);
+    Time call_cost() const { return Time{ticks_per_call * page_->tick_ns}; }
     void charge_call();
     bool is_slice_over() const { return page_->ticks_left <= 0; }
 
 private:
+    static constexpr std::int64_t ticks_per_call = 4;
     static constexpr int clock_count = 12;
     // The vDSO's code depends on this layout.
     struct Page {

@@ -1,7 +1,7 @@
 seccomp_dep = dependency('libseccomp', version: '>=2.5.1',
   required: get_option('virtual_time').require(
-    host_machine.system() == 'linux' and host_machine.cpu_family() == 'x86_64',
-    error_message: 'virtual time for programs needs Linux on x86-64'),
+    host_machine.system() == 'linux' and host_machine.cpu_family() in ['x86_64', 'aarch64'],
+    error_message: 'virtual time for programs needs Linux on x86-64 or arm64'),
 )
 with_virtual_time = seccomp_dep.found()
 cli_deps += declare_dependency(dependencies: seccomp_dep,

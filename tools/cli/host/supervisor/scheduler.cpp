@@ -134,7 +134,7 @@ void Scheduler::run(Thread& thread)
     VirtualClock& clock = machine_.clock;
     clock.advance_to(clock.now() + context_switch);
     Time const tick = tick_after(busy_);
-    clock.begin_slice(tick, std::min(longest_slice / tick, ticks_per_slice));
+    clock.begin_slice(tick, std::min<std::int64_t>(longest_slice / tick, ticks_per_slice));
     int stops = 0;
     for (; stops < max_stops && !clock.is_slice_over(); ++stops) {
         if (std::exchange(thread.has_unhandled_call, false))

@@ -52,7 +52,7 @@ try {
                                        {input.number(), output.number(), errors.number()});
     Thread& thread = machine.add_thread(program.processes.emplace_back(Process{program}), tracee);
     handle_call(machine, thread);
-    if (auto const result = static_cast<int>(thread.next_registers->rax); result < 0)
+    if (auto const result = static_cast<int>(thread.next_registers->result()); result < 0)
         throw Error(Error::Kind::cannot_start, launch.executable + ": " + std::strerror(-result));
     return input_id;
 } catch (Error& error) {

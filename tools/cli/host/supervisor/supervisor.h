@@ -1,4 +1,4 @@
-// Runs unmodified Linux x86-64 programs deterministically: one thread at a time, in virtual time,
+// Runs unmodified Linux programs deterministically: one thread at a time, in virtual time,
 // with seeded randomness. The caller is the other end of their TCP connections. See README.md.
 #pragma once
 

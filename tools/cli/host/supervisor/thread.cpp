@@ -7,16 +7,15 @@ namespace odradek::supervisor {
 void Thread::finish(long result)
 {
     next_registers = call;
-    next_registers->orig_rax = ~0ULL;  // The kernel neither executes nor restarts the call.
-    next_registers->rax = static_cast<std::uint64_t>(result);
+    next_registers->finish_call(result);
     wait.reset();
     wake();
 }
 
 void Thread::suspend(Wait reason)
 {
-    finish(static_cast<long>(call.orig_rax));
-    next_registers->rip -= syscall_instruction_bytes;
+    next_registers = call;
+    next_registers->repeat_call();
     wait = std::move(reason);
     state = must_repeat_call ? State::runnable : State::waiting;
 }

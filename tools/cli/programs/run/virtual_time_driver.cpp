@@ -315,7 +315,8 @@ std::unique_ptr<ProgramDriver> make_virtual_time_driver(std::uint64_t seed,
 std::unique_ptr<ProgramDriver> make_virtual_time_driver(std::uint64_t, sim::Duration,
                                                         BrokerTls const*, Watch const&)
 {
-    throw usage_error("this build has no virtual time, which needs Linux x86-64 and libseccomp",
+    throw usage_error("this build has no virtual time, which needs libseccomp and Linux on "
+                      "x86-64 or arm64",
                       "use --real-time");
 }
 

@@ -367,7 +367,8 @@ try {
 std::unique_ptr<odradek::cli::ClusterHost> odradek::cli::make_virtual_host(ProcessRoster const&,
                                                                            std::string const&)
 {
-    throw usage_error("this build has no virtual time, which needs Linux x86-64 and libseccomp",
+    throw usage_error("this build has no virtual time, which needs libseccomp and Linux on "
+                      "x86-64 or arm64",
                       "omit --virtual-time");
 }
 

@@ -1,7 +1,6 @@
 #include "tools/cli/host/supervisor/calls/call.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include <sys/ptrace.h>
@@ -13,8 +12,6 @@ namespace odradek::supervisor {
 
 namespace {
 
-constexpr std::array argument_registers{&Registers::rdi, &Registers::rsi, &Registers::rdx,
-                                        &Registers::r10, &Registers::r8,  &Registers::r9};
 constexpr long nanoseconds_per_second = 1'000'000'000;
 
 // As in Linux, every timeout is slightly late. This varies races between timers, and ends loops
@@ -42,20 +39,15 @@ Call::Call(Machine& owner, Thread& caller)
     thread.call = modified_;
 }
 
-std::uint64_t Call::argument(int index) const
-{
-    return thread.call.*argument_registers[static_cast<std::size_t>(index)];
-}
-
 void Call::replace(int index, std::uint64_t value)
 {
-    modified_.*argument_registers[static_cast<std::size_t>(index)] = value;
+    modified_.set_argument(index, value);
     is_modified_ = true;
 }
 
 void Call::replace_number(long number)
 {
-    modified_.orig_rax = static_cast<std::uint64_t>(number);
+    modified_.set_call_number(number);
     is_modified_ = true;
 }
 
@@ -111,8 +103,12 @@ std::optional<long> Call::attempt()
     tracee.resume();
     if (stop_event(machine.watchdog.wait(tracee.id())) != PTRACE_EVENT_STOP)
         throw killed_from_outside();
-    long const value = result();
-    return value == -EINTR || is_restart_code(value) ? std::nullopt : std::optional{value};
+    // On arm64, the kernel has already prepared the restart, so the result is lost.
+    Registers const after = tracee.registers();
+    bool const is_rewound = after.instruction_pointer() != thread.call.instruction_pointer();
+    if (is_rewound || after.result() == -EINTR || is_restart_code(after.result()))
+        return std::nullopt;
+    return after.result();
 }
 
 Time Call::deadline_after(Time timeout) const

@@ -7,7 +7,6 @@
 #include <optional>
 #include <variant>
 
-#include <sys/syscall.h>
 #include <sys/time.h>
 
 #include "tools/cli/host/supervisor/machine.h"
@@ -24,8 +23,8 @@ class Call {
 public:
     Call(Machine& owner, Thread& caller);
 
-    long number() const { return static_cast<long>(thread.call.orig_rax); }
-    std::uint64_t argument(int index) const;
+    long number() const { return thread.call.call_number(); }
+    std::uint64_t argument(int index) const { return thread.call.argument(index); }
     int integer(int index) const { return static_cast<int>(argument(index)); }
     Time now() const { return machine.clock.now(); }
 
@@ -41,7 +40,7 @@ public:
     std::optional<long> attempt();  // Empty if it would block.
     int execute_to_event();         // Returns a PTRACE_EVENT_*, or 0 if the call has returned.
     int continue_to_event();
-    long result() const { return static_cast<long>(tracee.registers().rax); }
+    long result() const { return tracee.registers().result(); }
     // A pending signal may have aborted the call. The kernel then restarts it.
     Outcome result_or_restart() const;
 

@@ -1,4 +1,5 @@
 // execve: connects the new process image to the virtual clock and the seeded randomness.
+#include <array>
 #include <filesystem>
 #include <fstream>
 
@@ -12,26 +13,31 @@ namespace odradek::supervisor {
 
 namespace {
 
-// Makes the process call shmat() from its entry point.
-Address attach_clock(Call& call)
+// Makes the process execute a system call at its entry point, and returns the result.
+long inject_call(Call& call, long number, std::array<std::uint64_t, 5> const& arguments)
 {
-    constexpr std::uint64_t syscall_instruction = 0x050f;
     Registers registers = call.thread.call;
-    auto const code = call.tracee.read<std::uint64_t>(registers.rip);
+    Address const entry = registers.instruction_pointer();
+    auto const code = call.tracee.read<std::uint64_t>(entry);
     std::uint64_t const mask = call.tracee.signal_mask();
-    call.tracee.write_code(registers.rip, syscall_instruction);
+    call.tracee.write_code(entry, processor().call_instruction);
     call.tracee.set_signal_mask(~0ULL);
-    registers.rax = SYS_shmat;
-    registers.rdi = static_cast<Address>(call.machine.clock.segment());
-    registers.rsi = 0;
-    registers.rdx = SHM_EXEC;
+    registers.prepare_call(number);
+    for (int index = 0; std::uint64_t const argument : arguments)
+        registers.set_argument(index++, argument);
     call.tracee.set_registers(registers);
     call.continue_to_event();  // Its entry.
     call.continue_to_event();  // The seccomp filter.
     call.continue_to_event();
-    call.tracee.write_code(registers.rip, code);
+    call.tracee.write_code(entry, code);
     call.tracee.set_signal_mask(mask);
-    long const address = call.result();
+    return call.result();
+}
+
+Address attach_clock(Call& call)
+{
+    auto const segment = static_cast<std::uint64_t>(call.machine.clock.segment());
+    long const address = inject_call(call, SYS_shmat, {segment, 0, SHM_EXEC});
     if (address < 0) {
         errno = static_cast<int>(-address);
         throw host_error("mapping the virtual clock into the program");
@@ -44,7 +50,7 @@ void edit_auxiliary_vector(Call& call)
 {
     constexpr Address word = sizeof(Address);
     constexpr std::size_t random_bytes = 16;
-    Address position = call.thread.call.rsp;
+    Address position = call.thread.call.stack_pointer();
     position += word * (call.tracee.read<Address>(position) + 2);
     while (call.tracee.read<Address>(position) != 0)
         position += word;
@@ -54,6 +60,8 @@ void edit_auxiliary_vector(Call& call)
             return;
         if (entry.a_type == AT_SYSINFO_EHDR)
             call.tracee.write(position + word, call.process.shared_memory);
+        if (entry.a_type == AT_HWCAP2)
+            call.tracee.write(position + word, entry.a_un.a_val & ~processor().hidden_features);
         if (entry.a_type == AT_RANDOM)
             call.program.fill_random(call.tracee, entry.a_un.a_val, random_bytes);
     }
@@ -70,7 +78,6 @@ bool names_32_bit_executable(Call const& call)
 
 Outcome on_exec(Call& call)
 {
-    constexpr unsigned long code_segment_64_bit = 0x33;
     if (call.process.threads.size() > 1)
         throw unsupported("uses the system call execve in a process with several threads");
     // As on a kernel without 32-bit support. RocksDB runs ldd, which tries the 32-bit loader first.
@@ -82,8 +89,10 @@ Outcome on_exec(Call& call)
         return call.result_or_restart();
     call.continue_to_event();
     call.thread.call = call.tracee.registers();
-    if (call.thread.call.cs != code_segment_64_bit)
+    if (!call.thread.call.is_64_bit())
         throw unsupported("runs a 32-bit executable");
+    for (auto const [option, value] : processor().controls_after_exec)
+        inject_call(call, SYS_prctl, {option, value});
     call.process.shared_memory = attach_clock(call);
     edit_auxiliary_vector(call);
     for (SignalAction& action : call.process.signal_actions)

@@ -40,10 +40,11 @@ Outcome on_clone(Call& call)
     call.machine.watchdog.wait(tracee.id());
     if ((flags & CLONE_PARENT_SETTID) != 0)
         call.tracee.write_unless_null(call.argument(2), child.virtual_id);
+    Address const child_id = call.argument(processor().child_id_argument);
     if ((flags & CLONE_CHILD_SETTID) != 0)
-        tracee.write_unless_null(call.argument(3), child.virtual_id);
+        tracee.write_unless_null(child_id, child.virtual_id);
     if ((flags & CLONE_CHILD_CLEARTID) != 0)
-        child.exit_futex = call.argument(3);
+        child.exit_futex = child_id;
     if (event == PTRACE_EVENT_VFORK) {
         child.process.vfork_parent = call.thread.virtual_id;
         call.thread.state = Thread::State::in_vfork;
@@ -59,7 +60,7 @@ Outcome on_thread_exit(Call& call)
     auto const is_alive = [](Thread const& thread) { return thread.state != Thread::State::ended; };
     if (std::ranges::count_if(call.process.threads, is_alive) == 1) {
         call.thread.next_registers = call.thread.call;
-        call.thread.next_registers->orig_rax = SYS_exit_group;
+        call.thread.next_registers->set_call_number(SYS_exit_group);
         return Continue{};
     }
     if (&call.thread == &call.process.leader()) {

@@ -94,21 +94,14 @@ Outcome on_signal_wait(Call& call)
     return result;
 }
 
-// rdtsc and rdtscp fault. They read the virtual clock as a counter of 1 GHz.
+// An instruction that reads the cycle counter faults, and gets the virtual clock instead.
 bool emulate_cycle_counter(VirtualClock& clock, Thread& thread)
 try {
     Registers registers = thread.tracee.registers();
-    auto const code = thread.tracee.read<std::array<char, 3>>(registers.rip);
-    bool const reads_cpu = bytes_of(code) == "\x0f\x01\xf9";
-    if (!reads_cpu && !bytes_of(code).starts_with("\x0f\x31"))
+    Time const uptime = clock.now() + clock.call_cost() + clock.origin(CLOCK_MONOTONIC);
+    if (!registers.emulate_counter_reading(thread.tracee, static_cast<Address>(uptime.count())))
         return false;
     clock.charge_call();
-    auto const cycles = static_cast<Address>((clock.now() + clock.origin(CLOCK_MONOTONIC)).count());
-    registers.rax = cycles & UINT32_MAX;
-    registers.rdx = cycles >> 32;
-    if (reads_cpu)
-        registers.rcx = 0;
-    registers.rip += reads_cpu ? 3 : 2;
     thread.next_registers = registers;
     return true;
 } catch (BadAddress) {

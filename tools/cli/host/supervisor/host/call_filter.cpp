@@ -17,7 +17,7 @@ namespace odradek::supervisor {
 std::string call_name(long number)
 {
     std::unique_ptr<char, void (*)(void*)> const name(
-        ::seccomp_syscall_resolve_num_arch(SCMP_ARCH_X86_64, static_cast<int>(number)), std::free);
+        ::seccomp_syscall_resolve_num_arch(SCMP_ARCH_NATIVE, static_cast<int>(number)), std::free);
     return name ? name.get() : "number " + std::to_string(number);
 }
 
@@ -26,9 +26,11 @@ std::vector<int> call_numbers(std::string_view names)
     std::vector<int> numbers;
     std::istringstream words{std::string{names}};
     for (std::string name; words >> name;) {
-        numbers.push_back(::seccomp_syscall_resolve_name(name.c_str()));
-        if (numbers.back() < 0)
+        int const number = ::seccomp_syscall_resolve_name(name.c_str());
+        if (number == __NR_SCMP_ERROR)
             throw Error(Error::Kind::unavailable, "libseccomp does not know " + name);
+        if (number >= 0)  // Otherwise, only other processors have the call.
+            numbers.push_back(number);
     }
     return numbers;
 }

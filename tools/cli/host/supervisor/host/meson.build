@@ -1,1 +1,9 @@
-sources += files('call_filter.cpp', 'cpu_claim.cpp', 'spawn.cpp', 'tracee.cpp', 'watchdog.cpp')
+sources += files(
+  'call_filter.cpp',
+  'cpu_claim.cpp',
+  'processor_arm64.cpp',
+  'processor_x86_64.cpp',
+  'spawn.cpp',
+  'tracee.cpp',
+  'watchdog.cpp',
+)

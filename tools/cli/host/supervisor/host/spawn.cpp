@@ -11,7 +11,7 @@
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
 #include <sys/resource.h>
-#include <sys/syscall.h>
+#include <sys/utsname.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -68,13 +68,24 @@ void restrict_child(Launch const& launch, sock_fprog const& filter)
         ::_exit(SetupStep::call_filter);
 }
 
+std::string cycle_counter_problem()
+{
+    utsname system{};
+    ::uname(&system);
+    std::string const needed{processor().counter_kernel};
+    if (::strverscmp(system.release, needed.c_str()) >= 0)
+        return "trapping the cycle counter is not permitted here";
+    return fmt::format("{} needs Linux {} or newer, and this kernel is {}", system.machine, needed,
+                       system.release);
+}
+
 Error setup_error(int status, Launch const& launch)
 {
     switch (WIFEXITED(status) ? WEXITSTATUS(status) : 0) {
     case SetupStep::directory:
         return {Error::Kind::cannot_start, "cannot enter the directory " + launch.directory};
     case SetupStep::cycle_counter:
-        return {Error::Kind::unavailable, "trapping the cycle counter is not permitted here"};
+        return {Error::Kind::unavailable, cycle_counter_problem()};
     case SetupStep::call_filter:
         return {Error::Kind::unavailable, "seccomp filters are not permitted here"};
     default:

@@ -6,6 +6,7 @@
 #include <cstring>
 #include <fstream>
 
+#include <elf.h>
 #include <fmt/format.h>
 #include <sys/ptrace.h>
 #include <sys/uio.h>
@@ -66,15 +67,14 @@ int Tracee::reap() const noexcept
 
 Registers Tracee::registers() const
 {
-    Registers values{};
-    check_ptrace(::ptrace(PTRACE_GETREGS, id_, 0L, &values));
-    return values;
+    Registers registers;
+    iovec buffer{&registers.values_, sizeof registers.values_};
+    check_ptrace(::ptrace(PTRACE_GETREGSET, id_, long{NT_PRSTATUS}, &buffer));
+    registers.size_ = buffer.iov_len;
+    return registers;
 }
 
-void Tracee::set_registers(Registers const& registers) const
-{
-    check_ptrace(::ptrace(PTRACE_SETREGS, id_, 0L, &registers));
-}
+void Tracee::set_registers(Registers const& registers) const { check_ptrace(registers.store(id_)); }
 
 unsigned long Tracee::event_message() const
 {

@@ -7,16 +7,11 @@
 #include <string_view>
 
 #include <sys/types.h>
-#include <sys/user.h>
 
+#include "tools/cli/host/supervisor/host/processor.h"
 #include "tools/cli/host/supervisor/supervisor.h"
 
 namespace odradek::supervisor {
-
-using Address = std::uint64_t;  // In the memory of a program.
-using Registers = user_regs_struct;
-
-inline constexpr Address syscall_instruction_bytes = 2;
 
 // Thrown by a memory access. The system call then fails with EFAULT.
 struct BadAddress {};
