@@ -34,6 +34,26 @@ class Startup(unittest.TestCase):
                                   for one in metadata["brokers"]}, server.brokers)
             self.assertIn("localhost:", server.bootstrap)
 
+    def test_each_advertised_host_has_its_own_ports_also_in_a_replay(self):
+        with Server(ORDERS, "--advertise", "localhost", "--advertise", "kafka") as server:
+            for client, host in ("external[0]", "localhost"), ("external[1]", "kafka"):
+                addresses = server.ready["clients"][client].split(",")
+                self.assertEqual({address.split(":")[0] for address in addresses}, {host})
+                first = addresses[0].replace(host, "127.0.0.1")
+                with closing(Connection(first)) as connection:
+                    brokers = connection.call("Metadata", 9, topics=[])["brokers"]
+                self.assertCountEqual([f"{one['host']}:{one['port']}" for one in brokers],
+                                      addresses)
+            server.stop()
+            self.assertIn("SAME", odradek("replay", server.ready["runFolder"]).stdout)
+
+    def test_advertised_hosts_must_match_the_declared_clients(self):
+        scenario = {**ORDERS, "workloads": {"apps": {"type": "external", "count": 3}}}
+        done = odradek("serve", "-", "--port", 0, "--advertise", "a", "--advertise", "b",
+                       input=json.dumps(scenario))
+        self.assertEqual(done.returncode, 64)
+        self.assertIn("3 external clients", done.stderr)
+
     def test_the_cluster_has_the_real_date(self):
         setting = "/topics/orders/config/message.timestamp.type=LogAppendTime"
         with Server(ORDERS, "--set", setting) as server:

@@ -39,7 +39,7 @@ public:
           folder_(folder.empty() ? scratch_.path() : folder),
           log_directory_(create_empty_directory(folder_ + "/programs")),
           launches_(settings, request.seed, scratch_.path(), log_directory_),
-          tls_(make_broker_tls(request.scenario->security, program_broker_host,
+          tls_(make_broker_tls(request.scenario->security, {program_broker_host},
                                secret_seed(ports(), request.seed))),
           driver_(settings.real_time ? make_real_time_driver(tls_.get(), watch)
                                      : make_virtual_time_driver(request.seed, settings.spin_limit,

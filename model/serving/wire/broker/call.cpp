@@ -20,6 +20,8 @@ std::optional<TopicId> Call::topic_id(Uuid id) const
     return topic && image().topic(*topic) ? topic : std::nullopt;
 }
 
+std::string const& Call::host() const { return payload().setup->host_for(payload().origin.client); }
+
 std::int32_t Call::port(BrokerId broker) const
 {
     auto const& ports = payload().setup->ports;

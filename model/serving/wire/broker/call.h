@@ -63,7 +63,7 @@ public:
     std::optional<TopicId> topic_id(Uuid id) const;
     std::optional<std::string> topic_name(Uuid id) const;
     // The address of a broker for the client that sent the request; port -1 if it has none.
-    std::string const& host() const { return payload().setup->advertised_host; }
+    std::string const& host() const;
     std::int32_t port(BrokerId broker) const;
 
     // -- Authorization. These return Error::none, or the denial for that type of resource.

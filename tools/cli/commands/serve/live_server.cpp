@@ -12,6 +12,7 @@
 #include "model/serving/schemas/registry_server.h"
 #include "tools/cli/host/build_version.h"
 #include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
 #include "tools/cli/serving/cluster/cluster_health.h"
 #include "tools/cli/serving/transport/addresses.h"
 
@@ -55,8 +56,7 @@ LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,
       settings_(settings),
       fixture_(fixture),
       log_(arguments.quiet),
-      tls_(sweep.variants.front().scenario->security, settings.setup.advertised_host,
-           arguments.tls_directory),
+      tls_(sweep.variants.front().scenario->security, settings.hosts, arguments.tls_directory),
       data_(arguments, sweep, log_),
       boot_(rehearse_boot(sweep.variants.front(), data_.complete(settings.setup))),
       transport_(loop_, settings.transport, boot_.ports, tls_.get(), log_),
@@ -103,6 +103,15 @@ Sweep LiveServer::with_addresses(Sweep sweep) const
     setup.start_date = boot_.start_date;
     for (BrokerPort const& port : transport_.ports())
         setup.ports[port.client][port.broker] = port.port;
+    if (settings_.hosts.size() > 1) {
+        if (settings_.hosts.size() != setup.ports.size())
+            throw usage_error(fmt::format("--advertise names {} hosts, but the scenario has {} "
+                                          "external clients",
+                                          settings_.hosts.size(), setup.ports.size()),
+                              "name one host for all clients, or one for each");
+        for (std::size_t index = 0; auto const& [client, ports] : setup.ports)
+            setup.client_hosts[client] = settings_.hosts[index++];
+    }
     auto& scenario = sweep.variants.front().scenario;
     scenario = with_external_setup(*scenario, std::move(setup));
     return sweep;
@@ -126,7 +135,7 @@ web::ServerOptions LiveServer::http_options()
             return true;
         return address_kind(settings_.control_address) != AddressKind::loopback &&
                (address_kind(name) == AddressKind::other ||
-                name == settings_.setup.advertised_host);
+                std::ranges::count(settings_.hosts, name) != 0);
     };
     auto const handle = [this](web::Request const& request, web::Respond const& respond) {
         control_.handle(request, respond);
@@ -145,11 +154,12 @@ web::ServerOptions LiveServer::http_options()
 
 ControlJson LiveServer::addresses() const
 {
-    std::string const& host = settings_.setup.advertised_host;
+    kafka::ExternalSetup const& setup = *run_.scenario()->external;
     std::string const& first_client = transport_.ports().at(0).client_name;
     ControlJson brokers = ControlJson::array();
     std::map<std::string, std::string> clients;
     for (BrokerPort const& port : transport_.ports()) {
+        std::string const& host = setup.host_for(port.client);
         std::string& bootstrap = clients[port.client_name];
         bootstrap += (bootstrap.empty() ? "" : ",") + host_and_port(host, port.port);
         if (port.client_name == first_client)
@@ -172,7 +182,7 @@ ControlJson LiveServer::addresses() const
     auto const registry_ports = registry_->ports();
     for (BrokerPort const& port : transport_.ports())
         json["schemaRegistryByClient"][port.client_name] =
-            "http://" + host_and_port(host, registry_ports.at(port.client));
+            "http://" + host_and_port(setup.host_for(port.client), registry_ports.at(port.client));
     json["schemaRegistry"] = ControlJson(json["schemaRegistryByClient"][first_client]);
     return json;
 }

@@ -31,6 +31,16 @@ ScenarioText default_served_scenario()
                         to_string(kafka::simulated_versions().back()))};
 }
 
+// Null unless the scenario has exactly one external client, as it does by default.
+kafka::Workload const* only_external_client(kafka::Scenario const& scenario)
+{
+    std::vector<kafka::Workload const*> found;
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (std::holds_alternative<kafka::ExternalWorkload>(workload.is) && !workload.is_registry())
+            found.push_back(&workload);
+    return found.size() == 1 && found.front()->count == 1 ? found.front() : nullptr;
+}
+
 kafka::ReadResult read_served_scenario(ScenarioText const& text, ServeArguments const& arguments)
 {
     kafka::ReadOptions options;
@@ -46,6 +56,13 @@ kafka::ReadResult read_served_scenario(ScenarioText const& text, ServeArguments 
         options.set.emplace_back(schema_registry_setting);
         read = read_text(text, options);
     }
+    if (!read.has_errors() && arguments.advertise.size() > 1)
+        if (kafka::Workload const* const client = only_external_client(read.variants.front())) {
+            options.set.push_back(fmt::format("/workloads/{}/type=external", client->name));
+            options.set.push_back(
+                fmt::format("/workloads/{}/count={}", client->name, arguments.advertise.size()));
+            read = read_text(text, options);
+        }
     if (read.has_errors() || arguments.allow.empty())
         return read;
     auto const is_cause = [](std::string const& name) {

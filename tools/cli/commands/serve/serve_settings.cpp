@@ -68,7 +68,8 @@ void serve_network_options(Options& options, ServeArguments& a)
     options.value("--listen", a.listen, "ADDRESS",
                   "Accept Kafka clients at this IP address (default: 127.0.0.1).");
     options.value("--advertise", a.advertise, "HOST",
-                  "Tell clients to connect to this host (default: the --listen address).");
+                  "Tell clients to connect to this host (default: the --listen address). Each "
+                  "further HOST gets the next set of ports.");
     options.value(
         "--control-port", a.control_port, "N",
         "Serve the control API on this port (default: 9089, or a free port with --port 0).");
@@ -168,9 +169,11 @@ ServeSettings read_serve_settings(ServeArguments const& arguments)
         settings.control_port = read_16_bit_option("--control-port", a.control_port);
     else if (settings.transport.first_port != 0)
         settings.control_port = default_control_port;
-    settings.setup.advertised_host = a.advertise.empty()
-                                         ? reachable_address(settings.transport.address)
-                                         : read_advertised_host(a.advertise);
+    for (std::string const& host : a.advertise)
+        settings.hosts.push_back(read_advertised_host(host));
+    if (settings.hosts.empty())
+        settings.hosts.push_back(reachable_address(settings.transport.address));
+    settings.setup.advertised_host = settings.hosts.front();
     settings.setup.max_decompressed_bytes = read_byte_limit(
         "--max-decompressed-bytes", a.max_decompressed_bytes, std::int64_t{1} << 30);
     settings.setup.max_stored_bytes = read_byte_limit("--max-stored-bytes", a.max_stored_bytes);

@@ -18,7 +18,7 @@ namespace odradek::cli {
 struct ServeArguments : RunArguments {
     std::string port{"9092"};
     std::string listen{"127.0.0.1"};
-    std::string advertise;
+    std::vector<std::string> advertise;
     std::string control_port;
     std::string control_listen{"127.0.0.1"};
     std::string duration;
@@ -41,6 +41,7 @@ void serve_options(Options& options, ServeArguments& a);
 struct ServeSettings {
     bool json{false};
     TransportSettings transport;
+    std::vector<std::string> hosts;  // One for all external clients, or one for each.
     std::string control_address;
     std::uint16_t control_port{0};
     kafka::ExternalSetup setup;  // Without ports and start date.

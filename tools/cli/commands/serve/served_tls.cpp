@@ -12,9 +12,9 @@ namespace odradek::cli {
 
 constexpr char const* tls_directory_mark = "odradek-tls.txt";
 
-ServedTls::ServedTls(kafka::SecuritySpec const& spec, std::string const& host,
+ServedTls::ServedTls(kafka::SecuritySpec const& spec, std::vector<std::string> const& hosts,
                      std::string directory)
-    : tls_(make_broker_tls(spec, host, std::nullopt)), directory_(std::move(directory))
+    : tls_(make_broker_tls(spec, hosts, std::nullopt)), directory_(std::move(directory))
 {
     if (!tls_ && !directory_.empty())
         throw usage_error("--tls-dir needs TLS", "add --tls");

@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/serving/control/control_json.h"
@@ -14,7 +15,8 @@ namespace odradek::cli {
 class ServedTls {
 public:
     // Without a directory, it uses a temporary one, because the files include private keys.
-    ServedTls(kafka::SecuritySpec const& spec, std::string const& host, std::string directory);
+    ServedTls(kafka::SecuritySpec const& spec, std::vector<std::string> const& hosts,
+              std::string directory);
 
     BrokerTls const* get() const { return tls_.get(); }  // Null without TLS.
     // Call it when the ports are bound, so that a second server does not replace the files.

@@ -68,7 +68,7 @@ SweepArguments complete_test_arguments(SweepArguments arguments)
     if (!real_time && !has_virtual_time()) {
         real_time = true;
         fmt::print(stderr, "odradek: running in real time, because this build has no virtual time, "
-                           "which needs Linux on x86-64 and libseccomp\n");
+                           "which needs libseccomp and Linux on x86-64 or arm64\n");
     }
 #if ODRADEK_VIRTUAL_TIME
     if (!real_time && !supervisor::can_fix_addresses())
@@ -86,7 +86,7 @@ SweepArguments complete_test_arguments(SweepArguments arguments)
 ProgramChoice prepare_programs(SweepArguments const& arguments, kafka::Scenario const& scenario)
 {
     ProgramChoice choice = choose_programs(arguments.programs, scenario, {});
-    make_broker_tls(scenario.security, "localhost", std::nullopt);  // It reports a bad file.
+    make_broker_tls(scenario.security, {}, std::nullopt);  // It reports a bad file.
     if (arguments.plan_only)
         return choice;
     if (choice.settings.real_time && scenario.has_services()) {

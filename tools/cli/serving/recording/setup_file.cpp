@@ -87,6 +87,8 @@ void read_recorded_ports(SetupFields const& fields, kafka::Scenario scenario,
         kafka::Workload const& workload = layout.workload(layout.roster.plans()[client]);
         if (!std::holds_alternative<kafka::ExternalWorkload>(workload.is) || workload.is_registry())
             continue;
+        if (fields.has("clientHosts"))
+            setup.client_hosts[client] = fields.text(fmt::format("/clientHosts/{}", client));
         for (kafka::NodeId const node : cluster.brokers()) {
             kafka::BrokerId const broker = cluster.broker_id(node);
             setup.ports[client][broker] =
@@ -116,6 +118,8 @@ void write_setup_file(std::string const& path, kafka::ExternalSetup const& setup
     for (auto const& [client, ports] : setup.ports)
         for (auto const& [broker, port] : ports)
             json["ports"][std::to_string(client)][std::to_string(broker.value)] = port;
+    for (auto const& [client, host] : setup.client_hosts)
+        json["clientHosts"][std::to_string(client)] = host;
     write_file(path, dump(json));
 }
 

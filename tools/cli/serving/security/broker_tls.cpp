@@ -19,16 +19,17 @@ static openssl::Owner<X509> shared_certificate(openssl::Owner<X509> const& certi
     return openssl::Owner<X509>{certificate.get()};
 }
 
-BrokerTls::BrokerTls(kafka::TlsSpec const& spec, std::string const& host,
+BrokerTls::BrokerTls(kafka::TlsSpec const& spec, std::vector<std::string> const& hosts,
                      std::optional<std::uint64_t> seed)
     : library_(seed)
 {
     if (!spec.ca.empty())
         trusted_ = read_certificates(library_, spec.ca);
     TlsIdentity const authority = generate_authority(library_);
+    std::vector<std::string> names = hosts;
+    names.insert(names.end(), {"localhost", "127.0.0.1", "::1"});
     if (spec.certificate.empty())
-        identity_ = generate_identity(library_, authority, "Odradek broker",
-                                      {host, "localhost", "127.0.0.1", "::1"});
+        identity_ = generate_identity(library_, authority, "Odradek broker", names);
     else
         identity_ = read_identity(library_, spec.certificate,
                                   spec.key.empty() ? spec.certificate : spec.key);
@@ -119,10 +120,11 @@ sim::Instant BrokerTls::valid_date(sim::Instant date) const
                                                    : sim::Instant{(from + hour_s) * second_ns};
 }
 
-std::unique_ptr<BrokerTls> make_broker_tls(kafka::SecuritySpec const& spec, std::string const& host,
+std::unique_ptr<BrokerTls> make_broker_tls(kafka::SecuritySpec const& spec,
+                                           std::vector<std::string> const& hosts,
                                            std::optional<std::uint64_t> seed)
 {
-    return spec.tls && spec.tls->enabled ? std::make_unique<BrokerTls>(*spec.tls, host, seed)
+    return spec.tls && spec.tls->enabled ? std::make_unique<BrokerTls>(*spec.tls, hosts, seed)
                                          : nullptr;
 }
 

@@ -20,7 +20,7 @@ inline constexpr char const* tls_client_file = "client.pem";
 class BrokerTls {
 public:
     // A seed is only for virtual time: see openssl::Library. Throws a UserError for a bad file.
-    BrokerTls(kafka::TlsSpec const& spec, std::string const& host,
+    BrokerTls(kafka::TlsSpec const& spec, std::vector<std::string> const& hosts,
               std::optional<std::uint64_t> seed);
 
     SSL_CTX* context() const { return context_.get(); }
@@ -42,7 +42,8 @@ private:
 };
 
 // Null if the cluster has no TLS.
-std::unique_ptr<BrokerTls> make_broker_tls(kafka::SecuritySpec const& spec, std::string const& host,
+std::unique_ptr<BrokerTls> make_broker_tls(kafka::SecuritySpec const& spec,
+                                           std::vector<std::string> const& hosts,
                                            std::optional<std::uint64_t> seed);
 
 }  // namespace odradek::cli
