@@ -53,6 +53,8 @@ int next_key(std::FILE* terminal)
 
 std::optional<std::string> read_line(std::string const& prompt)
 {
+    // A bundled libedit does not know where this system describes its terminals.
+    ::setenv("TERMINFO_DIRS", "/etc/terminfo:/lib/terminfo:/usr/share/terminfo:", 0);
     rl_getc_function = next_key;
     std::unique_ptr<char, decltype(&std::free)> const line(readline(prompt.c_str()), std::free);
     // A terminal forgets what was typed before Ctrl-C; so do we for an interrupt that was sent.
