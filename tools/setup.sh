@@ -71,11 +71,23 @@ optimize cmd:llvm-profdata-19    llvm-19             -                   -      
 optimize counts:clang++-19       libclang-rt-19-dev  -                   -               -             -                      -
 bundle cmd:patchelf              patchelf            patchelf            patchelf        patchelf      patchelf               -
 package cmd:dpkg-shlibdeps       dpkg-dev            -                   -               -             -                      -
+toolchain cmd:cmake              cmake               -                   -               -             -                      -
+toolchain cmd:dpkg-source        dpkg-dev            -                   -               -             -                      -
+toolchain cmd:patchelf           patchelf            -                   -               -             -                      -
+toolchain cmd:pip3               python3-pip         -                   -               -             -                      -
+toolchain-aarch64 cmd:qemu-aarch64 qemu-user         -                   -               -             -                      -
+toolchain-libc++ file:/usr/share/unicode/Scripts.txt unicode-data -      -               -             -                      -
+toolchain-libc++ system-py:six   python3-six         -                   -               -             -                      -
+arm64 cmd:qemu-system-aarch64    qemu-system-arm     -                   -               -             -                      -
+arm64 cmd:cpio                   cpio                -                   -               -             -                      -
+package-test cmd:skopeo          skopeo              -                   -               -             -                      -
+package-test cmd:umoci           umoci               -                   -               -             -                      -
 venv  py:ensurepip               python3-venv        python3             python          python3       python3                python
 package-test cmd:git             git                 -                   -               -             -                      -
 package-test cmd:groff           groff-base          -                   -               -             -                      -
 package-test cmd:shellcheck      shellcheck          -                   -               -             -                      -
 package-test system-py:yaml      python3-yaml        -                   -               -             -                      -
+chroot cmd:runc                  runc                -                   -               -             -                      -
 chroot cmd:debootstrap           debootstrap         -                   -               -             -                      -
 cpython system-py:test.test_socket libpython3.11-testsuite -        -               -             -                      -
 cpython cmd:ip                   iproute2            iproute             iproute2        iproute2      iproute2               -
@@ -100,6 +112,7 @@ is_there() {
     cmd:javac) command -v javac >/dev/null 2>&1 || [ -x "${JAVA_HOME:-/none}/bin/javac" ] ;;
     cmd:chromium) browser >/dev/null ;;
     cmd:*) command -v "${1#cmd:}" >/dev/null 2>&1 ;;
+    file:*) [ -f "${1#file:}" ] ;;
     server:*)
       command -v "${1#server:}" >/dev/null 2>&1 ||
         [ -n "$(find /usr/sbin /usr/lib/postgresql -name "${1#server:}" 2>/dev/null)" ]
@@ -241,6 +254,27 @@ need_venv() {
   { python3 -m venv --clear "$1" && logged "$1.log" "$1/bin/python3" -m pip install -q -r "$2"; } ||
     die "pip could not install $2"
   cp "$2" "$1/requirements.txt"
+}
+
+# Whether this machine can create the toolchains of tools/toolchain.
+has_toolchains() {
+  is_there cmd:micromamba && [ "$(uname -sm)" = 'Linux x86_64' ] &&
+    grep -qsx VERSION_CODENAME=bookworm /etc/os-release
+}
+
+# need_toolchain NAME: creates it in build/toolchains, and sets `machine_file` to Meson's option.
+need_toolchain() {
+  toolchain=$root/build/toolchains/$1
+  case $1 in
+    aarch64) machine_file=--cross-file=$toolchain/meson.ini ;;
+    *) machine_file=--native-file=$toolchain/meson.ini ;;
+  esac
+  [ ! -f "$toolchain/meson.ini" ] || return 0
+  has_toolchains || die "the toolchain $1 needs micromamba, and Debian 12 on x86-64"
+  need run toolchain "toolchain-$1"
+  say "creating the toolchain $1 in build/toolchains"
+  rm -rf "$root/build/$1" "$root/build/optimized-$1"
+  (cd "$root" && python3 -B -m tools.toolchain.create "$1" "$toolchain") || exit
 }
 
 # need_kafka ARGUMENT...: what a call with `--real` needs. A folder has Kafka in it; a release may
