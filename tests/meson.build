@@ -197,6 +197,8 @@ foreach path : run_command(find, root / 'tests', '.', '-name', 'node_modules', '
   )
 endforeach
 
+test('version', python, args: [files('../tools/scripts/copy_version.py'), '--check'])
+
 foreach name, args : {
   'generated/features': [files('generated/generated_test.py'), '--features', '--seeds=1..60'],
   'manual/reference': [files('../tools/manual/generate.py'), odradek, '--check'],

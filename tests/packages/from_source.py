@@ -60,7 +60,9 @@ class Source(unittest.TestCase):
         (self.checkout / "meson.build").write_text("project('odradek', version: '99.0')")
         for arguments, status, message in [
                 ("", 64, "output folder is missing"),
-                ("--only rpm out", 64, "archive, deb or wheel"),
+                ("--only rpm out", 64, "archive, deb, wheel or image"),
+                ("--arch sparc out", 64, "x86_64 or aarch64"),
+                ("--arch aarch64 --only deb out", 64, "needs this machine's compiler"),
                 ("--build sim out", 64, "not a Meson build directory"),
                 ("LICENSE", 1, "cannot write to the folder"),
                 ("--only archive --build build/release out", 1, "is not odradek 99.0")]:

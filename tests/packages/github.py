@@ -114,7 +114,8 @@ class Workflows(unittest.TestCase):
         shutil.copytree(ROOT / "tools/action", repository / "odradek/tools/action")
         workflows = repository / ".github/workflows"
         workflows.mkdir(parents=True)
-        for name in "packaging/release.yml", "recipes/github-actions.yml":
+        for name in ("packaging/release.yml", "packaging/scheduled.yml",
+                     "recipes/github-actions.yml"):
             shutil.copy(ROOT / "tools" / name, workflows)
         guide = (ROOT / "tools/manual/guides/ci.md").read_text()
         example = re.search(r"(?s)```yaml\n(.*?)```", guide)[1]

@@ -19,7 +19,7 @@ class Installed(unittest.TestCase):
     pattern: str
     prerequisites = []
     # The libraries that may come from the system.
-    system_libraries = r"lib(c|m|stdc\+\+|gcc_s)\.so"
+    system_libraries = r"lib(c|m|dl|rt|pthread)\.so"
     machine: Host
     prefix: Path
     first_run: subprocess.CompletedProcess
@@ -94,22 +94,14 @@ class Installed(unittest.TestCase):
 
     def test_mimalloc_replaces_malloc(self):
         log = self.odradek("--version", variables=["LD_DEBUG=bindings", "LD_BIND_NOW=1"]).stderr
-        providers = re.findall(r"file \S*/libstdc\+\+.* to .*/(lib[a-z]+).*symbol `malloc'", log)
+        providers = re.findall(r"file .*/libstdc\+\+.* to .*/(lib[a-z]+).*symbol `malloc'", log)
         self.assertEqual(set(providers), {"libmimalloc"})
 
-    def test_system_requirements_are_as_documented(self):
+    def test_only_the_c_library_comes_from_the_system(self):
         inner = "/" / self.executable().relative_to(self.machine.root)
-        shipped = [self.executable()]
         for path in re.findall(r"=> (.*) \(0x", self.machine.run("ldd", inner).stdout):
-            if path.startswith(str(self.machine.home)):
-                shipped.append(self.machine.path(path))
-            else:
+            if not path.startswith(str(self.machine.home)):
                 self.assertRegex(path, self.system_libraries)
-        symbols = call("objdump", "--private-headers", *shipped).stdout
-        manual = (ROOT / "tools/manual/install.md").read_text()
-        for symbol, documented in ("GLIBC_2", "glibc 2"), ("GLIBCXX_3.4", "GLIBCXX_3.4"):
-            self.assertLessEqual(max(map(int, re.findall(rf"{symbol}\.(\d+)", symbols))),
-                                 int(re.search(rf"{documented}\.(\d+)", manual)[1]), symbol)
 
     def test_man_page_covers_every_command(self):
         page = self.file("share/man/man1/odradek.1*")
@@ -133,7 +125,8 @@ class Installed(unittest.TestCase):
     def test_licences_cover_libraries_headers_and_scripts(self):
         notices = {path.stem: path.read_text(errors="replace")
                    for path in self.licences().glob("*.txt")}
-        self.assertLessEqual({"libseccomp", "ncurses", "cli11", "nlohmann-json3"}, set(notices))
+        for name in "libseccomp", "ncurses", "cli11", "nlohmann", "librdkafka":
+            self.assertIn(name, " ".join(notices))
         self.assertIn("preact", notices["report-page"])
         cited = set(re.findall(r"common-licenses/([\w.-]*\w)", "".join(notices.values())))
         self.assertIn("LGPL-2.1", cited)
@@ -170,6 +163,20 @@ class Archive(Installed):
         self.assertEqual(digest(done), checkout_digest())
 
 
+class Glibc(unittest.TestCase):
+    """For an archive that a toolchain has built. Its sysroot has the oldest supported glibc."""
+
+    def test_archive_runs_on_the_documented_glibc(self):
+        folder = temporary_folder(self.addCleanup)
+        call("tar", "-xzf", package(Archive.pattern), "-C", folder, "--strip-components=1")
+        version = re.search(r"glibc (2\.\d+)", (ROOT / "tools/manual/install.md").read_text())[1]
+        [loader] = ROOT.glob(f"build/toolchains/x86_64/compiler/*/sysroot/lib64/ld-{version}.so")
+        done = call(loader, "--inhibit-cache", "--library-path", loader.parent,
+                    folder / "bin/odradek", *FIRST_FAILURE, status=1, cwd=folder,
+                    env={"LD_BIND_NOW": "1"})
+        self.assertEqual(digest(done), checkout_digest())
+
+
 class Deb(Installed):
     pattern = "odradek_*.deb"
     system_libraries = "lib"
@@ -194,7 +201,6 @@ class Deb(Installed):
 class Wheel(Installed):
     pattern = "odradek-*-py3-none-manylinux*.whl"
     prerequisites = ["python3-venv"]
-    system_libraries = Installed.system_libraries + r"|libz\.so"
 
     @classmethod
     def install(cls, name):
@@ -207,6 +213,12 @@ class Wheel(Installed):
 
     def licences(self):
         return self.file("lib/*/site-packages/odradek-*.dist-info/licenses/third-party")
+
+    def test_tag_covers_every_glibc_symbol(self):
+        files = [self.executable(), *self.executable().parent.parent.glob("lib/*")]
+        needed = re.findall(r"GLIBC_2\.(\d+)", call("objdump", "--private-headers", *files).stdout)
+        tag = re.search(r"manylinux_2_(\d+)", package(self.pattern).name)[1]
+        self.assertLessEqual(max(map(int, needed)), int(tag))
 
     def test_python_uses_the_bundled_program_and_has_its_version(self):
         done = self.machine.run("venv/bin/python", input=(

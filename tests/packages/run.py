@@ -6,11 +6,13 @@ from pathlib import Path
 
 from from_source import Source
 from github import Action, Workflows
-from installed import Archive, Deb, Wheel
+from image import Container, Image
+from installed import Archive, Deb, Glibc, Wheel
 from machines import ROOT, WORK
 from subject import OPTIONS
 
-PARTS = {part.__name__.lower(): part for part in (Archive, Deb, Wheel, Source, Action, Workflows)}
+PARTS = {part.__name__.lower(): part
+         for part in (Archive, Glibc, Deb, Wheel, Image, Source, Action, Workflows)}
 
 
 def folder(text):
@@ -30,7 +32,7 @@ def parse_arguments():
     parser.add_argument("--toolchains", action="store_true", help=argparse.SUPPRESS)
     parser.add_argument("--without", action="append", default=[], help=argparse.SUPPRESS)
     parser.parse_intermixed_args(namespace=OPTIONS)
-    OPTIONS.names = OPTIONS.names or list(PARTS)
+    OPTIONS.names = OPTIONS.names or [name for name in PARTS if name != "glibc" or OPTIONS.packages]
     if unknown := set(OPTIONS.names) - set(PARTS):
         parser.error(f"unknown test {min(unknown)}; choose from {', '.join(PARTS)}")
     if not OPTIONS.build and not OPTIONS.packages:
@@ -43,6 +45,8 @@ def main():
         print("go" if "workflows" in OPTIONS.names else "", "" if OPTIONS.short else "chroot")
         return 0
     WORK.mkdir(parents=True, exist_ok=True)
+    if not OPTIONS.short and "chroot" not in OPTIONS.without:
+        PARTS["image"] = Container
     suite = unittest.TestSuite(
         unittest.defaultTestLoader.loadTestsFromTestCase(PARTS[name]) for name in OPTIONS.names
         if name != "workflows" or "go" not in OPTIONS.without)

@@ -1,13 +1,20 @@
 # shellcheck shell=sh
 # Makes a program relocatable. Sourced after tools/setup.sh by tools/package and bundle.sh.
 
-# libraries PROGRAM [NAME-REGEX]: the paths of its direct and indirect shared libraries, except the
-# named ones and the C library, which must match the target's loader.
+# A script that runs a program of another processor, under qemu.
+emulator=
+
+# libraries PROGRAM: the paths of its direct and indirect shared libraries, except the C library,
+# which must match the target's loader.
 libraries() {
-  linked=$(ldd "$1") || die "$1 is not a dynamically linked program"
+  if [ -n "$emulator" ]; then
+    linked=$(QEMU_SET_ENV=LD_TRACE_LOADED_OBJECTS=1 "$emulator" "$1")
+  else
+    linked=$(ldd "$1")
+  fi || die "$1 is not a dynamically linked program"
   ! printf '%s\n' "$linked" | grep 'not found' >&2 || die "install the libraries that $1 lacks"
   printf '%s\n' "$linked" |
-    sed -nE "/^\slib(c|m|dl|rt|pthread|resolv${2:+|$2})\.so/d; s,.* => (/.*) \(0x.*,\1,p"
+    sed -nE "/^\slib(c|m|dl|rt|pthread|resolv)\.so|ld-linux/d; s,.* => (/.*) \(0x.*,\1,p"
 }
 
 # bundle_libraries PROGRAM <PATHS: copies libraries to ../lib, where the program then finds them.
@@ -16,9 +23,13 @@ libraries() {
 bundle_libraries() {
   mkdir -p "${1%/*}/../lib"
   while read -r library; do
-    cp -L "$library" "${1%/*}/../lib/"
+    copy=${1%/*}/../lib/${library##*/}
+    cp -L "$library" "$copy"
+    # A library's own search path would replace ours, and may include the working directory.
+    [ -z "$(patchelf --print-rpath "$copy")" ] || patchelf --remove-rpath "$copy"
   done
   # shellcheck disable=SC2016  # The loader expands it.
   patchelf --force-rpath --set-rpath '$ORIGIN/../lib' "$1"
-  "$1" --version >/dev/null || die 'the program no longer starts after patchelf changed it'
+  ${emulator:+"$emulator"} "$1" --version >/dev/null ||
+    die 'the program no longer starts after patchelf changed it'
 }

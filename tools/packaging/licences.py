@@ -1,9 +1,10 @@
 """Collect the licences of all third-party code in a package. Needs dpkg.
 
-    licences.py BUILD FOLDER <LIBRARIES
+    licences.py BUILD FOLDER [TOOLCHAIN] <LIBRARIES
 
 The code comes from the shared libraries named on stdin, from the headers that the compiler read in
-the Meson build directory BUILD, and from the JavaScript in the report page.
+the Meson build directory BUILD, and from the JavaScript in the report page. A toolchain has
+collected the licences of its own packages.
 """
 
 import html
@@ -23,6 +24,15 @@ that are listed below. NAME.txt is the copyright file of each, and licenses/ has
 texts that those files cite. On that system, `apt-get source NAME=VERSION` downloads
 the source code. Bundled libraries differ only in their names and library search
 paths, and you can replace them.
+
+report-page.txt covers the JavaScript in HTML reports.
+
+"""
+TOOLCHAIN_INTRODUCTION = """\
+Odradek may include headers or shared libraries from the packages that are listed
+below, with their origins. NAME.txt has the licence of each, and licenses/ has the
+texts that those files cite. On Debian 12, `apt-get source NAME=VERSION` downloads the
+source code of a Debian package. You can replace the bundled libraries.
 
 report-page.txt covers the JavaScript in HTML reports.
 
@@ -57,29 +67,46 @@ def owners(files: set[str]) -> set[str]:
     return set(owner.values())
 
 
-def collect(files: set[str], folder: Path) -> None:
-    (folder / "licenses").mkdir(parents=True)
+def copy_system_notices(files: set[str], folder: Path) -> str:
+    """Return the text of the folder's README."""
     rows = subprocess.check_output(
         ["dpkg-query", "--show", "--showformat=${Package} ${source:Package} ${source:Version}\n",
          *sorted(owners(files))], text=True)
     versions = set()
     for package, source, version in map(str.split, rows.splitlines()):
         versions.add(f"{source}={version}\n")
-        notice = Path("/usr/share/doc", package, "copyright").read_bytes()
-        (folder / f"{source}.txt").write_bytes(notice)
-        for text in FULL_TEXTS.iterdir():
-            if re.search(rb"\b%s(?![-.]?\d)" % re.escape(text.name.encode()), notice):
-                shutil.copyfile(text, folder / "licenses" / text.name)
+        shutil.copyfile(Path("/usr/share/doc", package, "copyright"), folder / f"{source}.txt")
+    [system] = re.findall(r'PRETTY_NAME="(.*)"', Path("/etc/os-release").read_text("utf-8"))
+    return INTRODUCTION.format(system=system) + "".join(sorted(versions))
 
+
+def copy_toolchain_notices(toolchain: Path, libraries: set[str], folder: Path) -> str:
+    """Return the text of the folder's README."""
+    for library in libraries:
+        if not Path(library).resolve().is_relative_to(toolchain.resolve()):
+            sys.exit(f"odradek: {library} is not part of the toolchain {toolchain}")
+    for notice in toolchain.glob("licences/*.txt"):
+        shutil.copy(notice, folder)
+    return TOOLCHAIN_INTRODUCTION + (toolchain / "licences/versions").read_text("utf-8")
+
+
+def collect(build: Path, folder: Path, toolchain: Path | None = None) -> None:
+    libraries = set(sys.stdin.read().splitlines())
+    (folder / "licenses").mkdir(parents=True)
+    readme = (copy_toolchain_notices(toolchain, libraries, folder) if toolchain else
+              copy_system_notices(headers(build) | libraries, folder))
+    notices = b"\n".join(path.read_bytes() for path in folder.glob("*.txt"))
+    for text in FULL_TEXTS.iterdir():
+        if re.search(rb"\b%s(?![-.]?\d)" % re.escape(text.name.encode()), notices):
+            shutil.copyfile(text, folder / "licenses" / text.name)
     page = (ROOT / "tools/cli/report/page.html").read_text("utf-8")
     [scripts] = re.findall(r'(?s)<template id="licences"><pre>(.+?)</pre>', page)
     (folder / "report-page.txt").write_text(html.unescape(scripts) + "\n", "utf-8")
-    [system] = re.findall(r'PRETTY_NAME="(.*)"', Path("/etc/os-release").read_text("utf-8"))
-    (folder / "README").write_text(INTRODUCTION.format(system=system) + "".join(sorted(versions)))
+    (folder / "README").write_text(readme)
 
 
 if __name__ == "__main__":
     try:
-        collect(headers(Path(sys.argv[1])) | set(sys.stdin.read().splitlines()), Path(sys.argv[2]))
+        collect(*map(Path, sys.argv[1:]))
     except (OSError, subprocess.CalledProcessError) as error:
         sys.exit(f"odradek: cannot collect the third-party licences: {error}")

@@ -13,8 +13,15 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-24.04
-    container: debian:bookworm # Determines the oldest glibc that the packages support.
-    timeout-minutes: 90
+    container: debian:bookworm
+    timeout-minutes: 180
+    strategy:
+      matrix:
+        include:
+          - arch: x86_64
+            suite: packages --short --packages build/packages archive glibc deb wheel image
+          - arch: aarch64
+            suite: arm64
     env:
       DEBFULLNAME: ${{ vars.DEBFULLNAME }}
       DEBEMAIL: ${{ vars.DEBEMAIL }}
@@ -22,11 +29,12 @@ jobs:
       - name: Install Git, which gives the build its commit ID
         run: |
           apt-get -q update
-          apt-get -q install -y --no-install-recommends ca-certificates git
+          apt-get -q install -y --no-install-recommends bzip2 ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
       - name: Compare the tag with the version
         if: github.ref_type == 'tag'
         run: |
@@ -34,11 +42,12 @@ jobs:
             echo "::error::$GITHUB_REF_NAME is not the version in meson.build"
             exit 1
           }
-      - run: tools/package build/packages
-      - run: tools/test packages --short --packages build/packages archive deb wheel
+      - run: tools/package --arch ${{ matrix.arch }} build/packages
+      - run: tools/test ${{ matrix.suite }}
+      - run: mv build/packages/SHA256SUMS build/packages/SHA256SUMS.${{ matrix.arch }}
       - uses: actions/upload-artifact@v4
         with:
-          name: packages
+          name: packages-${{ matrix.arch }}
           path: build/packages
           if-no-files-found: error
 
@@ -51,7 +60,8 @@ jobs:
     steps:
       - uses: actions/download-artifact@v4
         with:
-          name: packages
+          merge-multiple: true
+      - run: cat SHA256SUMS.* >SHA256SUMS && rm SHA256SUMS.*
       - run: sha256sum --check SHA256SUMS
       - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes ./*
         env:

@@ -1,13 +1,17 @@
 """Lay out the files that every package contains: bin/odradek and share/.
 
-    python3 -B -m tools.packaging.stage PROGRAM FOLDER
+    python3 -B -m tools.packaging.stage PROGRAM FOLDER [TOOLCHAIN]
+
+TOOLCHAIN is the folder of the toolchain that has built the program.
 """
 
 import re
+import shlex
 import shutil
 import subprocess
 import sys
 from pathlib import Path
+from typing import Optional
 
 from tools.manual.generate import output
 from tools.packaging.man_page import man_page
@@ -36,12 +40,19 @@ def write(path: Path, content: bytes) -> None:
     path.write_bytes(content)
 
 
-def stage(program: str, tree: Path) -> None:
+def stage(binary: str, tree: Path, toolchain: Optional[Path]) -> None:
+    program = binary
+    if toolchain:
+        program = str(tree.with_name("run-program"))
+        command = shlex.join([str(toolchain / "run"), binary])
+        write(Path(program), f'#!/bin/sh\nexec {command} "$@"\n'.encode())
+        Path(program).chmod(0o755)
     version = re.findall(r"\bversion: '(.+?)'", (ROOT / "meson.build").read_text("utf-8"))[0]
     if output(program, "--version").split()[:2] != ["odradek", version]:
-        sys.exit(f"odradek: {program} is not odradek {version}; build it from this checkout")
+        sys.exit(f"odradek: {binary} is not odradek {version}; build it from this checkout")
     (tree / "bin").mkdir(parents=True)
-    subprocess.check_call(["strip", "-o", tree / "bin/odradek", program])
+    subprocess.check_call([toolchain / "strip" if toolchain else "strip", "-o",
+                           tree / "bin/odradek", binary])
     share = tree / "share"
     write(share / "man/man1/odradek.1", man_page(program).encode())
     for shell, name in COMPLETIONS.items():
@@ -53,6 +64,6 @@ def stage(program: str, tree: Path) -> None:
 
 if __name__ == "__main__":
     try:
-        stage(sys.argv[1], Path(sys.argv[2]))
+        stage(sys.argv[1], Path(sys.argv[2]), Path(sys.argv[3]) if sys.argv[3:] else None)
     except (OSError, subprocess.CalledProcessError) as error:
         sys.exit(f"odradek: cannot package {sys.argv[1]}: {error}")

@@ -3,7 +3,7 @@
 
 namespace odradek::cli {
 
-extern char const* const version;  // "0.1.0"
+extern char const* const version;  // From meson.build.
 extern char const* const build;    // The commit, "4f2c1a9", with "-dirty" if sources were changed.
 extern char const* const source_digest;
 

@@ -1,8 +1,8 @@
 """Add the program and its shared files to the wheel.
 
 ODRADEK_WHEEL_PROGRAM names a prebuilt program; otherwise the launcher builds one. The wheel uses
-this machine's libraries. tools/package makes it portable with auditwheel, and passes a folder with
-the licences of those libraries in ODRADEK_WHEEL_LICENCES.
+this machine's libraries. For a portable wheel, tools/package instead passes the archive's folder in
+ODRADEK_WHEEL_TREE, and its platform tag in ODRADEK_WHEEL_PLATFORM.
 """
 
 import os
@@ -47,22 +47,27 @@ class ProgramHook(BuildHookInterface):
         if (self.target_name, version) != ("wheel", "standard"):
             sys.exit("odradek: source distributions and editable installs cannot contain the "
                      "program; build a wheel, or install without --editable")
-        program = os.environ.get("ODRADEK_WHEEL_PROGRAM") or build_program()
         self.staging = tempfile.TemporaryDirectory(prefix="odradek-wheel-")
-        tree = Path(self.staging.name)
-        if status := subprocess.call([sys.executable, "-B", "-m", "tools.packaging.stage",
-                                      os.path.abspath(program), tree], cwd=ROOT):
-            sys.exit(status)
+        tree = Path(os.environ.get("ODRADEK_WHEEL_TREE") or self.staging.name)
+        if not (tree / "bin").exists():
+            program = os.environ.get("ODRADEK_WHEEL_PROGRAM") or build_program()
+            if status := subprocess.call([sys.executable, "-B", "-m", "tools.packaging.stage",
+                                          os.path.abspath(program), tree], cwd=ROOT):
+                sys.exit(status)
 
         licences = f"odradek-{self.metadata.version}.dist-info/licenses"
         files = build_data["force_include"]
-        files[str(tree / "bin")] = "odradek/bin"
         files[str(ROOT / "LICENSE")] = f"{licences}/LICENSE"
-        if third_party := os.environ.get("ODRADEK_WHEEL_LICENCES"):
-            files[third_party] = f"{licences}/third-party"
-        build_data["shared_data"][str(tree / "share")] = "share"
+        for source, target in {"bin": "odradek/bin", "lib": "odradek/lib",
+                               "share/doc/odradek/third-party": f"{licences}/third-party"}.items():
+            if (tree / source).exists():
+                files[str(tree / source)] = target
+        for folder in tree.glob("share/*"):
+            if folder.name != "doc":
+                build_data["shared_data"][str(folder)] = f"share/{folder.name}"
         build_data["pure_python"] = False
-        build_data["tag"] = "py3-none-" + re.sub(r"\W", "_", sysconfig.get_platform())
+        platform = os.environ.get("ODRADEK_WHEEL_PLATFORM") or sysconfig.get_platform()
+        build_data["tag"] = "py3-none-" + re.sub(r"\W", "_", platform)
 
     def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:
         self.staging.cleanup()

@@ -1,0 +1,41 @@
+# Copy this file to .github/workflows/scheduled.yml in the repository that hosts Odradek.
+# Every week, it runs the suites that are too slow for .ci/run.
+name: scheduled
+on:
+  schedule:
+    - cron: "17 3 * * 0"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  suite:
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:bookworm
+      options: --privileged # The package tests start containers of their own.
+    timeout-minutes: 350
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [sanitizers, newest, libc++, debug, arm64, packages, clients, applications, cpython, real]
+    steps:
+      - name: Install Git
+        run: |
+          apt-get -q update
+          apt-get -q install -y --no-install-recommends bzip2 ca-certificates curl git
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: tests/clients/go/go.mod
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      - run: tools/test "$SUITE"
+        env:
+          SUITE: ${{ matrix.suite }}
