@@ -11,6 +11,23 @@
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
+
+// With g++ 15, std::optional asks whether the adapter's types convert to JSON while their iterators
+// are incomplete, which is an error. This declares that no type of Valijson does. Names cannot be
+// used, because later releases turn these types into templates.
+namespace valijson::adapters {
+template <class Type>
+void belongs_to_valijson(Type*);  // Found only by argument-dependent lookup.
+}
+template <class Type>
+concept ValijsonType = requires(Type* pointer)
+{
+    belongs_to_valijson(pointer);
+};
+template <ValijsonType Type>
+struct nlohmann::adl_serializer<Type, void> {
+};
+
 #include <valijson/adapters/nlohmann_json_adapter.hpp>
 #include <valijson/schema.hpp>
 #include <valijson/schema_parser.hpp>
