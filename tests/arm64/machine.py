@@ -39,6 +39,9 @@ def download_system():
             [kernel] = archive.unpack(archive.first_dependency(name))[0].glob("boot/vmlinuz*")
             shutil.copy(kernel, WORK / f"{age}-kernel")
         archive.install(PACKAGES, WORK / "system")
+    # Unpacking runs no installation script, and compiling under emulation is slow.
+    subprocess.run(["/usr/bin/python3", "-m", "compileall", "-q", "-s", WORK / "system", "-p", "/",
+                    *(WORK / "system/usr/lib").glob("python3*")], check=True)
     (WORK / "system/init").write_text(INIT)
     (WORK / "system/init").chmod(0o755)
     pack(WORK / "system", WORK / "system.part")

@@ -158,8 +158,9 @@ Outcome on_timer_file_create(Call& call)
                     ++call.machine.last_timer_number,
                     sim::Descriptor(ends[0]),
                     sim::Descriptor(ends[1])};
-    call.replace_number(SYS_open);  // The flags are those of open().
-    call.replace_with_bytes(0, fmt::format("/proc/{}/fd/{}", ::getpid(), ends[0]));
+    call.replace_number(SYS_openat);    // An absolute path makes it ignore its first argument.
+    call.replace(2, call.argument(1));  // The flags are those of open().
+    call.replace_with_bytes(1, fmt::format("/proc/{}/fd/{}", ::getpid(), ends[0]));
     long const descriptor = call.execute();
     if (descriptor == -EACCES)
         throw unsupported("uses the system call timerfd_create after changing its user");

@@ -13,10 +13,9 @@
 #include <sys/user.h>
 
 // arm64 has only the successors of these calls.
-#ifndef SYS_open
+#ifndef SYS_creat
 #define SYS_creat (-1)
 #define SYS_futimesat (-1)
-#define SYS_open (-1)
 #define SYS_readlink (-1)
 #define SYS_select (-1)
 #endif
