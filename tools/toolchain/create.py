@@ -162,7 +162,8 @@ def machine_file(toolchain: Toolchain) -> str:
     runtime = ["-stdlib=libc++", "-DFMT_HEADER_ONLY"] if toolchain.has_libcxx else []
     search_path = f"{library}:{toolchain.folder}/compiler/lib" if toolchain.has_libcxx else library
     sections: dict[str, dict[str, str | list[str]]] = {
-        "binaries": {"cpp": toolchain.tool("g++"), "ar": toolchain.tool("ar"),
+        "binaries": {"cpp": toolchain.tool("g++"),
+                     "ar": toolchain.tool("ar" if toolchain.has_libcxx else "gcc-ar"),  # For LTO.
                      "strip": toolchain.tool("strip"), "pkgconfig": "pkg-config", "cmake": "false"},
         "properties": {
             "pkg_config_libdir": [f"{library}/pkgconfig", f"{toolchain.target}/share/pkgconfig"],
