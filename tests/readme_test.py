@@ -3,7 +3,7 @@
     readme_test.py [PAGE...]        default: the README, the manual and the English course
 
 In a fenced block, a line `$ odradek ...` (or `$ ./tools/odradek ...`) is run, in an empty folder
-that has the repository's scenarios/, and what follows up to the next `$` line or the end of the
+as with an installed package, and what follows up to the next `$` line or the end of the
 block must be its stdout. Commands of one page share the folder, in order, so a later one may read
 what an earlier one wrote with --out.
 
@@ -198,9 +198,6 @@ def check_page(program, page, root, update):
     edits = []
     count = 0
     with tempfile.TemporaryDirectory() as folder:
-        for data in ("scenarios", "tests"):
-            if os.path.isdir(os.path.join(root, data)):
-                os.symlink(os.path.join(root, data), os.path.join(folder, data))
         files = file_blocks(lines)
         for first, text, start, end in commands(lines):
             while files and files[0][0] < first:
