@@ -62,7 +62,7 @@ TEST_CASE("controller: a reassignment is called off, and what cannot be is refus
     cluster.bring_up(4);
     TopicPartition const orders = cluster.create_on({{1, 2}});
     CHECK(cluster.reassign(orders, {}).error == Error::no_reassignment_in_progress);
-    CHECK(cluster.reassign(orders, {{}}).error == Error::invalid_replica_assignment);
+    CHECK(cluster.reassign(orders, std::vector<int>{}).error == Error::invalid_replica_assignment);
     CHECK(cluster.reassign(orders, {{1, 9}}).message ==
           "The manual partition assignment includes broker 9, but no such broker is registered.");
     CHECK(cluster.reassign(orders, {{1, 1}}).error == Error::invalid_replica_assignment);
