@@ -31,6 +31,20 @@ std::optional<std::int32_t> place_in(RecordBatch const& batch, RecordId record)
     return std::nullopt;
 }
 
+// Fills the field {it} or {record} of a format string. Newer releases of fmt refuse to mix named
+// and automatic fields.
+std::string with_record_name(std::string text, std::string_view it, std::string_view record)
+{
+    bool const has_pronoun = text.find("{it}") != std::string::npos;
+    std::string_view const field = has_pronoun ? "{it}" : "{record}";
+    std::string escaped;
+    for (char const c : has_pronoun ? it : record)
+        escaped.append(c == '{' || c == '}' ? 2 : 1, c);
+    if (std::size_t const at = text.find(field); at != std::string::npos)
+        text.replace(at, field.size(), escaped);
+    return text;
+}
+
 class Life {
 public:
     Life(Cluster& cluster, RecordId record) : cluster_(cluster)
@@ -264,8 +278,7 @@ private:
     void add(char const* text, Parts const&... parts)
     {
         auto const with = [&](std::string_view it, std::string_view record) {
-            return fmt::format(fmt::runtime(text), parts..., fmt::arg("it", it),
-                               fmt::arg("record", record));
+            return fmt::format(fmt::runtime(with_record_name(text, it, record)), parts...);
         };
         sim::Happening const& last = cluster_.engine().last();
         LifeEvent event;
