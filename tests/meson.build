@@ -177,11 +177,14 @@ done
 exit 77'''
 # These start real clusters, and belong to `tools/test real`.
 manual_tests = ['real/cleanup', 'real/end_to_end']
+# This one links with the system's compiler and libraries, which a toolchain does not use.
+is_toolchain = meson.get_external_property('is_toolchain', 'no') == 'yes'
+system_tests = is_toolchain ? ['tools/installed_library'] : []
 shell = find_program('sh')
 foreach path : run_command(find, root / 'tests', '.', '-name', 'node_modules', '-prune', '-o',
     '-name', '*_test.py', '-print', check: true).stdout().strip().split('\n')
   name = path.substring(2, -8)
-  if name in manual_tests
+  if name in manual_tests + system_tests
     continue
   endif
   starts_kafka = name == 'tools/real_kafka'

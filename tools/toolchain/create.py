@@ -166,6 +166,7 @@ def machine_file(toolchain: Toolchain) -> str:
                      "ar": toolchain.tool("ar" if toolchain.has_libcxx else "gcc-ar"),  # For LTO.
                      "strip": toolchain.tool("strip"), "pkgconfig": "pkg-config", "cmake": "false"},
         "properties": {
+            "is_toolchain": "yes",
             "pkg_config_libdir": [f"{library}/pkgconfig", f"{toolchain.target}/share/pkgconfig"],
             "boost_includedir": f"{toolchain.target}/include", "boost_librarydir": str(library)},
         "built-in options": {
