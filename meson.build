@@ -62,8 +62,9 @@ elif profile == 'generate'
   profile_args = ['-fprofile-generate']
 elif profile == 'use' and cxx.get_id() == 'gcc'
   # An event passes through some hundred small functions, of which -O2 would inline few.
-  profile_args = ['-fprofile-use', '-Wno-missing-profile', '-flto=auto', '-fno-plt',
-    '--param=max-inline-insns-auto=80', '--param=inline-unit-growth=100']
+  # Without the correction, g++ 16 stops at a counter that disagrees with another.
+  profile_args = ['-fprofile-use', '-fprofile-correction', '-Wno-missing-profile', '-flto=auto',
+    '-fno-plt', '--param=max-inline-insns-auto=80', '--param=inline-unit-growth=100']
 elif profile == 'use'
   profile_args = ['-fprofile-use=' + meson.current_build_dir() / 'counts.profdata', '-flto=thin',
     '-fno-plt']
