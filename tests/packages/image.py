@@ -39,8 +39,8 @@ class Image(unittest.TestCase):
     def test_docker_finds_the_layers_under_the_version_of_the_program(self):
         archive = package("odradek-*.oci.tar")
         version = archive.name.split("-")[1]
-        described = json.loads(call("skopeo", "inspect",
-                                    f"docker-archive:{archive}:odradek:{version}").stdout)
+        source = f"docker-archive:{archive}:localhost/odradek:{version}"
+        described = json.loads(call("skopeo", "inspect", source).stdout)
         self.assertEqual(described["Layers"], self.config["rootfs"]["diff_ids"])
 
 

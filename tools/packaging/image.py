@@ -94,9 +94,8 @@ def write_image(tree: Path, cpu: str, version: str, file: Path) -> None:
         "rootfs": {"type": "layers", "diff_ids": ["sha256:" + hashlib.sha256(files).hexdigest()]}})
     manifest = add_json("manifest", {"schemaVersion": 2, "config": config, "layers": [layer],
                                      "mediaType": MEDIA_TYPE + "manifest.v1+json"})
-    tag = f"odradek:{version}"
-    names = {"org.opencontainers.image.ref.name": version,
-             "io.containerd.image.name": f"docker.io/library/{tag}"}
+    tag = f"localhost/odradek:{version}"  # If it is missing, nothing is pulled from a registry.
+    names = {"org.opencontainers.image.ref.name": version, "io.containerd.image.name": tag}
     entry = manifest | {"platform": platform, "annotations": names}
     indexes: dict[str, object] = {
         "oci-layout": {"imageLayoutVersion": "1.0.0"},
