@@ -15,6 +15,12 @@ endif
 
 root = meson.project_source_root()
 # Tests spend their time in the model, so they are optimized for build time.
+# With clang 22, doctest names its cases by their lines, which collide in unity builds.
+if cxx.get_id() == 'clang' and cxx.version().version_compare('>=22')
+  doctest_dep = declare_dependency(dependencies: doctest_dep,
+    compile_args: '-DDOCTEST_COUNTER=__COUNTER__')
+endif
+
 test_options = [cold_optimization]
 test_unity = jumbo ? ['unity=on', 'unity_size=100'] : []
 test_main = static_library('test_main', 'main.cpp',

@@ -22,9 +22,9 @@ GLIBC = "2.28"
 # the machine that runs the program.
 RUNTIME_PREFIX = "/opt/odradek"
 HEADER_LIBRARIES = ("cli11", "doctest", "libboost-headers", "nlohmann_json")
-COMMON_LIBRARIES = ("fmt", "libedit", "liblzma", "lz4-c", "openssl", "snappy", "zlib", "zstd")
+COMMON_LIBRARIES = ("fmt", "libedit", "liblzma", "lz4-c", "openssl", "zlib", "zstd")
 # Their interfaces have types of the standard library, and conda-forge builds them for libstdc++.
-CXX_LIBRARIES = ("libprotobuf", "re2", "yaml-cpp")
+CXX_LIBRARIES = ("libprotobuf", "re2", "snappy", "yaml-cpp")
 # Debian's builds of these need no glibc newer than ours. Debian's librdkafka is too old, but its
 # header declares all that we call.
 DEBIAN_LIBRARIES = ("libavro-dev", "libavro23", "libjansson-dev", "libjansson4", "libmd4c-dev",
@@ -35,6 +35,7 @@ SOURCE_LIBRARIES = {
     "protobuf": "protobuf_BUILD_TESTS=OFF protobuf_BUILD_PROTOC_BINARIES=OFF CMAKE_BUILD_TYPE=None "
                 "protobuf_WITH_ZLIB=OFF",
     "re2": "RE2_BUILD_TESTING=OFF",
+    "snappy": "SNAPPY_BUILD_TESTS=OFF SNAPPY_BUILD_BENCHMARKS=OFF BUILD_SHARED_LIBS=ON",
     "yaml-cpp": "YAML_CPP_BUILD_TESTS=OFF YAML_CPP_BUILD_TOOLS=OFF",
 }
 
