@@ -42,9 +42,9 @@ def create_root(root: Path, tree: Path, architecture: str) -> None:
     shutil.copytree(tree, root / "opt/odradek")
     (root / "usr/bin/odradek").symlink_to("/opt/odradek/bin/odradek")
     (root / "etc/passwd").write_text(
-        f"root:x:0:0::/root:/bin/sh\nodradek:x:{USER_ID}:{USER_ID}::/work:/bin/sh\n", "utf-8")
+        f"root:x:0:0::/root:/bin/sh\nodradek:x:{USER_ID}:{USER_ID}::/data:/bin/sh\n", "utf-8")
     (root / "etc/group").write_text(f"root:x:0:\nodradek:x:{USER_ID}:\n", "utf-8")
-    for name in "tmp", "work":  # Writable for any user that the container is started with.
+    for name in "tmp", "data":  # Writable for any user that the container is started with.
         (root / name).mkdir(exist_ok=True)
         (root / name).chmod(0o1777)
 
@@ -52,7 +52,7 @@ def create_root(root: Path, tree: Path, architecture: str) -> None:
 def configuration(version: str) -> dict[str, object]:
     return {
         "User": f"{USER_ID}:{USER_ID}",
-        "WorkingDir": "/work",
+        "WorkingDir": "/data",
         "Env": ["PATH=/usr/local/bin:/usr/bin:/bin"],
         "Cmd": ["odradek", "serve", "--listen", "0.0.0.0", "--advertise", "localhost"],
         "ExposedPorts": {f"{port}/tcp": {} for port in range(9092, 9095)},
