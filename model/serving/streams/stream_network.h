@@ -11,8 +11,11 @@
 #include <vector>
 
 #include "model/base/observations/wire.h"
+#include "model/base/process/out.h"
 #include "model/cluster/external/gateway.h"
 #include "model/scenario/action.h"
+#include "sim/network/connection.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::wire {
 
