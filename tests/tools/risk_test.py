@@ -54,6 +54,11 @@ class Risk(Case):
         text = self.exits(0, "risk", "quiet.json", "-q", "--seeds", "2", "--try", "acks=all").stdout
         self.assertIn("moderate", text)
 
+    def test_a_warning_that_several_configurations_share_is_printed_once(self):
+        done = self.exits(0, "risk", "three-brokers", "--seeds", "1", "--try", "acks=1,all",
+                          "--try", "min.insync.replicas=1,2")
+        self.assertEqual(done.stderr.count("acks=1 disables idempotence"), 1)
+
     def test_a_spreadsheet_gets_a_line_for_each_configuration(self):
         text = self.exits(0, *LOSSY, "--seeds", "2", "--try", "acks=1,all", "--format",
                           "csv").stdout

@@ -139,7 +139,9 @@ static ExitCode risk(RiskArguments const& typed)
     // A sweep of its own would put its values over those tried.
     if (has_sweep(text, arguments))
         arguments.set.emplace_back("/sweep={}");
-    std::optional<kafka::Scenario> file = read_for_trial(text, arguments, {}, Told::warnings_too);
+    std::vector<kafka::Diagnostic> printed;
+    std::optional<kafka::Scenario> file =
+        read_for_trial(text, arguments, {}, Told::warnings_too, &printed);
     if (!file)
         return ExitCode::invalid;
     if (!has_writers(*file))
@@ -169,7 +171,7 @@ static ExitCode risk(RiskArguments const& typed)
         // A usual change that this cluster cannot have is no risk of it.
         std::optional<kafka::Scenario> changed =
             read_for_trial(text, arguments, trial.sets,
-                           risks.grid.one_at_a_time ? Told::nothing : Told::warnings_too);
+                           risks.grid.one_at_a_time ? Told::nothing : Told::warnings_too, &printed);
         if (!changed && !risks.grid.one_at_a_time)
             return ExitCode::invalid;
         if (!changed)

@@ -1,12 +1,14 @@
 #include "tools/cli/runner/trials/read_for_trial.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace odradek::cli {
 
 std::optional<kafka::Scenario> read_for_trial(ScenarioText const& text,
                                               ScenarioArguments const& arguments,
-                                              std::vector<std::string> const& sets, Told told)
+                                              std::vector<std::string> const& sets, Told told,
+                                              std::vector<kafka::Diagnostic>* printed)
 {
     kafka::ReadOptions options;
     options.set = arguments.set;
@@ -15,6 +17,12 @@ std::optional<kafka::Scenario> read_for_trial(ScenarioText const& text,
     kafka::ReadResult read = refuse_external_workloads(read_text(text, options), text.name);
     bool const refuses = read.has_errors() && told != Told::nothing;
     bool const warns = told == Told::warnings_too && !arguments.quiet;
+    if (warns && !refuses && printed != nullptr) {
+        std::erase_if(read.diagnostics, [&](kafka::Diagnostic const& warning) {
+            return std::ranges::find(*printed, warning) != printed->end();
+        });
+        printed->insert(printed->end(), read.diagnostics.begin(), read.diagnostics.end());
+    }
     if (refuses || warns)
         print_diagnostics(read.diagnostics, refuses, arguments);
     if (read.has_errors())
