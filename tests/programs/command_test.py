@@ -174,6 +174,14 @@ class Results(CommandCase):
             "shop,1,1,0,2,2,1,1"])
         self.assertIn("not checked", self.read("r"))
 
+    def test_flows_with_the_same_name_are_numbered(self):
+        flows = [{"name": name, "input": {"line": "got {id}"}, "output": {"line": "billed {id}"}}
+                 for name in ("order", "invoice", "order")]
+        self.write_scenario({**SCENARIO, "application": {"flows": flows}})
+        text = self.exits(0, "test scenario.json", *program(r"print('got 1\nbilled 1')")).stdout
+        labels = [line.partition(":")[0] for line in text.splitlines() if "1 input" in line]
+        self.assertEqual(labels, ['  flow 1 "order"', '  flow "invoice"', '  flow 3 "order"'])
+
     def test_a_traceback_keeps_its_lines(self):
         text = self.exits(1, "test scenario.json", *program("os.environ['DB']")).stdout
         self.assertIn("\n    KeyError: 'DB'\n", text)

@@ -166,11 +166,16 @@ std::string flow_total_lines(std::vector<RunRecord const*> const& runs, std::str
         return count == 0 ? "" : fmt::format(", {} {}", count, what);
     };
     std::string text;
-    for (TestDetails::FlowCount const& total : totals)
+    for (std::size_t i = 0; i < totals.size(); ++i) {
+        TestDetails::FlowCount const& total = totals[i];
+        bool const shares_name =
+            std::ranges::count(totals, total.name, &TestDetails::FlowCount::name) > 1;
         text +=
-            fmt::format("  {}flow \"{}\": {}, {}{}{}\n", prefix, sim::one_line(total.name),
+            fmt::format("  {}flow {}\"{}\": {}, {}{}{}\n", prefix,
+                        shares_name ? fmt::format("{} ", i + 1) : "", sim::one_line(total.name),
                         counted(total.inputs, "input"), counted(total.outputs, "output"),
                         if_any(total.missing, "missing"), if_any(total.duplicated, "duplicated"));
+    }
     return text;
 }
 
