@@ -182,7 +182,7 @@ with_modules = '''for python in python3 /usr/bin/python3; do
 done
 exit 77'''
 # These start real clusters, and belong to `tools/test real`.
-manual_tests = ['real/cleanup', 'real/end_to_end']
+manual_tests = ['real/cleanup', 'real/end_to_end', 'real/virtual_time']
 # This one links with the system's compiler and libraries, which a toolchain does not use.
 is_toolchain = meson.get_external_property('is_toolchain', 'no') == 'yes'
 system_tests = is_toolchain ? ['tools/installed_library'] : []

@@ -230,7 +230,8 @@ def main(arguments: list[str]) -> int:
         results = run_all(Runs(given.program, build_of(given.program), record), wanted, given)
         if not (given.short or given.scenarios):
             results += [passes(test, given.program)
-                        for test in ("cleanup_test.py", "end_to_end_test.py")]
+                        for test in ("cleanup_test.py", "end_to_end_test.py",
+                                     "virtual_time_test.py")]
     except (OSError, subprocess.CalledProcessError) as error:
         print(f"FAIL  {error}")
         results = [False]
