@@ -12,7 +12,7 @@ import unittest
 from xml.etree import ElementTree
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
-from launcher import ROOT, call, call_json, main, odradek
+from launcher import ROOT, call, call_json, first_run, main, odradek, overrides
 
 BUGS = "known-kafka-bugs"
 WEAK_ACKS: dict = {
@@ -170,11 +170,18 @@ class Sweeps(unittest.TestCase):
         self.assertRegex(merged["text"].stderr, "::error.*cause: acks-1")
 
     def test_a_late_commit_at_a_new_coordinator_is_a_known_bug(self):
-        for name, seed, evidence in (("compact", 60522, "disappears"),
-                                     ("txn", 60766, "new coordinator")):
-            _, result = call_json("run", ROOT / f"tests/verdicts/clusters/{name}.json", "--seed",
-                                  seed, "--set", "/chaos/profile=moderate", code=0)
-            (violation, *_) = result["variants"][0]["runs"][0]["violations"]
+        delay = {"at": "12s", "do": "link", "between": ["client:billing[0]", "broker:1"],
+                 "symmetric": False, "with": {"latency": "10s"}, "for": "500ms"}
+        # The pause makes the delayed commit the first one that the new coordinator gets.
+        away_and_back = [{"at": "18s", "do": "pause", "target": "client:billing[0]", "for": "6s"}]
+        for second, replicas in (14, [2, 1, 3]), (18, [1, 2, 3]):
+            target = {"topic": "__consumer_offsets", "partition": 0, "replicas": replicas}
+            away_and_back += [
+                {"at": f"{second}s", "do": "reassign", "with": {"partitions": [target]}},
+                {"at": f"{second + 1}s", "do": "elect-leaders"}]
+        for steps, evidence in ([], "disappears"), (away_and_back, "new coordinator"):
+            (violation, *_) = first_run("commits-in-order",
+                                        *overrides({"/timeline": [delay, *steps]}))["violations"]
             self.assertEqual(violation["cause"]["name"], "commits-in-order")
             self.assertIn(evidence, violation["cause"]["evidence"])
 
@@ -203,7 +210,7 @@ class Sweeps(unittest.TestCase):
             scenario["workloads"][name] = {"type": "consumer-group", "group": name, "topics": ["t"]}
         text = call("sweep", scenario, "--seeds", 8, "--keep-going").stdout
         self.assertLessEqual(len(text.splitlines()), 36, text)
-        self.assertEqual(text.count("repeated-work"), 1, text)
+        self.assertEqual(text.count("client-errors"), 1, text)
         self.assertLessEqual(len(re.findall(r"\d unknown", text)), 1, text)
 
     def test_inconclusive_runs_pass_only_within_a_stated_share(self):

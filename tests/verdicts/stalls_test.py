@@ -47,7 +47,7 @@ class Verdicts(unittest.TestCase):
         self.assertIn("tiering-unfinished", names(run("every-upload-fails")["notices"]))
 
     def test_a_lookup_from_a_stale_log_start_offset_has_a_cause(self):
-        [violation] = first_run("tiered-chaos", "--seed", "1396")["violations"]
+        [violation] = run("stale-log-start-lookup")["violations"]
         self.assertEqual(violation["cause"]["name"], "log-start-written-at-once")
 
     def test_directory_bounds_cover_the_whole_run_and_need_valid_labels(self):
