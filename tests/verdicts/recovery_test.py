@@ -97,7 +97,7 @@ class SettleExtension(RunCase):
 
     def test_a_rolling_restart_that_a_fault_delayed_finishes(self):
         case = scenario(step("15s", "rolling-restart"), step("16s", "isolate", "broker:1", "13s"))
-        self.assertNotIn("step-unfinished", notices(self.needs_extension(case)))
+        self.assertNotIn("step-unfinished", notices(self.needs_extension(case, code_without=2)))
 
     def test_a_broker_that_hangs_by_an_accepted_bug_is_no_further_problem(self):
         case = json.loads((ROOT / "scenarios/kraft/registration-of-a-former-life.json").read_text())

@@ -34,7 +34,8 @@ inline constexpr auto law_table = std::to_array<Law>({
     // -- Registrations of brokers and partitions
     {.name = "elr-holds-committed",
      .sentence =
-         "every replica in a partition's eligible leader replicas (ELR) has all committed records"},
+         "every replica in a partition's eligible leader replicas (ELR) has all committed records; "
+         "a restarted broker is checked when it is unfenced"},
     {.name = "isr-elr-disjoint",
      .sentence = "no replica is in both the ISR and the eligible leader replicas (ELR)"},
     {.name = "elr-keeps-minimum",

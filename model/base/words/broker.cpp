@@ -32,7 +32,11 @@ sim::Note words_of(BrokerStep is, sim::Who const& /*who*/)
                     "starts and registers with the controller");
     case BrokerStep::caught_up:
         return said("caught up with the metadata log: STARTING -> RECOVERY",
-                    "has caught up with the metadata log and starts log recovery");
+                    "has registered and caught up with the metadata log");
+    case BrokerStep::recovers_unregistered:
+        return said(
+            "not registered yet, but has the latest metadata: recovers its logs and follows",
+            "starts log recovery and replication while it waits to register");
     case BrokerStep::unfenced_first:
         return said("unfenced: RECOVERY -> RUNNING", "is unfenced and joins the cluster");
     case BrokerStep::fenced:

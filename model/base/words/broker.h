@@ -34,6 +34,7 @@ enum class BrokerStep : std::uint8_t {
     error_while_loading,
     reconfigured,
     needs_producer_ids,
+    recovers_unregistered,
 };
 sim::Note words_of(BrokerStep is, sim::Who const& who);
 

@@ -28,8 +28,14 @@ void RegistrationLaws::see(Fact const& fact, Ledger& ledger, ReplicationLaws& re
         fences()[fenced->broker] = fences()[fenced->broker].value_or(now);
     } else if (auto const* unfenced = get_if<BrokerUnfenced>(&fact.is)) {
         fences()[unfenced->broker].reset();
+        if (unregistered_.contains(unfenced->broker))
+            return;  // A late decision about its previous incarnation.
+        restarted_.erase(unfenced->broker);
         for (TopicPartition const partition : eligible_[unfenced->broker])
             check_holds(fact, partition, unfenced->broker, ledger, replication, names, verdicts);
+    } else if (auto const* started = get_if<QuorumNodeStarted>(&fact.is)) {
+        restarted_.insert(started->node.id);
+        unregistered_.insert(started->node.id);
     } else if (auto const* registered = get_if<BrokerRegistered>(&fact.is)) {
         on_registered(fact, *registered, verdicts);
     } else if (auto const* gone = get_if<BrokerUnregistered>(&fact.is)) {
@@ -75,6 +81,7 @@ void RegistrationLaws::on_registered(Fact const& fact, BrokerRegistered const& b
                                      Verdicts& verdicts)
 {
     registered_now_.insert(broker.broker);
+    unregistered_.erase(broker.broker);
     fences()[broker.broker] =
         broker.fenced ? std::optional(Moment{fact.time, fact.event}) : std::nullopt;
     verdicts.exercised(law("incarnation-keeps-epoch"));
@@ -106,7 +113,8 @@ void RegistrationLaws::on_change(Fact const& fact, PartitionChanged const& chang
         eligible_[broker].erase(change.partition);
     for (BrokerId const broker : change.elr) {
         eligible_[broker].insert(change.partition);
-        check_holds(fact, change.partition, broker, ledger, replication, names, verdicts);
+        if (!restarted_.contains(broker))
+            check_holds(fact, change.partition, broker, ledger, replication, names, verdicts);
     }
     known.seen = true;
     known.partition_epoch = change.partition_epoch;

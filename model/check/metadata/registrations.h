@@ -63,6 +63,10 @@ private:
     Fences fenced_in_zookeeper_;
     bool from_log_now_{false};
     std::map<BrokerId, std::set<TopicPartition>> eligible_;  // Partitions in whose ELR it is.
+    // A restarted broker is checked when it is unfenced. The controller learns of lost records only
+    // from its registration, and it cannot lead before then.
+    std::set<BrokerId> restarted_;
+    std::set<BrokerId> unregistered_;  // Those of them that have not registered again.
     std::map<std::pair<BrokerId, std::uint64_t>, BrokerEpoch> lives_;
     // In the event looked at: who registered, and whether some minimum was set.
     std::set<BrokerId> registered_now_;

@@ -69,6 +69,9 @@ void IsrLaws::see(Fact const& fact, Ledger& ledger, Names const& names, Verdicts
             reborn_.insert(at, recovered->broker);
     } else if (auto const* registered = get_if<BrokerRegistered>(&fact.is)) {
         std::erase(reborn_, registered->broker);
+        unregistered_.erase(registered->broker);
+    } else if (auto const* started = get_if<QuorumNodeStarted>(&fact.is)) {
+        unregistered_.insert(started->node.id);
     } else if (auto const* topic = get_if<TopicDeleted>(&fact.is)) {
         // Its replicas go one by one, and what was in them is gone on purpose.
         partitions_.for_each([&](TopicPartition id, Partition& partition) {
@@ -83,7 +86,7 @@ void IsrLaws::check_member(Fact const& fact, TopicPartition id, Partition const&
                            BrokerId member, bool joins, Ledger& ledger, Names const& names,
                            Verdicts& verdicts)
 {
-    if (partition.committed == Offset{0} || partition.deleted)
+    if (partition.committed == Offset{0} || partition.deleted || unregistered_.contains(member))
         return;
     if (contains(partition.recovered_short, member) &&
         std::binary_search(reborn_.begin(), reborn_.end(), member))

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <vector>
 
 #include "model/base/observations/controller.h"
@@ -77,6 +78,8 @@ private:
     // Brokers whose new life the controller does not know yet: until it does, what their leaders
     // and the ISR say of them is of their former life. Sorted.
     std::vector<BrokerId> reborn_;
+    // Restarted KRaft brokers. One with an empty disk recovers no log, so it is not in `reborn_`.
+    std::set<BrokerId> unregistered_;
 };
 
 }  // namespace odradek::kafka::check

@@ -24,9 +24,9 @@ Broker::Broker(Config config)
         auto_topics_.hand_over(true);
 }
 
-// Order as in BrokerServer.startup: the log directories are taken, the broker registers and catches
-// up with the metadata log, then it opens its logs, takes up its replicas, asks to be unfenced and
-// opens its ports.
+// Order as in BrokerServer.startup: the log directories are taken, the broker catches up with the
+// metadata log, opens its logs and takes up its replicas. Once it is also registered, it asks to be
+// unfenced and opens its ports.
 bool Broker::start(Env const& env, std::optional<DirectoryId> metadata_directory, Out& out)
 {
     // In ZooKeeper mode, the server adds the cluster ID once it has read it.
@@ -52,12 +52,18 @@ void Broker::set_epoch(BrokerEpoch epoch)
 
 void Broker::recover(Env const& env, Out& out)
 {
-    if (life_ != Life::starting)
-        return;
-    life_ = Life::recovering;
-    if (config_.zookeeper)  // With KRaft, logs are recovered under the static configuration.
-        apply_broker_config(env, out);
-    replicas_.begin_load(env, out);
+    may_serve_ = true;
+    recover_as_follower(env, out);
+}
+
+void Broker::recover_as_follower(Env const& env, Out& out)
+{
+    if (is_starting()) {
+        life_ = Life::recovering;
+        if (config_.zookeeper)  // With KRaft, logs are recovered under the static configuration.
+            apply_broker_config(env, out);
+        replicas_.begin_load(env, out);
+    }
     maybe_publish_first(env, out);
 }
 
@@ -210,7 +216,7 @@ void Broker::on_disk_error(Env const& env, sim::FileId file, sim::DiskError erro
     std::string const& path = env.disk->path(file);
     out.note(words::DiskFailed{path, sim::to_string(error)});
     // KAFKA-13773: an exception that nobody has caught ends in the orderly shutdown.
-    if ((life_ == Life::recovering || serves()) && !config_.switches.load_error_is_of_directory &&
+    if (!is_starting() && !stopping() && !config_.switches.load_error_is_of_directory &&
         replicas_.loading(env)) {
         out.note(words::BrokerStep::error_while_loading);
         stop(env, out);

@@ -90,6 +90,9 @@ public:
     void set_epoch(BrokerEpoch epoch);
     // Its metadata is as new as the cluster's: it reads its logs, then it serves.
     void recover(Env const& env, Out& out);
+    // The same without a registration. Until recover(), it only follows other leaders.
+    void recover_as_follower(Env const& env, Out& out);
+    bool is_starting() const { return life_ == Life::starting; }
     bool serves() const { return life_ == Life::serving; }
     // In ZooKeeper mode a broker registers after it has loaded its logs, and may have to wait until
     // its previous session has expired.
@@ -173,6 +176,7 @@ private:
     void apply_broker_config(Env const& env, Out& out);
     void apply_startup_throttles(Env const& env, Out& out);
     void maybe_publish_first(Env const& env, Out& out);
+    void begin_serving(Env const& env, Out& out);
     void exit_when_closed(Env const& env, Out& out);
     // Without a directory, or without the one of the metadata log, the process halts.
     void look_at_directories(Out& out);
@@ -244,11 +248,13 @@ private:
     enum class Life : std::uint8_t {
         starting,
         recovering,  // Reads its logs.
+        following,   // Replicates, but is not registered yet.
         serving,
         stopping,  // Waits for its last flushes.
         stopped,
     };
     Life life_{Life::starting};
+    bool may_serve_{false};
 };
 
 }  // namespace odradek::kafka

@@ -72,8 +72,23 @@ struct Broker::MetadataPublisher {
         replicas.on_brokers_changed(env, known, out);
         for (TopicView const& topic : image.topics())
             throttle(topic);
+        publish_roles();
+    }
+
+    void publish_roles()
+    {
         replicas.apply(env, states_of(image.replicas_of(self).list()), {}, out);
-        replicas.delete_strays(env, out);
+        if (broker.serves())
+            return replicas.delete_strays(env, out);
+        // The logs that it led have no role yet, but are no strays, and retention works on them.
+        std::vector<TopicPartition> strays;
+        for_each_replica([&](TopicPartition const partition) {
+            PartitionRegistration const* const registration = image.partition(partition);
+            if (registration == nullptr || !registration->has_replica(self))
+                strays.push_back(partition);
+        });
+        replicas.apply(env, {}, strays, out);
+        configure_logs();
     }
 
     // What is new.
@@ -131,6 +146,9 @@ private:
             PartitionRegistration const* const registration = image.partition(partition);
             if (registration == nullptr ||
                 (!registration->has_replica(self) && replicas.partition(partition) == nullptr))
+                continue;
+            // Unlike Kafka, where the broker resumes this leadership behind a closed port.
+            if (registration->leader == self && broker.life_ == Life::following)
                 continue;
             if (!topic || topic->id() != partition.topic) {
                 topic = image.topic(partition.topic);
@@ -244,7 +262,11 @@ public:
         replicas.set_config(broker.config_.broker);
         if (differs)
             out.note(words::BrokerStep::reconfigured);
-        // It is the default of the topics that are here.
+        configure_logs();  // The broker's configuration is their default.
+    }
+
+    void configure_logs()
+    {
         std::vector<TopicId> here;
         for_each_replica([&](TopicPartition const partition) { here.push_back(partition.topic); });
         std::sort(here.begin(), here.end());
@@ -286,9 +308,14 @@ void Broker::apply_startup_throttles(Env const& env, Out& out)
 // Once its metadata is as new as the cluster's and its logs are read.
 void Broker::maybe_publish_first(Env const& env, Out& out)
 {
+    if (life_ == Life::following && may_serve_) {
+        life_ = Life::serving;
+        MetadataPublisher{*this, env, out}.publish_roles();
+        return begin_serving(env, out);
+    }
     if (life_ != Life::recovering || !replicas_.may_load())
         return;
-    life_ = Life::serving;
+    life_ = may_serve_ ? Life::serving : Life::following;
     quotas_.configure(image_);
     for (auto& one : services_)
         one->before_load(service_context(env, out));
@@ -298,6 +325,14 @@ void Broker::maybe_publish_first(Env const& env, Out& out)
         return settle_services(env, out);
     }
     MetadataPublisher{*this, env, out}.publish_all();
+    if (serves())
+        begin_serving(env, out);
+    else
+        look_at_directories(out);
+}
+
+void Broker::begin_serving(Env const& env, Out& out)
+{
     start_services(env, out);
     publish_coordinators(env, out);
     settle_services(env, out);
@@ -317,6 +352,10 @@ void Broker::on_metadata(Env const& env, MetadataImage const& image, MetadataDel
             if (auto const topic = image_.topic(id))
                 deleted.emplace_back(topic->name());
     image_ = image;
+    if (life_ == Life::following) {
+        MetadataPublisher{*this, env, out}.publish(delta);
+        look_at_directories(out);
+    }
     if (!serves())
         return;
     forget_topics(env, deleted, out);

@@ -79,6 +79,7 @@ public:
 
     State state() const { return state_; }
     BrokerEpoch broker_epoch() const { return broker_epoch_; }  // -1 until registered.
+    bool has_failed_to_register() const { return !registered_ && failures_ > 0; }
     std::uint64_t incarnation() const { return incarnation_; }
     bool is_fenced() const { return fenced_; }  // As the controller last said.
 

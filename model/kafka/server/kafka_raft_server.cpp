@@ -198,6 +198,13 @@ void KafkaRaftServer::look_at_broker(Env const& env, Out& out)
 {
     if (!broker_)
         return;
+    // MetadataLoader publishes once it has reached the high watermark, with or without a
+    // registration. That only matters if registering takes more than a moment.
+    if (broker_->is_starting() && lifecycle_->has_failed_to_register() &&
+        raft_.high_watermark() > Offset{0} && applied() + 1 >= raft_.high_watermark()) {
+        out.note(words::BrokerStep::recovers_unregistered);
+        broker_->recover_as_follower(env, out);
+    }
     for (Broker::FailedDirectory const& failed : broker_->take_failed_directories())
         lifecycle_->on_log_dir_failed(failed.id, failed.place, out);
     if (BrokerConfig const& config = *broker_->config().broker;
@@ -215,7 +222,7 @@ void KafkaRaftServer::look_at_broker(Env const& env, Out& out)
 }
 
 // -- Inputs ---------------------------------------------------------------------------------
-// A broker registers, and catches up with the metadata log, before it reads its logs.
+// A broker catches up with the metadata log before it reads its logs.
 void KafkaRaftServer::on_start(Env const& env, Out& out)
 {
     raft_.start(env, out);

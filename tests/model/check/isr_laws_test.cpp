@@ -50,6 +50,19 @@ TEST_CASE("isr-has-committed: a leader's high watermark passes what a member has
                              "although broker-1 advanced the high watermark to 2 at"));
 }
 
+TEST_CASE("isr-has-committed: a restarted member is exempt until it registers")
+{
+    Court court;
+    two_of_three_have_it(court, {1, 2, 3});
+    court.truncated(3, 1, 0);
+    court.see(QuorumNodeStarted{{BrokerId{3}}, Epoch{0}, Offset{0}, Offset{0}, no_offset, {}});
+    court.high_watermark(1, 0, 1);
+    CHECK(court.said() == "");
+    court.see(BrokerRegistered{BrokerId{3}, BrokerEpoch{20}, 7, true});
+    court.high_watermark(1, 1, 2);
+    CHECK(court.said() == "isr-has-committed 1");
+}
+
 TEST_CASE("isr-has-committed: who joins lacks a record, or has another one in its place")
 {
     Court court;

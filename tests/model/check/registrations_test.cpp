@@ -61,6 +61,21 @@ TEST_CASE("an eligible leader replica that lacks a committed record is found whe
     CHECK(court.exercised("elr-holds-committed") == 2);
 }
 
+TEST_CASE("an eligible leader replica that lost records in a restart is checked when unfenced")
+{
+    Registry court;
+    court.appended(1, stored(0, 0, 0, 3), true);
+    court.high_watermark(1, 0, 3);
+    court.see(court.change({1, 2}, {}));
+    court.see(QuorumNodeStarted{{BrokerId{2}}, Epoch{0}, Offset{0}, Offset{0}, no_offset, {}});
+    court.see(court.change({1}, {2}));
+    court.see(BrokerUnfenced{BrokerId{2}});
+    CHECK(court.said().empty());
+    court.registered(2, 7, 20);
+    court.see(BrokerUnfenced{BrokerId{2}});
+    CHECK(court.said() == "elr-holds-committed 1");
+}
+
 TEST_CASE("nobody is in ISR and ELR at once, and nobody drops out of both without a reason")
 {
     Registry twice;

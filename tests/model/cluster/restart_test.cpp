@@ -29,6 +29,38 @@ std::int32_t servers_down(ModelCluster const& cluster)
 
 }  // namespace
 
+TEST_CASE("crash: a follower that is back within its session replicates before it registers")
+{
+    ModelCluster cluster =
+        with_steps(R"({ "at": "20s", "do": "crash", "target": "broker:2", "for": "2s" })");
+    auto const high_watermark = [&] { return cluster.replica(1)->log().high_watermark(); };
+    cluster.run_until(21.9);
+    REQUIRE(cluster.leader() == 1);
+    Offset const written = cluster.replica(1)->log().end();
+    CHECK(high_watermark() < written);
+    cluster.run_until(23);
+    CHECK(cluster.isr() == Isr{1, 2, 3});
+    CHECK(high_watermark() >= written);
+    CHECK(cluster.run_until(30, [&] { return cluster.fenced(2); }));  // Its old session ends.
+    CHECK(cluster.run_until(40, [&] { return cluster.isr() == Isr{1, 2, 3}; }));
+    CHECK(cluster.finish().verdict == RunResult::Verdict::held);
+}
+
+TEST_CASE("crash: a leader that is back within its session accepts no writes")
+{
+    ModelCluster cluster =
+        with_steps(R"({ "at": "20s", "do": "crash", "target": "broker:1", "for": "2s" })");
+    cluster.run_until(23);
+    REQUIRE(cluster.replica(1) != nullptr);
+    Offset const written = cluster.replica(1)->log().end();
+    cluster.run_until(26);
+    CHECK(cluster.leader() == 1);
+    CHECK(cluster.replica(1)->log().end() == written);
+    CHECK(cluster.run_until(30, [&] { return cluster.leader() != 1; }));
+    CHECK(cluster.run_until(40, [&] { return cluster.isr() == Isr{1, 2, 3}; }));
+    CHECK(cluster.finish().verdict == RunResult::Verdict::held);
+}
+
 TEST_CASE("clean-restart: a leader hands its partition over, is gone for its time, and comes back")
 {
     ModelCluster cluster = with_steps(

@@ -28,7 +28,7 @@ TEST_CASE("broker's words: a state of its lifecycle is Kafka's in the story, and
 {
     sim::Note const note = words_of(words::BrokerStep::caught_up, names());
     CHECK(note.line == "caught up with the metadata log: STARTING -> RECOVERY");
-    CHECK(note.plain == "has caught up with the metadata log and starts log recovery");
+    CHECK(note.plain == "has registered and caught up with the metadata log");
 }
 
 TEST_CASE("broker's words: every step has a line")
