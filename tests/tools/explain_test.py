@@ -37,7 +37,7 @@ class Reasons(Explanation):
             "truncates its log from offset 751 to 750",
             "*> 40.200000 s broker-1 crashes",
             "broker-3: becomes leader in epoch 4; log end offset 750",
-            "truncates its log from offset 752 to 601",
+            "truncates its log from offset 752 to 750",
             "the violation does not occur if any one of these steps is removed",
             "point of no return: healing all faults",
         )

@@ -31,7 +31,7 @@ class Shrunk(Case):
 
     @staticmethod
     def shrink(*arguments):
-        return odradek("shrink", FLAWED, "-q", "--format", "json", *arguments)
+        return odradek("shrink", FLAWED, "--seed", "2", "-q", "--format", "json", *arguments)
 
     def test_what_is_left_is_small_and_says_nothing_of_chance(self):
         before, after = self.told["before"], self.told["after"]

@@ -66,8 +66,8 @@ TEST_CASE("an eligible leader replica that lost records in a restart is checked 
     Registry court;
     court.appended(1, stored(0, 0, 0, 3), true);
     court.high_watermark(1, 0, 3);
-    court.see(court.change({1, 2}, {}));
     court.see(QuorumNodeStarted{{BrokerId{2}}, Epoch{0}, Offset{0}, Offset{0}, no_offset, {}});
+    court.see(court.change({1, 2}, {}));
     court.see(court.change({1}, {2}));
     court.see(BrokerUnfenced{BrokerId{2}});
     CHECK(court.said().empty());
