@@ -173,13 +173,14 @@ class Sweeps(unittest.TestCase):
         delay = {"at": "12s", "do": "link", "between": ["client:billing[0]", "broker:1"],
                  "symmetric": False, "with": {"latency": "10s"}, "for": "500ms"}
         # The pause makes the delayed commit the first one that the new coordinator gets.
-        away_and_back = [{"at": "18s", "do": "pause", "target": "client:billing[0]", "for": "6s"}]
+        away_and_back: list = [
+            {"at": "18s", "do": "pause", "target": "client:billing[0]", "for": "6s"}]
         for second, replicas in (14, [2, 1, 3]), (18, [1, 2, 3]):
             target = {"topic": "__consumer_offsets", "partition": 0, "replicas": replicas}
             away_and_back += [
                 {"at": f"{second}s", "do": "reassign", "with": {"partitions": [target]}},
                 {"at": f"{second + 1}s", "do": "elect-leaders"}]
-        for steps, evidence in ([], "disappears"), (away_and_back, "new coordinator"):
+        for evidence, steps in {"disappears": [], "new coordinator": away_and_back}.items():
             (violation, *_) = first_run("commits-in-order",
                                         *overrides({"/timeline": [delay, *steps]}))["violations"]
             self.assertEqual(violation["cause"]["name"], "commits-in-order")

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "model/cluster/process.h"
+#include "model/kafka/replica/partition.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::kafka::test {
