@@ -13,7 +13,7 @@ from typing import Any
 
 SECOND = 1_000_000_000
 # Generated scenarios up to this number have been used to correct the model.
-LAST_TRAINING_NUMBER = 60
+LAST_TRAINING_NUMBER = 90
 
 
 @dataclasses.dataclass

@@ -129,11 +129,11 @@ class Agreement(unittest.TestCase):
         self.agreement.GENERATED_RECORD = self.folder / "generated.ndjson"
         same = {"verdict": "violated", "simulated": {"violated": 20}, "agrees": True}
         self.agreement.GENERATED_RECORD.write_text("\n".join(map(json.dumps, (
-            same | {"number": 60},
-            same | {"number": 61},
-            same | {"number": 62, "agrees": False, "verdict": "held", "simulated": {"held": 1}},
-            same | {"number": 63, "agrees": False, "simulated": {"held": 20}},
-            {"number": 64, "agrees": False}))))
+            same | {"number": 90},
+            same | {"number": 91},
+            same | {"number": 92, "agrees": False, "verdict": "held", "simulated": {"held": 1}},
+            same | {"number": 93, "agrees": False, "simulated": {"held": 20}},
+            {"number": 94, "agrees": False}))))
         self.assertEqual(self.pages(page), (0, ""))
         self.assertEqual(re.findall(r"\s(\d+)\.?\s", page.read_text()), ["4", "2", "1", "1"])
 
