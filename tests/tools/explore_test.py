@@ -127,12 +127,13 @@ class Explore(Case):
 
     def test_a_weak_topic_does_not_hide_a_less_weak_one(self):
         self.topics.update(one={"replicationFactor": 1}, two={"replicationFactor": 2})
-        expected = [("one", 1), ("two", 2), ("orders", 3)]
-        for options, count in (((), 2), (("--keep-going",), 3)):
+        # Replicated topics have two findings, because their losses have two causes.
+        everything = [(["one"], 1), (["two"], 2), (["two"], 2), (["orders"], 3), (["orders"], 3)]
+        for options, expected in (((), everything[:2]), (("--keep-going",), everything)):
             result = self.explore(1, "--kinds", "power-loss", *options)
-            losses = [(*loss["topics"], len(loss["faults"])) for loss in findings(result, "loss")]
-            self.assertEqual(list(dict.fromkeys(losses)), expected[:count])  # One for each cause.
-            self.assertEqual(any("orders" in line for line in result["notCovered"]), count == 2)
+            losses = [(loss["topics"], len(loss["faults"])) for loss in findings(result, "loss")]
+            self.assertEqual(losses, expected)
+            self.assertEqual(any("orders" in line for line in result["notCovered"]), not options)
 
     def test_combined_nodes_can_lose_every_replica(self):
         self.cluster["controllers"] = {"count": 3, "combined": True}
