@@ -352,7 +352,7 @@ memory() {
   awk -v row="Mem$1:" '$1 == row { print int($2 / 1000000) }' /proc/meminfo 2>/dev/null || :
 }
 
-# Whether whole folders are compiled as one file each: that takes half the time, and up to 2 GB for
+# Whether whole folders are compiled as one file each: that takes half the time, and up to 3 GB for
 # each compiler. Said of the machine, not of the moment, because a build directory keeps it.
 jumbo() {
   room=$(memory Total)
@@ -363,7 +363,7 @@ jumbo() {
 compilers() {
   count=$(getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2)
   each=1
-  [ ! -f "$1/tools/compile/running.cpp" ] || each=2
+  [ ! -f "$1/tools/compile/running.cpp" ] || each=3
   room=$(memory Available)
   if [ -n "$room" ] && [ "$((room / each))" -lt "$count" ]; then
     count=$((room / each))
