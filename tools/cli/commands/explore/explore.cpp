@@ -101,6 +101,7 @@ Context read_search_options(ExploreArguments const& arguments, kafka::Scenario c
     if (context.max_faults > 9)
         throw usage_error("--faults: the limit is 9", "three lost disks destroy three replicas");
     context.keep_going = arguments.keep_going;
+    context.quiet = arguments.quiet;
     // The phases of the heartbeat and of the expiry check shift a failover by up to this much.
     context.outage_margin = detection.session * 3 / 8;
     context.runner =

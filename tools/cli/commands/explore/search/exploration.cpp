@@ -111,7 +111,7 @@ void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
 {
     PartitionClass const& group = all.classes[origin];
     Context const& context = all.context;
-    context.progress("confirming a finding on the full scenario");
+    PhaseProgress const phase = context.begin_phase("confirming a finding on the full scenario");
     finding.origin = origin;
     finding.faults = finding.reduced_faults = faults;
     finding.reduced = with_faults(group.reduced.scenario, faults, context.space);

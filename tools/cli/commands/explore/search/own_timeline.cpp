@@ -129,7 +129,7 @@ void run_own_timeline(Exploration& all)
     scenario.run.settle = baseline.scenario.run.settle;
     scenario.expect = baseline.scenario.expect;
     scenario.expect.metrics.clear();
-    all.context.progress("running the scenario's timeline");
+    PhaseProgress const phase = all.context.begin_phase("running the scenario's timeline");
     Trial trial{all.classes.front().full, scenario, all.context};
     RunRecord const run = trial.finish();
     Faults const faults = scripted_faults(trial.deeds(), scenario, all.context.space);

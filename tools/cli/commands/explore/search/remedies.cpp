@@ -242,9 +242,11 @@ void find_remedy(Finding& finding, Exploration const& all)
     Subject const& original = all.classes[finding.origin].reduced;
     for (SettingsChange const& change : candidate_changes(finding, original)) {
         std::string const text = settings_change_text(change, all.classes[finding.origin].full);
-        all.context.progress("trying " + text);
         Subject const full = with_change(change, finding, all);
-        std::optional<Remedy> fixed = run_if_prevented(full, finding, all);
+        std::optional<Remedy> fixed = [&] {
+            PhaseProgress const phase = all.context.begin_phase("trying " + text);
+            return run_if_prevented(full, finding, all);
+        }();
         if (!fixed)
             continue;
         Remedy& remedy = *fixed;

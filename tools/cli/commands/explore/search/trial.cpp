@@ -15,6 +15,12 @@ namespace odradek::cli::explore {
 
 using namespace sim::literals;
 
+PhaseProgress Context::begin_phase(std::string phase) const
+{
+    runner->progress.clear();
+    return {!quiet, std::move(phase)};
+}
+
 void Context::check_budget() const
 {
     if (runner->must_stop())

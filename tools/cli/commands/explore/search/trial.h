@@ -11,6 +11,7 @@
 #include "model/cluster/cluster.h"
 #include "tools/cli/commands/explore/search/symptoms.h"
 #include "tools/cli/commands/explore/space/branches.h"
+#include "tools/cli/output/phase_progress.h"
 #include "tools/cli/runner/runs/campaign_runner.h"
 
 namespace odradek::cli::explore {
@@ -24,9 +25,12 @@ struct Context {
     sim::Duration outage_margin;
     unsigned max_faults{0};
     bool keep_going{false};
+    bool quiet{false};
     std::shared_ptr<CampaignRunner> runner;
 
     void progress(std::string const& line) const { runner->progress.say(line); }
+    // For runs of the full scenario: finding a cause can take minutes, and reports no progress.
+    PhaseProgress begin_phase(std::string phase) const;
     void check_budget() const;
 };
 
