@@ -26,7 +26,8 @@ class Project:
         self.log = log
         self.out = folder / "odradek-runs"
         self.environment = {
-            **os.environ, "CHECKOUT": str(ROOT), "ODRADEK_PROGRAM": program, "ODRADEK_OUT": "",
+            **os.environ, "INTEGRATIONS": str(ROOT / "tools/integrations"),
+            "ODRADEK_PROGRAM": program, "ODRADEK_OUT": "",
             "ODRADEK_WHEEL_PROGRAM": program, "PIP_CONSTRAINT": (HERE / "requirements.txt").as_uri()
         }
         # These characters need escapes in JSON and JAAS.

@@ -118,7 +118,8 @@ class Installed(unittest.TestCase):
             self.assertEqual(self.file(f"share/{shell}*/*/*odradek*").read_text(),
                              self.odradek("completions", shell).stdout)
         for name in ("scenarios/applications/billing.py", "scenarios/course/your-own.md",
-                     "tools/integrations/go/go.mod", "tools/integrations/junit/pom.xml"):
+                     "tools/integrations/go/go.mod", "tools/integrations/junit/pom.xml",
+                     "tools/integrations/examples/junit/pom.xml"):
             self.assertEqual(self.file("share/odradek/" + name.partition("/")[2]).read_bytes(),
                              (ROOT / name).read_bytes())
 

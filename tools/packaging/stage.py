@@ -23,6 +23,7 @@ COMPLETIONS = {"bash": "bash-completion/completions/odradek",
 # Sources that users read, copy or build, and their folders under share/odradek.
 SOURCES = {"scenarios/applications": "applications",
            "scenarios/course": "course",
+           "tools/integrations/examples": "integrations/examples",
            "tools/integrations/go": "integrations/go",
            "tools/integrations/junit": "integrations/junit"}
 
