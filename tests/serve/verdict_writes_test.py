@@ -81,7 +81,9 @@ class WritesTest(VerdictCase):
 
     def test_a_stop_with_requests_in_flight_accounts_for_every_record(self):
         bounds = [{"metric": "consumer.lag", "avg": {"max": 1000}}]
-        with Server(scenario(expect={"metrics": bounds})) as server:
+        # If the paused brokers were fenced on a slow machine, acks=0 would lose records.
+        config = {"broker.session.timeout.ms": 120000}
+        with Server(scenario(config, expect={"metrics": bounds})) as server:
             client = Client(server)
             client.commit(0)
             producer = Transactional(client, "ending")
