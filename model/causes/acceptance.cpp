@@ -43,10 +43,10 @@ bool blocks_state(check::Violation const& violation, std::string const& partitio
                     lists_name(row.states, state));
         }))
         return false;
-    if (violation.name.find("group-") == std::string::npos)
+    if (violation.subject.group.empty())
         return place.partition.empty() ? partition.empty() && place.group.empty()
                                        : partition.empty() || partition == place.partition;
-    return violation.what.find(fmt::format("group {}:", place.group)) != std::string::npos &&
+    return violation.subject.group == place.group &&
            (partition.empty() || place.partition.empty() || partition == place.partition);
 }
 

@@ -197,7 +197,7 @@ private:
         for (LocatedViolation const& election : replay_.violations)
             if (election.violation.name == "leader-has-committed" &&
                 election.violation.partition == loss.partition &&
-                std::ranges::count(election.cases, loss.time, &check::ViolationCase::time) != 0)
+                std::ranges::count(election.cases, loss.time, &check::Violation::time) != 0)
                 bugs = by_rerun(election);
         for (Cause& bug : bugs)
             bug.evidence = "it follows from leader-has-committed, where " + bug.evidence;

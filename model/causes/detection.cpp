@@ -63,7 +63,7 @@ void finish_detection(Cluster& cluster, FailedRun const& run,
     for (std::string const& name : unreached_states(result)) {
         LocatedViolation& unreached = detection.violations.emplace_back();
         unreached.violation.name = name;
-        unreached.cases.push_back({result.end, 1, {}, {}});
+        unreached.cases.emplace_back().time = result.end;
     }
 }
 
@@ -84,25 +84,15 @@ bool incident_concerns(Incident const& incident, check::Violation const& violati
 }
 
 bool incident_explains(Incident const& incident, std::string const& invariant,
-                       check::ViolationCase const& one)
+                       check::Violation const& one)
 {
     // These two carry the time of the acknowledgement, which precedes the loss.
     bool const is_loss = lists_name("lost-write unseen", invariant);
     if ((!is_loss && one.time < incident.time) || one.time > incident.until)
         return false;
-    if (incident.client && (one.records.empty() || one.records.front().client != *incident.client))
+    if (incident.client && one.subject.client != incident.client)
         return false;
-    return incident.group.empty() || one.what.starts_with(fmt::format("group {}:", incident.group));
-}
-
-// One producer's weak acks setting does not explain the loss of another producer's records.
-bool concerns_other_acks(Incident const& incident, std::string const& invariant,
-                         check::ViolationCase const& one)
-{
-    return incident.cause && lists_name("acks-0 acks-1", incident.cause->name) &&
-           lists_name("lost-write unseen", invariant) &&
-           one.what.find(fmt::format("(acks={})", incident.cause->name.back())) ==
-               std::string::npos;
+    return incident.group.empty() || one.subject.group == incident.group;
 }
 
 }  // namespace
@@ -140,11 +130,10 @@ std::vector<Incident const*> Detection::incidents_of(LocatedViolation const& fou
             matching.push_back(incident);
     };
     std::uint64_t itemized = 0;
-    for (check::ViolationCase const& one : found.cases) {
+    for (check::Violation const& one : found.cases) {
         bool explained = false;
         for (Incident const* incident : candidates)
-            if (incident_explains(*incident, found.violation.name, one) &&
-                !concerns_other_acks(*incident, found.violation.name, one)) {
+            if (incident_explains(*incident, found.violation.name, one)) {
                 explained = true;
                 add(incident);
             }

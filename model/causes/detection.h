@@ -14,7 +14,7 @@ namespace odradek::kafka::explain {
 struct LocatedViolation {
     check::Violation violation;
     std::string partition;  // Topic ids can differ in a rerun; names cannot.
-    std::vector<check::ViolationCase> cases;
+    std::vector<check::Violation> cases;
 };
 
 struct Detection {

@@ -117,6 +117,7 @@ private:
     void on_refusal(BatchRefused const& refusal);
     void on_log_end(TopicPartition id, BrokerId broker, Offset end);
     void on_tail_dropped(TopicPartition id, BrokerId broker, Offset from);
+    void add_weak_acks(TopicPartition id, std::uint32_t client, std::string const& evidence);
     void reload_producers(TopicPartition id, BrokerId broker);
     void add_loss(TopicPartition id, std::optional<Cause> const& cause, std::string const& evidence,
                   std::string_view suspects = {});

@@ -126,11 +126,10 @@ void LogIncidents::finish(check::ClusterEnd const& end)
         };
         for (auto const& [client, writer] : partition.writers)
             if (writer.acks == 0 && writer.acknowledged > writer.appended)
-                add(weak_acks_cause(0),
-                    fmt::format("{} sent {} records to {}, and leaders appended {}",
-                                names_.client(client), writer.acknowledged, names_.partition(id),
-                                writer.appended),
-                    "lost-write unseen lost-processing");
+                add_weak_acks(id, client,
+                              fmt::format("{} sent {} records to {}, and leaders appended {}",
+                                          names_.client(client), writer.acknowledged,
+                                          names_.partition(id), writer.appended));
         explain_unaware_leader(end, last);
         char const* const effects =
             last.leader == no_broker

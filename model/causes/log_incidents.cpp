@@ -341,17 +341,23 @@ void LogIncidents::on_tail_dropped(TopicPartition id, BrokerId broker, Offset fr
     for (auto& [client, end] : replica.led_to) {
         std::int16_t const acks = partition.writers[client].acks;
         if (acks != -1 && end > safe)
-            evidence_.incidents.push_back(
-                {.cause = weak_acks_cause(acks),
-                 .evidence = fmt::format(
-                     "broker-{} appended records of {} to {} up to offset {}, and lost the "
-                     "leadership or its log before they were committed",
-                     broker.value, names_.client(client), names_.partition(id), end.value - 1),
-                 .time = {},
-                 .invariants = "lost-write unseen inconsistent-offsets lost-processing",
-                 .partition = id});
+            add_weak_acks(id, client,
+                          fmt::format("broker-{} appended records of {} to {} up to offset {}, and "
+                                      "lost the leadership or its log before they were committed",
+                                      broker.value, names_.client(client), names_.partition(id),
+                                      end.value - 1));
         end = std::min(end, from);
     }
+}
+
+// One producer's setting does not explain the loss of another producer's records.
+void LogIncidents::add_weak_acks(TopicPartition id, std::uint32_t client,
+                                 std::string const& evidence)
+{
+    Cause const cause = weak_acks_cause(partitions_[id].writers[client].acks);
+    evidence_.incidents.push_back({cause, evidence, {}, "lost-write unseen", id, client});
+    evidence_.incidents.push_back(
+        {cause, evidence, {}, "inconsistent-offsets lost-processing", id});
 }
 
 void LogIncidents::reload_producers(TopicPartition id, BrokerId broker)

@@ -16,6 +16,7 @@
 #include "model/base/process/names.h"
 #include "model/base/protocol/types.h"
 #include "model/check/offset_ranges.h"
+#include "model/check/subject.h"
 #include "model/kafka/metadata/image.h"
 #include "sim/containers/long_list.h"
 #include "sim/property.h"
@@ -178,6 +179,10 @@ struct Violation {
         std::optional<std::string> key;  // Its first bytes, as printable text.
     };
     std::vector<MissingRecord> missing{};
+    Subject subject{};
+    ViolationReason reason{};
+    // Tells the failures of a program apart, as by the exit status. It is independent of timing.
+    std::string signature{};
 };
 
 }  // namespace odradek::kafka::check

@@ -59,17 +59,25 @@ Violation violation_with_life(TopicPartition partition, Moment at, std::uint64_t
     return violation;
 }
 
+Violation concerning(Subject subject, Violation violation, ViolationReason reason)
+{
+    violation.subject = std::move(subject);
+    violation.reason = reason;
+    return violation;
+}
+
 void Verdicts::violated(LawId law, Violation violation, std::vector<RecordId> records)
 {
-    if (wants_case(law, violation.partition))
-        cases_[{laws[law.value].name, violation.partition}].push_back(
-            {violation.time, violation.count, violation.what, records});
-    if (count_again(law, violation.partition, violation.count))
-        return;
-    seen_[law.value].violated += violation.count;
     violation.name = laws[law.value].name;
     violation.unit = laws[law.value].counts;
+    if (!violation.subject.client && !records.empty())
+        violation.subject.client = records.front().client;
     violation.records = std::move(records);
+    if (wants_case(law, violation.partition))
+        cases_[{laws[law.value].name, violation.partition}].push_back(violation);
+    if (count_again(law, violation.partition, violation.subject, violation.count))
+        return;
+    seen_[law.value].violated += violation.count;
     heard(law).push_back(std::move(violation));
 }
 
@@ -88,27 +96,36 @@ bool Verdicts::wants_case(LawId law, TopicPartition partition)
            cases_[{laws[law.value].name, partition}].size() < max_cases;
 }
 
-std::vector<ViolationCase> Verdicts::cases_of(Violation const& violation) const
+std::vector<Violation> Verdicts::cases_of(Violation const& violation) const
 {
-    auto const found = cases_.find({violation.name, violation.partition});
-    if (found != cases_.end() && !found->second.empty())
-        return found->second;
-    return {{violation.time, 1, violation.what, violation.records}};
+    std::vector<Violation> cases;
+    if (auto const found = cases_.find({violation.name, violation.partition});
+        found != cases_.end())
+        for (Violation const& one : found->second)
+            if (one.subject.has_owner_of(violation.subject))
+                cases.push_back(one);
+    if (cases.empty())
+        cases.emplace_back(violation).count = 1;
+    return cases;
 }
 
 bool Verdicts::violated_again(LawId law, TopicPartition partition, std::uint64_t count)
 {
-    return !wants_case(law, partition) && count_again(law, partition, count);
+    return !wants_case(law, partition) && count_again(law, partition, {}, count);
 }
 
-bool Verdicts::count_again(LawId law, TopicPartition partition, std::uint64_t count)
+bool Verdicts::count_again(LawId law, TopicPartition partition, Subject const& owner,
+                           std::uint64_t count)
 {
     if (seen_[law.value].heard == Heard::nothing) {
         seen_[law.value].violated += count;
         return true;
     }
-    Violation* const known = find(law, partition);
-    if (known == nullptr)
+    auto const known = std::ranges::find_if(heard(law), [&](Violation const& one) {
+        return one.partition == partition && one.name == laws[law.value].name &&
+               one.subject.has_owner_of(owner);
+    });
+    if (known == heard(law).end())
         return false;
     known->count += count;
     seen_[law.value].violated += count;

@@ -33,13 +33,7 @@ Violation violation_of(TopicPartition partition, Moment at, std::uint64_t count,
 Violation violation_with_life(TopicPartition partition, Moment at, std::uint64_t count,
                               std::string what, std::vector<Proof> life);
 
-// One of the cases that a violation sums up.
-struct ViolationCase {
-    sim::Instant time;
-    std::uint64_t count{1};
-    std::string what;
-    std::vector<RecordId> records;
-};
+Violation concerning(Subject subject, Violation violation, ViolationReason reason = {});
 
 class Verdicts {
 public:
@@ -51,7 +45,7 @@ public:
     void enable(Law::Judged feature) { features_ |= 1U << static_cast<unsigned>(feature); }
 
     void exercised(LawId law, std::uint64_t times = 1) { seen_[law.value].exercised += times; }
-    // Violations of one law in one partition are one violation; the first says what and why.
+    // The cases of one invariant, partition and owner are summed up; the first one describes them.
     // `records`: of each batch that the sentence names, the first one.
     void violated(LawId law, Violation violation, std::vector<RecordId> records = {});
     // True: that law was violated there before, and now it is counted again; nobody needs words.
@@ -62,7 +56,7 @@ public:
     // Also keeps the first cases of each violation, which can have different causes. This is
     // slower.
     void itemize() { itemizes_ = true; }
-    std::vector<ViolationCase> cases_of(Violation const& violation) const;
+    std::vector<Violation> cases_of(Violation const& violation) const;
 
     std::vector<Violation> const& violations() const { return violations_; }
     std::vector<Violation> const& asides() const { return asides_; }
@@ -76,7 +70,8 @@ private:
         Heard heard{Heard::violation};
     };
     bool wants_case(LawId law, TopicPartition partition);
-    bool count_again(LawId law, TopicPartition partition, std::uint64_t count);
+    bool count_again(LawId law, TopicPartition partition, Subject const& owner,
+                     std::uint64_t count);
     std::vector<Violation>& heard(LawId law)
     {
         return seen_[law.value].heard == Heard::aside ? asides_ : violations_;
@@ -87,7 +82,7 @@ private:
     std::vector<Violation> violations_;
     std::vector<Violation> asides_;
     bool itemizes_{false};
-    std::map<std::pair<std::string_view, TopicPartition>, std::vector<ViolationCase>> cases_;
+    std::map<std::pair<std::string_view, TopicPartition>, std::vector<Violation>> cases_;
 };
 
 }  // namespace odradek::kafka::check

@@ -62,8 +62,9 @@ struct QuorumLeaderResigned {
     Epoch epoch;
     std::string reason;
     std::size_t voters{0};  // How many there are.
+    bool lacks_majority{false};
 };
-DESCRIBE(QuorumLeaderResigned, node, epoch, reason, voters)
+DESCRIBE(QuorumLeaderResigned, node, epoch, reason, voters, lacks_majority)
 
 // It leads no more: it has heard of a later epoch.
 struct QuorumLeaderDeposed {

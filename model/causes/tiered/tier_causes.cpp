@@ -123,12 +123,11 @@ void TierDetector::find_abandoned_segments(TopicPartition id)
             segment.metadata->from >= first_kept)
             add(id, "deletion-retry-waits-for-retention",
                 fmt::format("the remote segment at offset {} is retained", first_kept.value),
-                remote_range(*segment.metadata) + " (deletion unfinished)");
-    for (char const* const symptom : {"(topic deleted)", "(tiered storage disabled)"})
-        add(id, "deleted-topic-leaks-segments",
-            fmt::format("{} of the partition's {} segments remain, and no broker has a task for it",
-                        left, segments.size()),
-            symptom);
+                {deletion_unfinished, segment.metadata->from});
+    add(id, "deleted-topic-leaks-segments",
+        fmt::format("{} of the partition's {} segments remain, and no broker has a task for it",
+                    left, segments.size()),
+        {remote_log_abandoned});
 }
 
 void TierDetector::find_final_obstacles(check::Violation const& violation)
@@ -139,7 +138,7 @@ void TierDetector::find_final_obstacles(check::Violation const& violation)
                 names_.partition(id) + " has no leader at the end of the run");
     if (!lists_name(broken_by_stale_metadata, violation.name) &&
         !lists_name("tiering-progress remote-garbage", violation.name) &&
-        violation.what.find("high watermark is still below") == std::string::npos)
+        violation.reason != above_high_watermark)
         return;
     for (auto const& [broker, deletion] : blocked_since_)
         evidence_.incidents.push_back(
@@ -167,14 +166,15 @@ void TierDetector::attribute(check::Violation const& violation)
     // A matching symptom is the strongest evidence, and a bug is more specific than Kafka's design.
     // Among equals, the latest pattern is chosen.
     auto const rank = [](Sighting const& sighting, TieredPattern const& known) {
-        return std::pair(!sighting.symptom.empty(), known.kind == Cause::Kind::known_bug);
+        return std::pair(sighting.symptom.reason || sighting.symptom.offset,
+                         known.kind == Cause::Kind::known_bug);
     };
     for (Sighting const& sighting : sightings)
         for (TieredPattern const& known : tiered_patterns)
             if (known.name == sighting.cause && (is_loss || sighting.time <= violation.time) &&
                 (known.fix == nullptr || !(switches_.*known.fix)) &&
                 lists_name(known.invariants, violation.name) &&
-                violation.what.find(sighting.symptom) != std::string::npos &&
+                sighting.symptom.matches(violation) &&
                 (best == nullptr || rank(sighting, known) >= rank(*best, *pattern))) {
                 best = &sighting;
                 pattern = &known;

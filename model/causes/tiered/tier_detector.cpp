@@ -16,9 +16,9 @@ std::string TierDetector::remote_range(RemoteSegment const& segment)
 }
 
 void TierDetector::add(TopicPartition id, std::string_view cause, std::string evidence,
-                       std::string symptom)
+                       Symptom symptom)
 {
-    partitions_[id].sightings.push_back({cause, now_, std::move(evidence), std::move(symptom)});
+    partitions_[id].sightings.push_back({cause, now_, std::move(evidence), symptom});
 }
 
 void TierDetector::see(check::Fact const& fact)
@@ -50,7 +50,7 @@ void TierDetector::see(check::Fact const& fact)
                                        "a remote segment has {}",
                                        leader->broker.value, to_string(now_), leader->log_end.value,
                                        remote_range(*known.metadata)),
-                           "had discarded");
+                           {discarded_record_served});
     } else if (auto const* raise = get_if<LogStartRaised>(&fact.is)) {
         Offset& highest = partitions_[raise->partition].highest_log_start;
         highest = std::max(highest, raise->to);
@@ -130,21 +130,21 @@ void TierDetector::on_read(RemoteRead const& read)
         std::exchange(partition.last_refused, read.offset) != read.offset)
         add(read.partition, "remote-segment-shadowed",
             fmt::format("a shorter segment lies within the one with offset {}", read.offset.value),
-            fmt::format("fetch at offset {} ", read.offset.value));
+            {offset_out_of_range, read.offset});
     if (read.kind == RemoteRead::Kind::offset_lookup && read.offset == no_offset)
         add(read.partition, "lookup-stops-at-deleted-segment",
             fmt::format("broker-{} had log start offset {} at {}", read.broker.value,
                         read.log_start.value, to_string(now_)),
-            "an earlier local segment");
+            {lookup_shadowed});
     // A log start offset that rose during the lookup is not stale.
     if (read.kind == RemoteRead::Kind::offset_lookup && read.log_start == partition.log_start &&
-        read.log_start < partition.highest_log_start)
+        read.timestamp >= 0 && read.log_start < partition.highest_log_start)
         add(read.partition, "log-start-written-at-once",
             fmt::format(
                 "broker-{} had log start offset {} at {}, although it had been raised to {}",
                 read.broker.value, read.log_start.value, to_string(now_),
                 partition.highest_log_start.value),
-            fmt::format("timestamp {} with", read.timestamp));
+            {.offset = read.offset});
     if (read.kind != RemoteRead::Kind::served || !read.read_committed || read.batches.empty() ||
         read.batches.back()->end_offset() >= read.log_start)
         return;
@@ -189,7 +189,7 @@ void TierDetector::on_truncation(LogTruncated const& truncation)
     if (truncation.to > state->log_start && truncation.to < state->local_start)
         add(truncation.partition, "truncation-forgets-remote-log",
             fmt::format("{}, below its local log start offset {}", step, state->local_start.value),
-            fmt::format("log start offset to {} ", truncation.to.value));
+            {log_start_raised, truncation.to});
 }
 
 void TierDetector::on_config(ConfigChanged const& change)
@@ -227,7 +227,7 @@ void TierDetector::on_segment(RemoteSegmentChanged const& change)
         add(change.partition, "upload-outlives-deletion",
             fmt::format("broker-{} completed its upload of {} at {}, after the deletion had begun",
                         change.broker.value, remote_range(*change.segment), to_string(now_)),
-            "after its deletion");
+            {uploaded_after_deletion});
 }
 
 void TierDetector::watch_deletion(RemoteSegmentChanged const& change, Segment& segment)
@@ -258,7 +258,7 @@ void TierDetector::watch_deletion(RemoteSegmentChanged const& change, Segment& s
                         "in epoch {}",
                         segment.expired_in->value, remote_range(*change.segment),
                         change.broker.value, partition.epoch.value),
-            fmt::format("broker-{} still has log start offset", change.broker.value));
+            {.reason = log_start_stale, .broker = change.broker});
 }
 
 void TierDetector::find_nested_segments(RemoteSegment const& added)
@@ -284,10 +284,10 @@ void TierDetector::find_nested_segments(RemoteSegment const& added)
                         remote_range(added), to_string(now_), remote_range(*other.metadata));
         if (replaces)
             add(added.partition, "remote-segment-shadowed", evidence,
-                "segment with " + remote_range(*other.metadata) + " (");
+                {.offset = other.metadata->from});
         if (inner.to == outer.to)
             continue;
-        add(added.partition, "remote-segment-shadowed", evidence, "cannot find its segment");
+        add(added.partition, "remote-segment-shadowed", evidence, {remote_segment_not_found});
         partition.shadowed.add(inner.to.value, outer.to.value);
     }
 }
@@ -305,7 +305,7 @@ void TierDetector::on_size_retention(RemoteSegmentChanged const& change)
         add(change.partition, cause,
             fmt::format("broker-{} applied retention.bytes at {} while {}", change.broker.value,
                         to_string(now_), circumstance),
-            fmt::format("log start offset to {} ", change.segment->to.value));
+            {log_start_raised, change.segment->to});
     };
     if (change.leader_epoch < partition.epoch)
         blame("former-leader-expires-segments", "a later leader had already replaced it");

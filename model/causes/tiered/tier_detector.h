@@ -23,11 +23,25 @@ public:
     void attribute(check::Violation const& violation);
 
 private:
+    // The values that a violation must have to be explained by a sighting.
+    struct Symptom {
+        std::optional<check::ViolationReason> reason;
+        std::optional<Offset> offset;
+        std::optional<BrokerId> broker;
+
+        bool matches(check::Violation const& violation) const
+        {
+            return (!reason || reason == violation.reason) &&
+                   (!offset || offset == violation.subject.offset) &&
+                   (!broker || broker == violation.subject.broker);
+        }
+    };
+    using enum check::ViolationReason;
     struct Sighting {
         std::string_view cause;
         sim::Instant time;
         std::string evidence;
-        std::string symptom;  // The violation's description must contain it.
+        Symptom symptom;
     };
     struct Replica {
         std::optional<TieredLogChanged> state;
@@ -54,8 +68,7 @@ private:
         Epoch epoch{no_epoch};
     };
 
-    void add(TopicPartition id, std::string_view cause, std::string evidence,
-             std::string symptom = {});
+    void add(TopicPartition id, std::string_view cause, std::string evidence, Symptom symptom = {});
     void watch_metadata_topic(Observation const& fact);
     void on_unclean_election(PartitionChanged const& change);
     void on_read(RemoteRead const& read);

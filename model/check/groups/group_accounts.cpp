@@ -30,6 +30,23 @@ char const* skip_explanation(SkipReason reason)
     }
 }
 
+ViolationReason violation_reason(GroupProgress::Skip const& skip, bool at_most_once)
+{
+    switch (skip.reason) {
+    case SkipReason::retention:
+        return ViolationReason::retention;
+    case SkipReason::lost_commit:
+        return ViolationReason::commit_lost;
+    case SkipReason::offset_reset:
+        return skip.commit_expired ? ViolationReason::commit_expired
+                                   : ViolationReason::offset_reset;
+    case SkipReason::early_commit:
+        return at_most_once ? ViolationReason::at_most_once : ViolationReason::unspecified;
+    default:
+        return ViolationReason::unspecified;
+    }
+}
+
 // The account of one group in one partition.
 class GroupAudit {
 public:
@@ -79,8 +96,8 @@ public:
         verdicts.exercised(law("lost-processing"), account_.processed != 0 || !losses_.empty());
         // GroupLaws reports the early commits of an at-least-once group when they happen.
         Violation const* const known = verdicts.find(law("lost-processing"), id_);
-        bool const commits_reported = !group_->at_most_once && known != nullptr &&
-                                      known->what.starts_with(fmt::format("group {}:", name_));
+        bool const commits_reported =
+            !group_->at_most_once && known != nullptr && known->subject.group == name_;
         for (auto const& [index, loss] : losses_) {
             GroupProgress::Skip skip;
             skip.reason = SkipReason::log_diverged;
@@ -98,12 +115,15 @@ public:
                                                        skip.from, skip.to)});
             verdicts.violated(
                 law("lost-processing"),
-                violation_of(
-                    id_, skip.at, loss.records,
-                    fmt::format("group {}: no member processed the records at {} of {}: {}", name_,
-                                offsets_text(loss.first, loss.last + 1), where,
-                                skip_explanation(skip.reason)),
-                    std::move(proofs)));
+                concerning(
+                    {.group = name_},
+                    violation_of(
+                        id_, skip.at, loss.records,
+                        fmt::format("group {}: no member processed the records at {} of {}: {}",
+                                    name_, offsets_text(loss.first, loss.last + 1), where,
+                                    skip_explanation(skip.reason)),
+                        std::move(proofs)),
+                    violation_reason(skip, group_->at_most_once)));
         }
     }
 
@@ -122,14 +142,17 @@ public:
             verdicts.exercised(law("G1a"));
             verdicts.violated(
                 law("G1a"),
-                violation_of(id_, {end, 0},
-                             static_cast<std::uint64_t>(progress_->processed.count(from, to)),
-                             fmt::format("group {}: a member processed {} of {}, the {} of an "
-                                         "exactly-once pipeline, although that transaction of {} "
-                                         "was aborted",
-                                         name_, offsets_text(from, to), names.partition(id_),
-                                         group_->exactly_once ? "input" : "output",
-                                         names.client(batch->client))));
+                concerning({.group = name_},
+                           violation_of(
+                               id_, {end, 0},
+                               static_cast<std::uint64_t>(progress_->processed.count(from, to)),
+                               fmt::format("group {}: a member processed {} of {}, the {} of an "
+                                           "exactly-once pipeline, although that transaction of {} "
+                                           "was aborted",
+                                           name_, offsets_text(from, to), names.partition(id_),
+                                           group_->exactly_once ? "input" : "output",
+                                           names.client(batch->client))),
+                           ViolationReason::read_uncommitted));
         }
     }
 

@@ -54,15 +54,18 @@ void GroupLaws::on_leader(Fact const& fact, BecameLeader const& leader, Names co
                 fmt::format("offset {} of {}", progress.last_commit.offset, names.partition(id));
             verdicts.violated(
                 law("committed-offset-monotonic"),
-                violation_at(
-                    fact, id,
-                    fmt::format(
-                        "group {}: broker-{} became its coordinator without the commit of {}",
-                        group, leader.broker.value, commit),
-                    {{progress.last_commit.at, commit + " is committed"},
-                     {{fact.time, fact.event},
-                      fmt::format("broker-{} leads {} with log end offset {}", leader.broker.value,
-                                  names.partition(leader.partition), leader.log_end.value)}}));
+                concerning(
+                    {.group = group},
+                    violation_at(
+                        fact, id,
+                        fmt::format(
+                            "group {}: broker-{} became its coordinator without the commit of {}",
+                            group, leader.broker.value, commit),
+                        {{progress.last_commit.at, commit + " is committed"},
+                         {{fact.time, fact.event},
+                          fmt::format("broker-{} leads {} with log end offset {}",
+                                      leader.broker.value, names.partition(leader.partition),
+                                      leader.log_end.value)}})));
         }
     }
 }
@@ -114,14 +117,17 @@ void GroupLaws::went_on(Fact const& fact, PositionFromCommitted const& now, Name
         std::string const where = names.partition(now.partition);
         verdicts.violated(
             law("committed-offset-monotonic"),
-            violation_at(
-                fact, now.partition,
-                fmt::format("group {}: {} resumed at offset {} of {}, although the commit of "
-                            "offset {} was acknowledged",
-                            now.group, who, now.offset.value, where, progress.acknowledged),
-                against_what_it_knew(fact, progress, where,
-                                     fmt::format("{} fetches the committed offset and receives {}",
-                                                 who, now.offset.value))));
+            concerning(
+                {.group = now.group},
+                violation_at(
+                    fact, now.partition,
+                    fmt::format("group {}: {} resumed at offset {} of {}, although the commit of "
+                                "offset {} was acknowledged",
+                                now.group, who, now.offset.value, where, progress.acknowledged),
+                    against_what_it_knew(
+                        fact, progress, where,
+                        fmt::format("{} fetches the committed offset and receives {}", who,
+                                    now.offset.value)))));
     }
     begins_at(now.group, now.partition, now.offset.value, false);
 }
@@ -155,14 +161,17 @@ void GroupLaws::forgotten(Fact const& fact, OffsetReset const& reset, Names cons
     std::string const where = names.partition(reset.partition);
     verdicts.violated(
         law("committed-offset-monotonic"),
-        violation_at(
-            fact, reset.partition,
-            fmt::format(
-                "group {}: {} found no committed offset for {} and reset to offset {}, although "
-                "the commit of offset {} was acknowledged and the group has not been empty since",
-                group, who, where, reset.to.value, progress.acknowledged),
-            against_what_it_knew(fact, progress, where,
-                                 fmt::format("{} finds no committed offset for {}", who, where))));
+        concerning(
+            {.group = group},
+            violation_at(fact, reset.partition,
+                         fmt::format("group {}: {} found no committed offset for {} and reset to "
+                                     "offset {}, although "
+                                     "the commit of offset {} was acknowledged and the group has "
+                                     "not been empty since",
+                                     group, who, where, reset.to.value, progress.acknowledged),
+                         against_what_it_knew(
+                             fact, progress, where,
+                             fmt::format("{} finds no committed offset for {}", who, where)))));
 }
 
 // KIP-211, KAFKA-13636: whoever is in the group may need it; from when nobody is, it is kept for
@@ -199,12 +208,14 @@ void GroupLaws::expired(Fact const& fact, OffsetExpired const& now, Names const&
         proofs.push_back({since, "the last member leaves the group"});
     verdicts.violated(
         law("offset-retention-kept"),
-        violation_at(fact, now.partition,
-                     fmt::format("group {}: coordinator broker-{} expired the committed offset for "
-                                 "{} {}, with offsets.retention.minutes={}",
-                                 now.group, now.broker.value, where, why,
-                                 now.retention.ns / minute),
-                     std::move(proofs)));
+        concerning(
+            {.group = now.group},
+            violation_at(
+                fact, now.partition,
+                fmt::format("group {}: coordinator broker-{} expired the committed offset for "
+                            "{} {}, with offsets.retention.minutes={}",
+                            now.group, now.broker.value, where, why, now.retention.ns / minute),
+                std::move(proofs))));
 }
 
 void GroupLaws::see(RecordsConsumed const& poll)
@@ -233,12 +244,14 @@ void GroupLaws::processed(Fact const& fact, RecordsProcessed const& done, Names 
         return;
     verdicts.violated(
         law("double-processing"),
-        violation_of(done.partition, {fact.time, fact.event}, static_cast<std::uint64_t>(again),
-                     fmt::format("group {} (at-most-once): {} processed {} of {}, although the "
-                                 "group had already processed {} of these records",
-                                 done.group, names.client(done.client),
-                                 offsets_text(done.from.value, done.to.value),
-                                 names.partition(done.partition), again)));
+        concerning(
+            {.group = done.group},
+            violation_of(done.partition, {fact.time, fact.event}, static_cast<std::uint64_t>(again),
+                         fmt::format("group {} (at-most-once): {} processed {} of {}, although the "
+                                     "group had already processed {} of these records",
+                                     done.group, names.client(done.client),
+                                     offsets_text(done.from.value, done.to.value),
+                                     names.partition(done.partition), again))));
 }
 
 void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names const& names,
@@ -272,12 +285,14 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
     if (offset < progress.committed)
         verdicts.violated(
             law("committed-offset-monotonic"),
-            violation_at(fact, now.partition,
-                         fmt::format("group {}: the committed offset for {} decreased from {} to "
-                                     "{} in a commit by {}",
-                                     now.group, where, progress.committed, offset,
-                                     committer_text(now.group, progress.last_commit, names)),
-                         {commits(before), commits(progress.last_commit)}));
+            concerning({.group = now.group},
+                       violation_at(
+                           fact, now.partition,
+                           fmt::format("group {}: the committed offset for {} decreased from {} to "
+                                       "{} in a commit by {}",
+                                       now.group, where, progress.committed, offset,
+                                       committer_text(now.group, progress.last_commit, names)),
+                           {commits(before), commits(progress.last_commit)})));
     progress.committed = offset;
     auto const pattern = at_most_once_.find(now.group);
     if (pattern == at_most_once_.end() || pattern->second || progress.start < 0)
@@ -287,11 +302,15 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
     if (offset > done) {
         verdicts.violated(
             law("lost-processing"),
-            violation_of(
-                now.partition, {fact.time, fact.event}, static_cast<std::uint64_t>(offset - done),
-                fmt::format("group {}: {} is committed up to offset {}, but no member processed {}",
-                            now.group, where, offset, offsets_text(done, offset)),
-                {commits(progress.last_commit)}));
+            concerning(
+                {.group = now.group},
+                violation_of(
+                    now.partition, {fact.time, fact.event},
+                    static_cast<std::uint64_t>(offset - done),
+                    fmt::format(
+                        "group {}: {} is committed up to offset {}, but no member processed {}",
+                        now.group, where, offset, offsets_text(done, offset)),
+                    {commits(progress.last_commit)})));
     }
     // Said once: what follows is judged by itself.
     progress.processed.add(progress.start, offset);

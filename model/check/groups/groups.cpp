@@ -137,12 +137,14 @@ void GroupLaws::moved(Fact const& fact, TargetAssigned const& now, Verdicts& ver
         shares += fmt::format("{}{}", shares.empty() ? "" : ", ", one);
     verdicts.violated(
         law("group-moves-few"),
-        violation_of({}, {fact.time, fact.event}, static_cast<std::uint64_t>(now.moved - needed),
-                     fmt::format("group {}: in epoch {}, the {} assignor moved {} partitions "
-                                 "between members, although moving {} would have balanced the "
-                                 "group (the members owned {} of {} partitions)",
-                                 now.group, now.epoch, now.assignor, now.moved, needed, shares,
-                                 now.partitions)));
+        concerning({.group = now.group},
+                   violation_of(
+                       {}, {fact.time, fact.event}, static_cast<std::uint64_t>(now.moved - needed),
+                       fmt::format("group {}: in epoch {}, the {} assignor moved {} partitions "
+                                   "between members, although moving {} would have balanced the "
+                                   "group (the members owned {} of {} partitions)",
+                                   now.group, now.epoch, now.assignor, now.moved, needed, shares,
+                                   now.partitions))));
 }
 
 // Whoever coordinates it now says whether it goes on; what the last one has said may never have
@@ -169,17 +171,20 @@ void GroupLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verd
             continue;
         verdicts.violated(
             law("group-rebalance-ends"),
-            violation_of(
-                {}, {end.time, 0}, 1,
-                fmt::format("group {}: a rebalance with {} members has been stuck for {} in state "
-                            "{}, although all faults were healed {} ago",
-                            group, state.members, to_ms(end.time - state.since.time),
-                            name_of(state.is), to_string(end.settled_for)),
-                {{state.since,
-                  fmt::format("the group is {} in {} with {} members{}{}", name_of(state.is),
-                              generation_text(group, state.generation), state.members,
-                              state.reason.empty() ? "" : ": ",
-                              words::group_reason_text(state.reason))}}));
+            concerning(
+                {.group = group},
+                violation_of(
+                    {}, {end.time, 0}, 1,
+                    fmt::format(
+                        "group {}: a rebalance with {} members has been stuck for {} in state "
+                        "{}, although all faults were healed {} ago",
+                        group, state.members, to_ms(end.time - state.since.time), name_of(state.is),
+                        to_string(end.settled_for)),
+                    {{state.since,
+                      fmt::format("the group is {} in {} with {} members{}{}", name_of(state.is),
+                                  generation_text(group, state.generation), state.members,
+                                  state.reason.empty() ? "" : ": ",
+                                  words::group_reason_text(state.reason))}})));
     }
     for (GroupsEnd const& coordinator : end.groups) {
         verdicts.exercised(law("group-agrees-with-log"));
@@ -227,16 +232,19 @@ void GroupLaws::is_read(ClusterEnd const& end, std::string const& group, TopicPa
     std::string const where = names.partition(partition);
     verdicts.violated(
         law("group-owns-all"),
-        violation_of(
-            partition, {end.time, 0}, 1,
-            fmt::format(
-                "group {}: {} has no owner, although the group has been stable in {} for {}", group,
-                where, generation_text(group, state.generation),
-                to_ms(end.time - state.since.time)),
-            {{progress.given_up,
-              fmt::format("{} no longer owns {}", names.client(progress.former), where)},
-             {state.since, fmt::format("the group is stable in {} with {} members",
-                                       generation_text(group, state.generation), state.members)}}));
+        concerning(
+            {.group = group},
+            violation_of(
+                partition, {end.time, 0}, 1,
+                fmt::format(
+                    "group {}: {} has no owner, although the group has been stable in {} for {}",
+                    group, where, generation_text(group, state.generation),
+                    to_ms(end.time - state.since.time)),
+                {{progress.given_up,
+                  fmt::format("{} no longer owns {}", names.client(progress.former), where)},
+                 {state.since,
+                  fmt::format("the group is stable in {} with {} members",
+                              generation_text(group, state.generation), state.members)}})));
 }
 
 void GroupLaws::assigned(Fact const& fact, PartitionsAssigned const& now, Names const& names,
@@ -256,13 +264,15 @@ void GroupLaws::assigned(Fact const& fact, PartitionsAssigned const& now, Names 
                 continue;
             verdicts.violated(
                 law("group-single-owner"),
-                violation_at(fact, partition,
-                             fmt::format("group {}: {} and {} both own {} in {}", now.group,
-                                         names.client(client), names.client(now.client),
-                                         names.partition(partition),
-                                         generation_text(now.group, now.generation)),
-                             {given(now.group, partition, client, owner, names),
-                              given(now.group, partition, now.client, mine, names)}));
+                concerning(
+                    {.group = now.group},
+                    violation_at(fact, partition,
+                                 fmt::format("group {}: {} and {} both own {} in {}", now.group,
+                                             names.client(client), names.client(now.client),
+                                             names.partition(partition),
+                                             generation_text(now.group, now.generation)),
+                                 {given(now.group, partition, client, owner, names),
+                                  given(now.group, partition, now.client, mine, names)})));
         }
         progress.owners[now.client] = mine;
     }
@@ -308,12 +318,14 @@ void GroupLaws::gave_back(Fact const& fact, PartitionsRevoked const& back, Names
                 proofs.push_back(given(back.group, partition, back.client, mine->second, names));
             verdicts.violated(
                 law("group-single-owner"),
-                violation_at(
-                    fact, partition,
-                    fmt::format("group {}: {} was assigned {} in {} before {} had revoked it",
-                                back.group, names.client(client), names.partition(partition),
-                                generation_text(back.group, back.generation), who),
-                    std::move(proofs)));
+                concerning(
+                    {.group = back.group},
+                    violation_at(
+                        fact, partition,
+                        fmt::format("group {}: {} was assigned {} in {} before {} had revoked it",
+                                    back.group, names.client(client), names.partition(partition),
+                                    generation_text(back.group, back.generation), who),
+                        std::move(proofs))));
         }
         gives_up(progress, back.client, fact);
     }

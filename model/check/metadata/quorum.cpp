@@ -267,7 +267,7 @@ void QuorumLaws::on_resigned(Fact const& fact, QuorumLeaderResigned const& resig
     if (resigned.voters != 1)
         return;
     verdicts.exercised(law("lone-voter-keeps-leading"));
-    if (resigned.reason.find("majority") != std::string::npos)
+    if (resigned.lacks_majority)
         verdicts.violated(
             law("lone-voter-keeps-leading"),
             violation_at(fact, fmt::format("{} is the only voter, but resigned in epoch {}: {}",

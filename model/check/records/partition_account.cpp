@@ -13,10 +13,15 @@ namespace odradek::kafka::check {
 
 namespace {
 
-std::string obstacle_to_reading(RecordBatch const& batch, ReplicaEnd const* leader)
+struct Obstacle {
+    std::string text;
+    ViolationReason reason{};
+};
+
+Obstacle obstacle_to_reading(RecordBatch const& batch, ReplicaEnd const* leader)
 {
     if (leader == nullptr)
-        return "the partition has no leader";
+        return {"the partition has no leader"};
     RecordBatch const* damaged = nullptr;
     for (auto const& [known, fate] : fates_of(*leader)) {
         if (known->damaged && damaged == nullptr)
@@ -24,19 +29,22 @@ std::string obstacle_to_reading(RecordBatch const& batch, ReplicaEnd const* lead
         if (BatchIdentity(*known) != BatchIdentity(batch))
             continue;
         if (fate == Fate::aborted)
-            return "its transaction is marked as aborted in the log";
+            return {"its transaction is marked as aborted in the log"};
         if (fate == Fate::open && known->end_offset() > leader->high_watermark)
-            return fmt::format("the high watermark is still below it, at {}",
-                               leader->high_watermark.value);
+            return {fmt::format("the high watermark is still below it, at {}",
+                                leader->high_watermark.value),
+                    ViolationReason::above_high_watermark};
         if (fate == Fate::open)
-            return "its transaction has no end marker, so read_committed consumers cannot read it";
+            return {
+                "its transaction has no end marker, so read_committed consumers cannot read it"};
         if (leader->unreachable.has(known->last_offset().value))
-            return "the leader cannot find its segment in remote storage";
+            return {"the leader cannot find its segment in remote storage",
+                    ViolationReason::remote_segment_not_found};
         if (damaged != nullptr)
-            return fmt::format("consumers cannot read past the corrupt batch at offset {}",
-                               damaged->base_offset.value);
+            return {fmt::format("consumers cannot read past the corrupt batch at offset {}",
+                                damaged->base_offset.value)};
     }
-    return "is missing from the log";
+    return {"is missing from the log"};
 }
 
 // The acknowledged records of one batch that the final read did not return, by their places.
@@ -91,6 +99,7 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
         return;
     if (verdicts.violated_again(invariant, end.partition, missing.count))
         return list_missing_records(send, missing, names, verdicts.find(invariant, end.partition));
+    Obstacle const obstacle = obstacle_to_reading(*send.batch, end.leader);
     std::string const sentence =
         fmt::format("{} was acknowledged (acks={}) at {} for {} {}, but {}",
                     records_text(*send.batch, missing.first, missing.last, names),
@@ -98,11 +107,14 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
                     to_string(send.settled.time), names.partition(end.partition),
                     offset == no_offset ? std::string("with an unknown offset")
                                         : fmt::format("offset {}", offset.value),
-                    obstacle_to_reading(*send.batch, end.leader));
-    verdicts.violated(invariant,
-                      violation_with_life(end.partition, send.settled, missing.count, sentence,
-                                          ledger.life_of(*send.batch, end.partition, send.offset,
-                                                         send.settled, send.acks, names)));
+                    obstacle.text);
+    verdicts.violated(
+        invariant,
+        concerning({.client = send.batch->client},
+                   violation_with_life(end.partition, send.settled, missing.count, sentence,
+                                       ledger.life_of(*send.batch, end.partition, send.offset,
+                                                      send.settled, send.acks, names)),
+                   obstacle.reason));
     list_missing_records(send, missing, names, verdicts.find(invariant, end.partition));
 }
 

@@ -29,12 +29,14 @@ struct Reporter {
     check::Verdicts& verdicts;
 
     void violated(LawId invariant, std::int64_t count, std::string const& what,
-                  std::vector<check::Proof> proofs = {}) const
+                  std::vector<check::Proof> proofs = {}, check::ViolationReason reason = {}) const
     {
-        verdicts.violated(invariant,
-                          check::violation_with_life(
-                              key.partition, now, static_cast<std::uint64_t>(count),
-                              "share group " + key.group + ": " + what, std::move(proofs)));
+        verdicts.violated(
+            invariant, concerning({.group = key.group},
+                                  check::violation_with_life(
+                                      key.partition, now, static_cast<std::uint64_t>(count),
+                                      "share group " + key.group + ": " + what, std::move(proofs)),
+                                  reason));
     }
     // The current event contradicts an earlier one.
     void contradicts(LawId invariant, std::int64_t count, std::string const& what,

@@ -54,6 +54,16 @@ static char const* retention_reason(RemoteSegment const& segment, PartitionTiers
     return nullptr;
 }
 
+check::ViolationReason garbage_kind(TrackedSegment const& segment, PartitionTiers const& tiers)
+{
+    using enum check::ViolationReason;
+    if (segment.state == RemoteSegmentState::delete_finished)
+        return uploaded_after_deletion;
+    if (tiers.deleted || tiers.disabled)
+        return remote_log_abandoned;
+    return segment.state == RemoteSegmentState::delete_started ? deletion_unfinished : unspecified;
+}
+
 char const* garbage_reason(TrackedSegment const& segment, PartitionTiers const& tiers,
                            ReplicaView const* leader, sim::Duration grace)
 {
@@ -85,7 +95,8 @@ void TierChecker::check_garbage(ReplicaView const* leader, sim::Duration grace)
             report(law("remote-garbage"),
                    fmt::format("remote storage still has the segment with {} ({})",
                                span_text({segment.metadata->from, segment.metadata->to}), reason),
-                   {segment.upload, segment.deletion});
+                   {segment.upload, segment.deletion}, 1, garbage_kind(segment, tiers),
+                   {.offset = segment.metadata->from});
     }
 }
 
@@ -104,7 +115,8 @@ void TierChecker::check_uploads(ReplicaView const& leader, QuietPeriod const& qu
                fmt::format("leader broker-{} still has log start offset {}, but that record was "
                            "deleted, so a consumer cannot start at the earliest offset",
                            leader.broker.value, log.start().value),
-               trace(leader.broker, log.start()));
+               trace(leader.broker, log.start()), 1, check::ViolationReason::log_start_stale,
+               {.broker = leader.broker});
     OffsetSpan due{std::max({log.local_start(), log.highest_remote_offset() + 1, tiers.released}),
                    Offset{0}};
     // The timestamp of an empty segment is the time of the roll.

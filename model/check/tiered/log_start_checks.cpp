@@ -87,7 +87,8 @@ void TierChecker::check_log_start(BrokerId broker, OffsetSpan span, std::string 
         text += fmt::format("; {} bytes remain, and retention.bytes is {}",
                             tiers.bytes_from(broker, replica->log, span.to),
                             replica->topic.retention_bytes);
-    report(law("tiered-log-start"), text, proofs, added);
+    report(law("tiered-log-start"), text, proofs, added, check::ViolationReason::log_start_raised,
+           {.offset = span.to});
 }
 
 void TierChecker::see(LogStartRaised const& raise)

@@ -24,7 +24,8 @@ void TierChecker::check_served(RemoteRead const& read)
                                       "storage, but an election had discarded that record",
                                       read.broker.value, batch->base_offset.value,
                                       batch->leader_epoch.value),
-                          trace(read.broker, batch->base_offset));
+                          trace(read.broker, batch->base_offset), 1,
+                          check::ViolationReason::discarded_record_served);
         OffsetSpan const gap{next, batch->base_offset};
         if (!tiers.scan_remote(read.broker, gap, [](BatchRef const&) { return false; }))
             return report(law("remote-read-correct"),
@@ -71,7 +72,11 @@ void TierChecker::check_lookup(RemoteRead const& read)
                                               : fmt::format("timestamp {}", read.timestamp),
                            read.offset.value, batch->base_offset.value, batch->max_timestamp_ms(),
                            shadowed ? "; an earlier local segment matches only below the log start"
-                                    : ""));
+                                    : ""),
+               {}, 1,
+               shadowed ? check::ViolationReason::lookup_shadowed
+                        : check::ViolationReason::unspecified,
+               {.offset = read.offset});
         return false;
     });
 }
@@ -95,7 +100,8 @@ void TierChecker::see(RemoteRead const& read)
                            "its log start offset is {} and its high watermark is {}",
                            read.broker.value, read.offset.value, read.log_start.value,
                            read.high_watermark.value),
-               trace(read.broker, read.offset));
+               trace(read.broker, read.offset), 1, check::ViolationReason::offset_out_of_range,
+               {.offset = read.offset});
 }
 
 }  // namespace odradek::kafka::tiered

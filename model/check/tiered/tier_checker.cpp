@@ -12,12 +12,14 @@
 namespace odradek::kafka::tiered {
 
 void TierChecker::report(LawId invariant, std::string const& text, std::vector<check::Proof> proofs,
-                         std::int64_t count)
+                         std::int64_t count, check::ViolationReason reason, check::Subject subject)
 {
     auto const make = proofs.empty() ? check::violation_of : check::violation_with_life;
-    checkers.verdicts().violated(invariant,
-                                 make(id, now, static_cast<std::uint64_t>(count),
-                                      names.partition(id) + ": " + text, std::move(proofs)));
+    checkers.verdicts().violated(
+        invariant, concerning(std::move(subject),
+                              make(id, now, static_cast<std::uint64_t>(count),
+                                   names.partition(id) + ": " + text, std::move(proofs)),
+                              reason));
 }
 
 std::vector<check::Proof> TierChecker::trace(BrokerId broker, Offset offset) const

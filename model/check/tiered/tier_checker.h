@@ -51,7 +51,8 @@ struct TierChecker {
 private:
     void exercised(LawId invariant) { checkers.verdicts().exercised(invariant); }
     void report(LawId invariant, std::string const& text, std::vector<check::Proof> proofs = {},
-                std::int64_t count = 1);
+                std::int64_t count = 1, check::ViolationReason reason = {},
+                check::Subject subject = {});
     // The steps that determined whether this replica can read the offset.
     std::vector<check::Proof> trace(BrokerId broker, Offset offset) const;
     void record_loss(OffsetSpan span, std::vector<check::Proof> const& proofs);

@@ -223,13 +223,15 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
         };
         verdicts.violated(
             law("double-processing"),
-            violation_of(
-                input.partition, {end.time, 0}, 1,
-                fmt::format("group {}: offset {} of {} was processed twice, producing {} and {}",
-                            group.name, input.offset.value, names.partition(input.partition),
-                            place(outputs[0]), place(outputs[1])),
-                {makes(input, outputs[0].record, outputs[0].made),
-                 makes(input, outputs[1].record, outputs[1].made)}),
+            concerning({.group = group.name},
+                       violation_of(
+                           input.partition, {end.time, 0}, 1,
+                           fmt::format(
+                               "group {}: offset {} of {} was processed twice, producing {} and {}",
+                               group.name, input.offset.value, names.partition(input.partition),
+                               place(outputs[0]), place(outputs[1])),
+                           {makes(input, outputs[0].record, outputs[0].made),
+                            makes(input, outputs[1].record, outputs[1].made)})),
             {outputs[0].record, outputs[1].record});
     }
     if (!outputs_have_leaders(end))
@@ -264,13 +266,16 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
                     continue;
                 verdicts.violated(
                     law("lost-processing"),
-                    violation_of(
-                        made.from, {end.time, 0}, 1,
-                        fmt::format("group {}: {} is committed up to offset {}, but the output for "
-                                    "offset {} is missing; the last attempt to write it was {}",
-                                    group.name, names.partition(made.from), done->value,
-                                    offset.value, names.record({client, number + i})),
-                        {makes(input, {client, number + i}, made.at)}),
+                    concerning(
+                        {.group = group.name},
+                        violation_of(
+                            made.from, {end.time, 0}, 1,
+                            fmt::format(
+                                "group {}: {} is committed up to offset {}, but the output for "
+                                "offset {} is missing; the last attempt to write it was {}",
+                                group.name, names.partition(made.from), done->value, offset.value,
+                                names.record({client, number + i})),
+                            {makes(input, {client, number + i}, made.at)})),
                     {{client, number + i}});
             }
         }

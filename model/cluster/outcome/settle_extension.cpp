@@ -21,9 +21,8 @@ static bool is_reported_as_stuck(ExpectationResult::Shortfall const& place, RunR
         if (invariant == result.properties.end() ||
             invariant->kind != sim::PropertyKind::eventually)
             return false;
-        if (violation.name.starts_with("group-") || violation.name.starts_with("share-"))
-            return violation.what.find("group " + place.group + ":") != std::string::npos ||
-                   violation.what.find("group " + place.group + ",") != std::string::npos;
+        if (!violation.subject.group.empty())
+            return violation.subject.group == place.group;
         return violation.partition.topic == metadata_topic
                    ? place.partition.empty() && place.group.empty()
                    : place.partition == names.partition(violation.partition);

@@ -241,8 +241,8 @@ void RaftClient::to_resigned(Env const& env, std::string reason, Out& out)
     auto const& leading = quorum_.get<LeaderState>();
     Resigned resigned{env.now + election_timeout(env), leading.successors(), leading.successors()};
     out.note(words::QuorumLeaderResigns{quorum_.epoch(), reason});
-    out.observe(
-        QuorumLeaderResigned{stated(), quorum_.epoch(), std::move(reason), voters().size()});
+    out.observe(QuorumLeaderResigned{stated(), quorum_.epoch(), std::move(reason), voters().size(),
+                                     env.now >= leading.check_quorum_deadline()});
     enter(env, std::move(resigned), quorum_.epoch(), false, out);
     high_watermark_.reset();
 }

@@ -211,7 +211,8 @@ void CommitChecker::report(Context const& context, Key const& key, Commit const&
     else
         context.findings.verdicts.violated(
             invariant_of(commit),
-            check::violation_of(partition, {context.now, 0}, 1, std::move(what)));
+            concerning({.group = group},
+                       check::violation_of(partition, {context.now, 0}, 1, std::move(what))));
 }
 
 void CommitChecker::finish(Context const& context, check::ClusterEnd const& end) const

@@ -57,13 +57,16 @@ void OwnershipChecker::on_response(ObserverContext const& context,
             if (other.owned.contains(partition) && other_id != id)
                 verdicts.violated(
                     law("group-single-owner"),
-                    check::violation_of(
-                        partition, {context.now, 0}, 1,
-                        fmt::format("group {}: member {} was assigned {} in epoch {} before member "
-                                    "{} had revoked it",
-                                    sim::one_line(group), sim::one_line(id),
-                                    context.names.partition(partition), member.epoch,
-                                    sim::one_line(other_id))));
+                    concerning(
+                        {.group = sim::one_line(group)},
+                        check::violation_of(
+                            partition, {context.now, 0}, 1,
+                            fmt::format(
+                                "group {}: member {} was assigned {} in epoch {} before member "
+                                "{} had revoked it",
+                                sim::one_line(group), sim::one_line(id),
+                                context.names.partition(partition), member.epoch,
+                                sim::one_line(other_id)))));
     }
     std::erase_if(members, [](auto const& one) {
         return one.second.owned.empty() && one.second.in_flight == 0;

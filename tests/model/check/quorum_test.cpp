@@ -325,10 +325,10 @@ TEST_CASE("deposed-leader-steps-down: it still appends long after another was el
 TEST_CASE("lone-voter-keeps-leading: the only voter resigns for want of a majority")
 {
     Court court = quorum();
-    court.see(QuorumLeaderResigned{node(0), Epoch{1}, "no majority fetches", 3});
+    court.see(QuorumLeaderResigned{node(0), Epoch{1}, "no majority fetches", 3, true});
     court.see(QuorumLeaderResigned{node(0), Epoch{1}, "shutting down", 1});
     CHECK(count(court, "lone-voter-keeps-leading") == 0);
-    court.see(QuorumLeaderResigned{node(0), Epoch{1}, "no majority fetches", 1});
+    court.see(QuorumLeaderResigned{node(0), Epoch{1}, "no majority fetches", 1, true});
     CHECK(count(court, "lone-voter-keeps-leading") == 1);
 }
 
