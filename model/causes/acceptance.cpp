@@ -54,7 +54,7 @@ bool entry_covers(Allow const& entry, Attribution const& found, Cause const& cau
 {
     bool const is_bug_of_version = cause.kind == Cause::Kind::known_bug && !cause.injected;
     return (entry.cause == cause.name || (entry.cause == all_known_bugs && is_bug_of_version)) &&
-           (entry.violation.empty() || entry.violation == found.invariant) &&
+           (entry.violation.empty() || covers_invariant(entry.violation, found.invariant)) &&
            (entry.topic.empty() ||
             entry.topic == found.partition.substr(0, found.partition.rfind('-')));
 }

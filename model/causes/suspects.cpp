@@ -323,6 +323,9 @@ std::vector<Suspect> suspects_of(Scenario const& scenario)
         for (char const* const stall : {"isr-full", "metadata-cache-agrees"})
             if (lists_name(suspect.invariants, stall))
                 suspect.invariants += " not-recovered";
+    for (Suspect& suspect : suspects)
+        if (lists_name(suspect.invariants, "lost-processing"))
+            suspect.invariants += " early-commit";
     if (!tracks_log_directories(scenario) || scenario.external)
         std::erase_if(suspects, [](Suspect const& suspect) {
             return suspect.cause.name == "startup-keeps-current-log";

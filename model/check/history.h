@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -124,6 +125,8 @@ struct ClusterEnd {
     // For partitions without a leading replica: logs that are on a disk, but that their broker has
     // not loaded. Their files give only the batches; all of them count as replicated.
     std::multimap<TopicPartition, ReplicaEnd> unloaded{};
+    // Whether a fault can have affected work between the two times.
+    std::function<bool(sim::Instant, sim::Instant)> had_fault = [](auto, auto) { return true; };
 
     // Those of one partition: the first, and behind the last.
     std::pair<ReplicaEnd const*, ReplicaEnd const*> replicas_of(TopicPartition partition) const

@@ -48,7 +48,8 @@ struct Judges::Bench {
         if (options.spreads_keys)
             key_order.check_every_key();
         auto const named = [](std::vector<std::string> const& list, std::string_view name) {
-            return std::find(list.begin(), list.end(), name) != list.end();
+            return std::ranges::any_of(
+                list, [&](std::string const& entry) { return covers_invariant(entry, name); });
         };
         for (std::size_t i = 0; i < std::size(laws); ++i) {
             bool const on_request = laws[i].judged == Law::Judged::on_request;
@@ -256,6 +257,8 @@ void Judges::for_each_written(Written const& visit) const
 }
 
 RecordAccount const& Judges::account() const { return bench_->clients.account(); }
+
+SendOutcomes const& Judges::send_outcomes() const { return bench_->clients.outcomes(); }
 
 Delivery Judges::delivery(std::string const& group, Delivery by_members) const
 {

@@ -10,6 +10,7 @@
 
 #include "model/check/groups/delivery.h"
 #include "model/check/history.h"
+#include "model/check/records/account.h"
 #include "model/check/records/record_account.h"
 
 namespace odradek::kafka::history {
@@ -61,6 +62,7 @@ public:
     void for_each_written(Written const& visit) const;
     // After finish(); it does not depend on the options.
     RecordAccount const& account() const;
+    SendOutcomes const& send_outcomes() const;
     // Completes the members' own count with the group's output and its skipped records.
     Delivery delivery(std::string const& group, Delivery by_members) const;
     // Nothing: the group has external members.

@@ -2,7 +2,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/cluster/faults/fault_periods.h"
 #include "model/cluster/figures/metrics.h"
+#include "model/cluster/outcome/accounts.h"
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/outcome/machine_results.h"
 #include "model/cluster/outcome/network_results.h"
@@ -127,8 +129,10 @@ void Cluster::finish(check::ClusterEnd const& end)
         judges().finish(end, names_);
         for (auto& monitor : parts_->figures.monitors())
             monitor->finish(end, cluster, judges());
-        if (gateway_)
+        if (gateway_) {
             gateway_->check_end(end, names_, judges().verdicts());
+            result_.accounts = gateway_->accounts(FaultPeriods(deeds(), heal_time_), names_);
+        }
     }
     collect_results(end);
     if (result_.inconclusive_because.empty()) {
@@ -150,6 +154,8 @@ void Cluster::finish(check::ClusterEnd const& end)
             scaling_section(parts_->steps.scalings, ScalingDetail::simulated));
     if (has_several_racks(scenario_->cluster))
         add_cross_rack_traffic(cluster, result_);
+    if (result_.inconclusive_because.empty())
+        close_accounts(*scenario_, end, judges(), result_);
     parts_->extension.report(cluster, result_);
     auto const read = [&](MetricBound const& bound) {
         return final_reading(bound, cluster, parts_->figures, result_.clients);

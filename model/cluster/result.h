@@ -284,6 +284,7 @@ struct RunResult {
     std::vector<ExpectationResult> expectations;
     std::vector<sim::Property> properties;
     std::optional<check::RecordAccount> records;  // Nothing: the run did not reach its end.
+    std::vector<check::Account> accounts;
     std::vector<ClientResult> clients;
     std::vector<ClientErrorResult> client_errors;
     std::vector<PartitionResult> partitions;

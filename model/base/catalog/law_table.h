@@ -321,6 +321,12 @@ inline constexpr auto law_table = std::to_array<Law>({
                  "unless a seek or an operator skipped it, or compaction removed it",
      .counts = "record",
      .seen = Law::Seen::by_clients},
+    {.name = "early-commit",
+     .sentence = "an at-least-once group commits a record only after it has processed it, so that "
+                 "a crash cannot lose the record",
+     .counts = "record",
+     .seen = Law::Seen::by_clients,
+     .precursor_of = "lost-processing"},
     {.name = "double-processing",
      .sentence = "with at-most-once or exactly-once semantics, a group processes no record twice",
      .counts = "record",
@@ -378,7 +384,17 @@ inline constexpr auto law_table = std::to_array<Law>({
                  "records that it has not received, even in new partitions (checked on request)",
      .counts = "offset",
      .judged = Law::Judged::on_request},
+    // -- The accounts of workloads and flows
+    {.name = "work-mostly-fails",
+     .sentence =
+         "at least half of the inputs of a workload or flow succeed while no fault is active",
+     .counts = "input"},
     // -- Applications (`odradek test`)
+    {.name = "work-not-resumed",
+     .sentence = "the programs process new inputs again after all faults are healed",
+     .counts = "input",
+     .kind = sim::PropertyKind::eventually,
+     .judged = Law::Judged::with_programs},
     {.name = "program-failed",
      .sentence = "a program exits only with status 0, or because it was stopped or killed, unless "
                  "its workload restarts it on failure",

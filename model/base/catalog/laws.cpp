@@ -6,4 +6,12 @@ namespace odradek::kafka {
 
 constinit std::span<Law const> const laws{law_table};
 
+bool covers_invariant(std::string_view entry, std::string_view invariant)
+{
+    for (Law const& each : laws)
+        if (!each.precursor_of.empty() && each.precursor_of == entry && each.name == invariant)
+            return true;
+    return entry == invariant;
+}
+
 }  // namespace odradek::kafka

@@ -34,6 +34,8 @@ struct Law {
     Judged judged{Judged::always};
     // What is said of it where a history of clients has broken it.
     std::string_view broken{};
+    // A violation is the risk of this other one, and an expectation about that covers both.
+    std::string_view precursor_of{};
 
     constexpr bool needs_feature() const
     {
@@ -44,6 +46,9 @@ struct Law {
 };
 
 extern std::span<Law const> const laws;
+
+// Whether an entry of `expect` that names `entry` applies to `invariant`.
+bool covers_invariant(std::string_view entry, std::string_view invariant);
 
 // Its place in the table.
 struct LawId {

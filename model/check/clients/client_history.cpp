@@ -138,6 +138,9 @@ void ClientHistory::Hearing::see(Fact const& fact)
     } else if (auto const* failed = get_if<RecordsFailed>(&fact.is)) {
         if (failed->partition.partition < 0) {  // send() threw before it had found a partition.
             history.account_.failed += records_of(*failed->batch);
+            constexpr std::int64_t second = 1'000'000'000;
+            history.refused_[{failed->client, sim::Instant{(now.time.ns / second + 1) * second}}] +=
+                records_of(*failed->batch);
             return;
         }
         Partition& partition = history.partitions_[failed->partition];
@@ -297,6 +300,7 @@ void ClientHistory::Hearing::tell_duplicate(TopicPartition id, Send const* send,
                                             Offset other, Moment at) const
 {
     history.account_.duplicated += records_of(batch);
+    history.outcomes_[batch.client].inputs[InputOutcome::repeated] += records_of(batch);
     if (verdicts.violated_again(law("duplicate"), id, records_of(batch)))
         return;
     std::string const records = records_text(batch, names);
@@ -343,9 +347,21 @@ void ClientHistory::Hearing::finish(ClusterEnd const& end)
         if (auto const gone = history.deleted_.find(id.topic); gone != history.deleted_.end())
             account.removals.delete_topic(gone->second, ledger.of(id), account.sends);
         account.removals.finish(leader, ledger.of(id), account.sends);
-        history.account_ +=
-            account.close({id, leader, partition.highest_read}, ledger, names, verdicts);
+        history.account_ += account.close({id, leader, partition.highest_read, end},
+                                          history.outcomes_, ledger, names, verdicts);
     });
+    for (auto const& [key, records] : history.refused_) {
+        auto const [client, time] = key;
+        history.outcomes_[client].inputs[InputOutcome::rejected] += records;
+        if (!end.had_fault(time - longest_buffering, time))
+            history.outcomes_[client].without_faults[InputOutcome::rejected] += records;
+    }
+    // A repeated record is also in the log, where it was counted as done.
+    for (auto& [client, outcomes] : history.outcomes_) {
+        std::uint64_t& repeated = outcomes.inputs[InputOutcome::repeated];
+        repeated = std::min(repeated, outcomes.inputs[InputOutcome::done]);
+        outcomes.inputs[InputOutcome::done] -= repeated;
+    }
     order.finish(now, names, verdicts);
 }
 

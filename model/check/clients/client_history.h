@@ -40,6 +40,7 @@ public:
     void see_removal(Fact const& fact, Ledger& ledger);
     // After finish(). Records that never left a producer's buffer are not in it.
     RecordAccount const& account() const { return account_; }
+    SendOutcomes const& outcomes() const { return outcomes_; }
     PartitionAccount& account_of(TopicPartition id) { return partitions_[id].account; }
 
     using Send = BatchSend;
@@ -104,6 +105,9 @@ private:
     std::map<std::uint32_t, sim::Instant> aborted_at_;  // By client: its last abort.
     std::map<TopicId, Moment> deleted_;
     RecordAccount account_;
+    SendOutcomes outcomes_;
+    // The records that send() refused without a partition, by client and second of the run.
+    std::map<std::pair<std::uint32_t, sim::Instant>, std::uint64_t> refused_;
 };
 
 }  // namespace odradek::kafka::check

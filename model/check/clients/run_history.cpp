@@ -18,7 +18,6 @@ namespace odradek::kafka::check {
 
 namespace {
 
-using history::Account;
 using history::Function;
 using history::History;
 using history::Touch;
@@ -49,7 +48,7 @@ struct Task {
     bool is_over{true};
     history::Outcome outcome{history::Outcome::ok};
     std::int64_t process{0};
-    Account account;
+    history::Account account;
 };
 
 // What a read_committed consumer is given of a log.
@@ -182,7 +181,7 @@ public:
         if (logs_.empty())
             read_to_the_end({}, {});
         for (auto const& [partition, log] : logs_) {
-            Account account;
+            history::Account account;
             for (BatchRef const& batch : log.batches)
                 add_polled(account, partition, *batch, batch->base_offset, batch->end_offset());
             read_to_the_end({key(partition)}, std::move(account));
@@ -256,7 +255,7 @@ private:
         return history_.message(key(partition), '"' + names_.record(batch.record(place)) + '"');
     }
 
-    void add_records(Account& account, TopicPartition id, ClientHistory::Send const& send)
+    void add_records(history::Account& account, TopicPartition id, ClientHistory::Send const& send)
     {
         for (std::int32_t place = 0; place < send.batch->record_count; ++place)
             account.sends.push_back({send.offset != no_offset
@@ -397,7 +396,7 @@ private:
         std::size_t change = 0;
         for (std::size_t at = 0; at < polls.size();) {
             Moment const now = polls[at]->at;
-            Account account;
+            history::Account account;
             bool starts_over = false;
             for (; change < changes.size() && ends_at(changes[change].at) <= ends_at(now); ++change)
                 if (changes[change].by_group)
@@ -420,7 +419,7 @@ private:
         }
     }
 
-    void add_polled(Account& account, TopicPartition partition, RecordBatch const& batch,
+    void add_polled(history::Account& account, TopicPartition partition, RecordBatch const& batch,
                     Offset from, Offset to)
     {
         if (batch.control || !batch.from_producer())
@@ -430,7 +429,7 @@ private:
                 account.polls.push_back({offset, message(partition, batch, place), 0});
     }
 
-    void read_to_the_end(std::vector<history::KeyId> keys, Account all)
+    void read_to_the_end(std::vector<history::KeyId> keys, history::Account all)
     {
         Reading reading{next_process_++, {end_, after_the_run, 0}, std::move(keys)};
         subscribe(reading, Function::assign);
@@ -450,7 +449,7 @@ private:
         tasks_.push_back(std::move(task));
     }
 
-    void poll(Reading& reading, Account account, When end)
+    void poll(Reading& reading, history::Account account, When end)
     {
         Task task;
         task.process = reading.process;

@@ -34,6 +34,7 @@ inline constexpr std::array skip_reason_keys{"beforeStart", "seek",        "dele
 struct GroupAccount {
     std::uint64_t processed{0};
     std::array<std::uint64_t, skip_reason_keys.size()> skipped{};  // By SkipReason.
+    std::uint64_t lost{0};  // The skipped records that violate `lost-processing`.
 };
 
 }  // namespace odradek::kafka::check

@@ -94,18 +94,12 @@ public:
     void report_skips(sim::Instant end, Names const& names, Verdicts& verdicts) const
     {
         verdicts.exercised(law("lost-processing"), account_.processed != 0 || !losses_.empty());
-        // GroupLaws reports the early commits of an at-least-once group when they happen.
-        Violation const* const known = verdicts.find(law("lost-processing"), id_);
-        bool const commits_reported =
-            !group_->at_most_once && known != nullptr && known->subject.group == name_;
         for (auto const& [index, loss] : losses_) {
             GroupProgress::Skip skip;
             skip.reason = SkipReason::log_diverged;
             skip.at = {end, 0};
             if (index < progress_->skips.size())
                 skip = progress_->skips[index];
-            if (skip.reason == SkipReason::early_commit && commits_reported)
-                continue;
             std::string const where = names.partition(id_);
             std::vector<Proof> proofs;
             if (skip.last_commit)
@@ -206,6 +200,7 @@ private:
             return std::nullopt;
         SkippedRecords& loss = losses_[static_cast<std::size_t>(skip - skips.begin())];
         loss = {loss.records + 1, std::min(loss.first, offset), std::max(loss.last, offset)};
+        ++account_.lost;
         never_received_ += received ? 0 : 1;
         return has_skip ? skip->reason : SkipReason::log_diverged;
     }
@@ -264,6 +259,7 @@ std::optional<GroupAccount> GroupAccounts::of(std::string const& group,
         if (!partitions.contains(id))
             continue;
         sum.processed += account.processed;
+        sum.lost += account.lost;
         for (std::size_t i = 0; i < sum.skipped.size(); ++i)
             sum.skipped.at(i) += account.skipped.at(i);
     }

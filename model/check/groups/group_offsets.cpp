@@ -297,20 +297,19 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
     auto const pattern = at_most_once_.find(now.group);
     if (pattern == at_most_once_.end() || pattern->second || progress.start < 0)
         return;
-    verdicts.exercised(law("lost-processing"));
+    verdicts.exercised(law("early-commit"));
     std::int64_t const done = progress.processed.end_from(progress.start);
     if (offset > done) {
         verdicts.violated(
-            law("lost-processing"),
+            law("early-commit"),
             concerning(
                 {.group = now.group},
-                violation_of(
-                    now.partition, {fact.time, fact.event},
-                    static_cast<std::uint64_t>(offset - done),
-                    fmt::format(
-                        "group {}: {} is committed up to offset {}, but no member processed {}",
-                        now.group, where, offset, offsets_text(done, offset)),
-                    {commits(progress.last_commit)})));
+                violation_of(now.partition, {fact.time, fact.event},
+                             static_cast<std::uint64_t>(offset - done),
+                             fmt::format("group {}: {} was committed up to offset {} before a "
+                                         "member had processed {}",
+                                         now.group, where, offset, offsets_text(done, offset)),
+                             {commits(progress.last_commit)})));
     }
     // Said once: what follows is judged by itself.
     progress.processed.add(progress.start, offset);

@@ -1,1 +1,1 @@
-sources += files('partition_account.cpp', 'removal_marker.cpp', 'sent_batches.cpp')
+sources += files('account.cpp', 'partition_account.cpp', 'removal_marker.cpp', 'sent_batches.cpp')

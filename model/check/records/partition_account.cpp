@@ -13,6 +13,8 @@ namespace odradek::kafka::check {
 
 namespace {
 
+constexpr sim::Duration longest_transaction{60'000'000'000};  // The default timeout.
+
 struct Obstacle {
     std::string text;
     ViolationReason reason{};
@@ -118,6 +120,18 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
     list_missing_records(send, missing, names, verdicts.find(invariant, end.partition));
 }
 
+bool ended_without_fault(BatchSend const& send, ClusterEnd const& end)
+{
+    bool const never_sent =
+        send.sent.time == send.settled.time && send.outcome != BatchSend::Outcome::acknowledged;
+    // A transaction can fail long after its records were acknowledged.
+    sim::Duration const undecided =
+        send.batch->transactional ? longest_transaction : sim::Duration{};
+    return send.settled.time != sim::Instant{} &&
+           !end.had_fault(never_sent ? send.sent.time - longest_buffering : send.sent.time,
+                          send.settled.time + undecided);
+}
+
 }  // namespace
 
 // An acknowledged record counts even if it was lost later: that loss is reported for it alone.
@@ -178,8 +192,8 @@ bool PartitionAccount::is_lost(BatchSend const& send, BatchMarks marked, std::in
     return state_of(send, marked.of(place), place) == &RecordAccount::lost;
 }
 
-RecordAccount PartitionAccount::close(Ending const& end, Ledger& ledger, Names const& names,
-                                      Verdicts& verdicts)
+RecordAccount PartitionAccount::close(Ending const& end, SendOutcomes& outcomes, Ledger& ledger,
+                                      Names const& names, Verdicts& verdicts)
 {
     if (removals.compacted())
         find_latest_offsets();
@@ -188,10 +202,17 @@ RecordAccount PartitionAccount::close(Ending const& end, Ledger& ledger, Names c
         bool const acknowledged = send.outcome == BatchSend::Outcome::acknowledged;
         bool const uniform = marked.by_record == nullptr && (marked.common & marks::cleaned) == 0;
         std::int32_t const step = uniform ? send.batch->record_count : 1;
+        Account& producer = outcomes[send.identity.client];
+        bool const is_undisturbed = ended_without_fault(send, end.cluster);
         MissingRecords missing;
         for (std::int32_t place = 0; place < send.batch->record_count; place += step) {
             State const state = state_of(send, marked.of(place), place);
             account.*state += static_cast<std::uint64_t>(step);
+            InputOutcome const outcome =
+                std::ranges::find(record_states, state, &RecordState::count)->outcome;
+            producer.inputs[outcome] += static_cast<std::uint64_t>(step);
+            if (is_undisturbed)
+                producer.without_faults[outcome] += static_cast<std::uint64_t>(step);
             bool const unreadable = acknowledged && state == &RecordAccount::in_log &&
                                     (marked.of(place) & marks::readable) == 0;
             if (unreadable)

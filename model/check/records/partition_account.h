@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 
+#include "model/check/records/account.h"
 #include "model/check/records/record_account.h"
 #include "model/check/records/removal_marker.h"
 #include "model/check/records/sent_batches.h"
@@ -14,6 +15,9 @@
 #include "model/kafka/log/offset_map.h"
 
 namespace odradek::kafka::check {
+
+// A record that was never sent may have waited for the default delivery.timeout.ms.
+inline constexpr sim::Duration longest_buffering{120'000'000'000};
 
 class PartitionAccount {
 public:
@@ -25,9 +29,11 @@ public:
         ReplicaEnd const* leader;  // Null: there is none.
         // A missing record up to here is a `lost-write`, above it `unseen`, as in Jepsen.
         Offset highest_read;
+        ClusterEnd const& cluster;
     };
     // Call it once, after the final logs have been marked in `sends`.
-    RecordAccount close(Ending const& end, Ledger& ledger, Names const& names, Verdicts& verdicts);
+    RecordAccount close(Ending const& end, SendOutcomes& outcomes, Ledger& ledger,
+                        Names const& names, Verdicts& verdicts);
 
     // These two are valid after close().
     bool is_lost(BatchSend const& send, BatchMarks marked, std::int32_t place) const;

@@ -5,6 +5,8 @@
 #include <array>
 #include <cstdint>
 
+#include "model/check/records/account.h"
+
 namespace odradek::kafka::check {
 
 struct RecordAccount {
@@ -29,16 +31,17 @@ struct RecordState {
     char const* key;   // In JSON.
     char const* text;  // After a number.
     std::uint64_t RecordAccount::*count;
+    InputOutcome outcome{InputOutcome::done};  // For the producer.
 };
 inline constexpr std::array<RecordState, 8> record_states{{
     {"inLog", "in the log", &RecordAccount::in_log},
     {"removedByRetention", "removed by retention", &RecordAccount::removed_by_retention},
     {"removedByCompaction", "removed by compaction", &RecordAccount::removed_by_compaction},
     {"removedByOperator", "removed by an operator", &RecordAccount::removed_by_operator},
-    {"aborted", "aborted", &RecordAccount::aborted},
-    {"failed", "failed", &RecordAccount::failed},
-    {"unknown", "unconfirmed", &RecordAccount::unknown},
-    {"lost", "lost", &RecordAccount::lost},
+    {"aborted", "aborted", &RecordAccount::aborted, InputOutcome::aborted},
+    {"failed", "failed", &RecordAccount::failed, InputOutcome::rejected},
+    {"unknown", "unconfirmed", &RecordAccount::unknown, InputOutcome::unknown},
+    {"lost", "lost", &RecordAccount::lost, InputOutcome::lost},
 }};
 
 inline std::uint64_t RecordAccount::sent() const

@@ -307,6 +307,11 @@ void Account::move_start(Scope const& scope, Offset start)
 void Account::pass(Scope const& scope, Offset from, Offset to)
 {
     from = std::max(from, first_offset_.value_or(to));
+    update(std::max(from, scope.expired.first), std::min(to, scope.expired.second),
+           [&](Offset, Offset, Record& record) {
+               if (record.outcome == Fate::unfinished && !record.expired)
+                   record.expired = scope.now;
+           });
     auto const mark_until = [&](Offset end) {
         update(from, end, [&](Offset, Offset, Record& record) {
             if (record.outcome == Fate::unfinished)

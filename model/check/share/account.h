@@ -53,6 +53,7 @@ struct FinalRange {
     std::int64_t records{0};  // Excludes markers, and aborted records under read_committed.
     Fate fate{Fate::unfinished};
     std::int32_t deliveries{0};
+    bool is_lost{false};  // It violates `share-record-skipped`.
 };
 
 // The inputs for checking one observation.
@@ -60,6 +61,7 @@ struct Scope : Reporter {
     LogHistory const& log;
     check::OffsetRanges const& removed;
     ShareGroupConfig const& config;
+    std::pair<Offset, Offset> expired{};  // The part of `removed` that retention deleted.
 };
 
 class Account {
@@ -93,6 +95,7 @@ private:
         Stamp delivered;  // The last time.
         Stamp finalized;  // An ACCEPT or REJECT succeeded.
         Stamp passed;     // The leader gave up on it while it was unfinished and readable.
+        Stamp expired;    // The group moved past it, because retention had deleted it.
         std::uint32_t client{0};
         std::int32_t deliveries{0};
         std::int32_t uncounted{0};  // Deliveries that the leader took back from the count.
@@ -139,8 +142,7 @@ private:
     std::array<std::int64_t, redelivery_names.size()> redeliveries_{};
     std::vector<FinalRange> final_ranges_;
     std::int64_t exhausted_without_fault_{0};
-    std::int64_t missed_{0};
-    std::optional<std::pair<std::size_t, Record>> example_;  // With its index in `final_ranges_`.
+    std::vector<std::pair<std::size_t, Record>> losses_;  // With their index in `final_ranges_`.
 };
 
 }  // namespace odradek::kafka::share_check

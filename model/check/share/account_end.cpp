@@ -50,8 +50,12 @@ void Account::finish(Scope const& scope, check::ReplicaEnd const* leader, bool m
             }
         });
     });
-    if (example_)
-        report_missed(scope, final_ranges_[example_->first], example_->second);
+    // The violation describes the first skipped range, if there is one.
+    std::stable_partition(losses_.begin(), losses_.end(), [&](auto const& loss) {
+        return final_ranges_[loss.first].fate == Fate::skipped;
+    });
+    for (auto const& [index, record] : losses_)
+        report_missed(scope, final_ranges_[index], record);
 }
 
 Fate Account::fate_of(Record const& record, Offset offset, bool in_log) const
@@ -80,41 +84,45 @@ void Account::add_final(Scope const& scope, Offset begin, Offset end, Record con
     fates_[static_cast<std::size_t>(fate)] += end - begin;
     if (fate == Fate::exhausted && !record.failed && !record.external)
         exhausted_without_fault_ += end - begin;
+    bool const is_lost = fate == Fate::skipped ||
+                         (record.deliveries == 0 &&
+                          (fate == Fate::exhausted || (fate == Fate::deleted && record.expired)));
     FinalRange* const last = final_ranges_.empty() ? nullptr : &final_ranges_.back();
-    if (last != nullptr && last->fate == fate && last->deliveries == record.deliveries) {
+    if (last != nullptr && last->fate == fate && last->deliveries == record.deliveries &&
+        last->is_lost == is_lost) {
         last->end = end;
         last->records += end - begin;
     } else {
-        final_ranges_.push_back({begin, end, end - begin, fate, record.deliveries});
+        final_ranges_.push_back({begin, end, end - begin, fate, record.deliveries, is_lost});
+        if (is_lost)
+            losses_.emplace_back(final_ranges_.size() - 1, record);
     }
     scope.verdicts.exercised(law("share-record-skipped"), static_cast<std::uint64_t>(end - begin));
-    if (fate != Fate::skipped && (fate != Fate::exhausted || record.deliveries > 0))
-        return;
-    missed_ += end - begin;
-    // The violation describes the first skipped range, or else the first exhausted one.
-    if (!example_ || final_ranges_[example_->first].fate < fate)
-        example_ = {final_ranges_.size() - 1, record};
 }
 
 void Account::report_missed(Scope const& scope, FinalRange const& range, Record const& record) const
 {
     Offset const begin = range.begin;
     Offset const end = range.end;
+    bool const is_expired = range.fate == Fate::deleted;
+    Stamp const passed = is_expired ? record.expired : record.passed;
     std::vector<check::Proof> proofs{
         first_offset_reason_,
         scope.log.truncation(),
-        {record.passed, "the leader moves the group past " + offsets(begin, end)}};
+        {passed, "the leader moves the group past " + offsets(begin, end)}};
     if (record.delivered && !record.external)
         proofs.push_back(
             {record.delivered, fmt::format("{} receives {}", scope.names.client(record.client),
                                            offsets(begin, end))});
-    Reporter{scope.key, record.passed ? record.passed : scope.now, scope.names, scope.verdicts}
-        .violated(law("share-record-skipped"), missed_,
-                  fmt::format("the group moved past {} without {}", offsets(begin, end),
-                              range.fate == Fate::exhausted ? "a delivery, after the last attempt"
-                              : record.deliveries == 0      ? "a delivery"
-                                                            : "an acknowledgement"),
-                  std::move(proofs));
+    Reporter{scope.key, passed ? passed : scope.now, scope.names, scope.verdicts}.violated(
+        law("share-record-skipped"), range.records,
+        fmt::format("the group moved past {} without {}", offsets(begin, end),
+                    range.fate == Fate::exhausted ? "a delivery, after the last attempt"
+                    : is_expired                  ? "a delivery, because retention had deleted them"
+                    : record.deliveries == 0      ? "a delivery"
+                                                  : "an acknowledgement"),
+        std::move(proofs),
+        is_expired ? check::ViolationReason::retention : check::ViolationReason::unspecified);
 }
 
 }  // namespace odradek::kafka::share_check

@@ -41,7 +41,8 @@ Checker::Group& Checker::group(std::string const& name)
 Scope Checker::scope_of(Reporter const& reporter)
 {
     TopicPartition const id = reporter.key.partition;
-    return {reporter, logs_[id], removals_.of(id), group(reporter.key.group).config};
+    return {reporter, logs_[id], removals_.of(id), group(reporter.key.group).config,
+            removals_.expired(id)};
 }
 
 void Checker::see(check::Fact const& fact, Names const& names, check::Verdicts& verdicts)

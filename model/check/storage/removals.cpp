@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/observations/clients.h"
 #include "model/base/observations/replicas.h"
 
 namespace odradek::kafka::check {
@@ -42,8 +43,23 @@ void Removals::see(Fact const& fact)
     } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
         partitions_[segment->partition].removed.add(0, segment->to.value);
     } else if (auto const* raised = get_if<LogStartRaised>(&fact.is)) {
-        partitions_[raised->partition].removed.add(0, raised->to.value);
+        Partition& partition = partitions_[raised->partition];
+        partition.removed.add(0, raised->to.value);
+        if (raised->reason == LogStartReason::client_record_deletion ||
+            raised->reason == LogStartReason::tiering_disabled)
+            partition.deleted_to = std::max(partition.deleted_to, raised->to);
+    } else if (auto const* request = get_if<DeletionAsked>(&fact.is)) {
+        Offset& deleted_to = partitions_[request->partition].deleted_to;
+        deleted_to = std::max(deleted_to, request->offset);
     }
+}
+
+std::pair<Offset, Offset> Removals::expired(TopicPartition partition) const
+{
+    auto const known = partitions_.find(partition);
+    if (known == partitions_.end() || known->second.compacted)
+        return {};
+    return {known->second.deleted_to, Offset{known->second.removed.end_from(0)}};
 }
 
 OffsetRanges const& Removals::of(TopicPartition partition) const

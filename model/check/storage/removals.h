@@ -22,12 +22,15 @@ public:
             target.add(begin, end);
         });
     }
+    // The offsets that retention deleted. Compaction may have emptied them, so it counts none then.
+    std::pair<Offset, Offset> expired(TopicPartition partition) const;
     bool any(TopicPartition partition) const { return of(partition).count(0, INT64_MAX) != 0; }
 
 private:
     struct Partition {
         OffsetRanges removed;
         bool compacted{false};
+        Offset deleted_to{0};  // By an operator.
     };
 
     std::map<TopicPartition, Partition> partitions_;

@@ -1,6 +1,7 @@
 sources += files(
   'chaos.cpp',
   'chaos_budget.cpp',
+  'fault_periods.cpp',
   'faults.cpp',
   'host_faults.cpp',
   'link_faults.cpp',

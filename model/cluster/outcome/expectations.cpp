@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/laws.h"
 #include "model/base/catalog/vocabulary.h"
 #include "model/cluster/outcome/notices.h"
 
@@ -75,7 +76,7 @@ void judge_expectations(Scenario const& scenario, Names const& names,
     weigh(result.notices, expect);
     auto const about = [&](check::Violation const& violation, std::string const& name,
                            std::string const& topic) {
-        return violation.name == name &&
+        return covers_invariant(name, violation.name) &&
                (topic.empty() || names.topic(violation.partition.topic) == topic);
     };
     result.expected.assign(result.violations.size(), false);
@@ -83,7 +84,7 @@ void judge_expectations(Scenario const& scenario, Names const& names,
         std::uint64_t found = 0;
         for (std::size_t i = 0; i < result.violations.size(); ++i)
             if (about(result.violations[i], name, topic)) {
-                found += result.violations[i].count;
+                found += result.violations[i].name == name ? result.violations[i].count : 0;
                 result.expected[i] = true;
             }
         for (Notice const& notice : result.notices)

@@ -1,4 +1,5 @@
 sources += files(
+  'accounts.cpp',
   'capacity_notices.cpp',
   'cleanup_notices.cpp',
   'client_work.cpp',

@@ -42,6 +42,7 @@ private:
         std::map<Fate, std::int64_t> fates;
         std::map<std::string_view, std::int64_t> redeliveries;
         ReceiptResult receipt;
+        check::OutcomeCounts outcomes;
         std::int64_t repeated{0};
         std::int64_t exhausted_without_fault{0};
         sim::Duration window_full;
@@ -132,6 +133,19 @@ void GroupMonitor::Report::add_partition(SharePartitionKey const& key,
     }
 }
 
+static check::InputOutcome outcome_of(share_check::FinalRange const& range)
+{
+    using enum check::InputOutcome;
+    using share_check::Fate;
+    if (range.is_lost)
+        return lost;
+    if (range.fate == Fate::accepted)
+        return range.deliveries > 1 ? repeated : done;
+    if (range.fate == Fate::rejected || range.fate == Fate::exhausted)
+        return rejected;
+    return range.fate == Fate::unfinished ? unknown : skipped;
+}
+
 void GroupMonitor::Report::add_records(SharePartitionKey const& key,
                                        share_check::Account const& account, Totals& totals)
 {
@@ -154,6 +168,7 @@ void GroupMonitor::Report::add_records(SharePartitionKey const& key,
                                                          : Why::skipped;
         auto const size = static_cast<std::uint64_t>(range.records);
         totals.receipt.acknowledged += size;
+        totals.outcomes[outcome_of(range)] += size;
         (range.deliveries > 0 ? totals.receipt.received : totals.receipt.missed[why]) += size;
     }
 }
@@ -206,6 +221,14 @@ void GroupMonitor::Report::add_group(std::string const& group, Totals& totals)
     totals.receipt.group = true;
     totals.receipt.unfinished = static_cast<std::uint64_t>(fates[Fate::unfinished]);
     result_.receipts.push_back(totals.receipt);
+    using enum check::InputOutcome;
+    check::Account account{check::Account::Kind::share_group, group, totals.outcomes};
+    account.inputs[dead_lettered] =
+        std::min(account.inputs[rejected], static_cast<std::uint64_t>(dead_letters));
+    account.inputs[rejected] -= account.inputs[dead_lettered];
+    account.without_faults[done] = account.inputs.succeeded();
+    account.without_faults[rejected] = static_cast<std::uint64_t>(totals.exhausted_without_fault);
+    result_.accounts.push_back(std::move(account));
 }
 
 void GroupMonitor::Report::add_notices(std::string const& group, Totals& totals)

@@ -17,7 +17,7 @@ static void add_invariant_limits(std::vector<CoverageLimit>& limits, ExternalKin
         skip({invariant}, reason);
         limits.back().partial = true;
     };
-    skip({law("lost-processing"), law("double-processing")},
+    skip({law("lost-processing"), law("early-commit"), law("double-processing")},
          programs
              ? "requests do not show processing; application.flows or --check can verify it"
              : "requests do not show whether an application processed the records that it fetched");

@@ -383,6 +383,7 @@ private:
         if (interrupted_flag())
             end.interrupted = "after " + moment_text(end.at);
         end.sometimes = stage_->sometimes();
+        end.faults.emplace(stage_->applied(), settling_ ? healed_ : end.at);
         for (kafka::Notice const& notice : notices_)
             if (notice.name == "client-gave-up")
                 end.failed_clients.insert(notice.about);

@@ -52,6 +52,7 @@ public:
         sim::Instant answered;
     };
     std::vector<TopicRequest> const& requests() const { return requests_; }
+    std::vector<kafka::Deed> const& applied() const { return state_.applied; }
     // The scenario with the applied faults as fixed steps.
     kafka::Scenario explicit_scenario() const;
     // Reports the steps that were rejected, never ran or did not finish.

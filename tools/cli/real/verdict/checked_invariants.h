@@ -25,6 +25,8 @@ inline constexpr std::array real_run_invariants = {
     std::string_view("txn-atomic"),
     std::string_view("group-single-owner"),
     std::string_view("lost-processing"),
+    std::string_view("early-commit"),
+    std::string_view("work-mostly-fails"),
     std::string_view("double-processing"),
     std::string_view("reset-skips-nothing"),
     std::string_view("committed-offset-monotonic"),

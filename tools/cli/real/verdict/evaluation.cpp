@@ -13,6 +13,7 @@
 #include "model/base/observations/replicas.h"
 #include "model/check/judges.h"
 #include "model/cluster/figures/figures.h"
+#include "model/cluster/outcome/accounts.h"
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/outcome/results.h"
@@ -205,6 +206,8 @@ void RunEvaluator::finish_checkers()
 {
     if (tiers_)
         tiers_->finish(end_);
+    if (how_.faults)
+        end_.had_fault = std::bind_front(&kafka::FaultPeriods::overlaps, *how_.faults);
     judges_.finish(end_, names_);
     if (share_groups_)
         share_groups_->finish(end_, names_, judges_.verdicts());
@@ -293,9 +296,6 @@ Evaluation RunEvaluator::evaluate()
     result_.end = how_.at;
     result_.violations = judges_.violations();
     result_.properties = judges_.properties();
-    for (sim::Property& property : result_.properties)
-        if (!is_checked_in_real_runs(property.name))
-            property.exercised = property.violated = 0;
     result_.groups = figures_.groups().results(how_.at);
     for (kafka::GroupResult& group : result_.groups)
         group.delivery = judges_.delivery(group.name, group.delivery);
@@ -312,8 +312,12 @@ Evaluation RunEvaluator::evaluate()
         storage_.report(result_);
         if (share_groups_)
             share_groups_->report(scenario_, names_, result_);
+        kafka::close_accounts(scenario_, end_, judges_, result_);
         kafka::weigh(result_.notices, scenario_.expect);
     }
+    for (sim::Property& property : result_.properties)
+        if (!is_checked_in_real_runs(property.name))
+            property.exercised = property.violated = 0;
     result_.process_crashes = facts_.crashes;
     result_.process_halts = facts_.halts;
     std::vector<std::uint64_t> seen = how_.sometimes;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "model/check/history/operations.h"
+#include "model/cluster/faults/fault_periods.h"
 #include "sim/time.h"
 #include "tools/cli/real/logs/cluster_on_disk.h"
 #include "tools/cli/real/verdict/journal.h"
@@ -23,6 +24,7 @@ struct EndOfRun {
     std::string interrupted{};               // Why it ended before its time; empty: it did not.
     std::vector<std::uint64_t> sometimes{};  // How often each of the scenario was the case.
     std::set<std::string> failed_clients{};  // Clients that stopped with an error.
+    std::optional<kafka::FaultPeriods> faults{};
 };
 
 struct Evaluation {

@@ -47,10 +47,13 @@ constexpr Harm harms[] = {
     {"request-storm", "", "A program repeats a request rapidly, without progress."},
     {"group-stuck", "", "A consumer group is stuck."},
     {"check-failed", "", "The check command failed."},
-    {"lost-processing", "record was committed without being processed first",
-     "records were committed without being processed first"},
+    {"lost-processing", "record was committed and never processed",
+     "records were committed and never processed"},
     {"share-record-skipped", "record was skipped by a share group",
      "records were skipped by a share group"},
+    {"work-not-resumed", "", "The programs did not work again after the faults."},
+    {"work-mostly-fails", "input failed while no fault was active",
+     "inputs failed while no fault was active"},
     {"share-group-drains", "", "A share group is stalled."},
     {"share-dead-letter-written", "dead letter was dropped", "dead letters were dropped"},
     {"G1a", "record of an aborted transaction was read",
@@ -67,6 +70,8 @@ constexpr Harm harms[] = {
     {"inconsistent-offsets", "offset has contained different records",
      "offsets have contained different records"},
     {"nonmonotonic-send", "record is stored out of order", "records are stored out of order"},
+    {"early-commit", "record was committed before it was processed, so a crash can lose it",
+     "records were committed before they were processed, so a crash can lose them"},
 };
 
 std::string sentence(std::string text)
@@ -97,20 +102,12 @@ std::string loss_of(kafka::RunResult const& result, std::vector<cli::Complaint> 
     return reported ? text : text + " The scenario's invariants do not cover this.";
 }
 
-std::string harm_done(kafka::RunResult const& result, std::vector<cli::Complaint> const& complaints)
+std::string harm_done(std::vector<cli::Complaint> const& complaints)
 {
-    // Some of the records that were committed too early are still processed afterwards.
-    std::uint64_t unprocessed = 0;
-    for (kafka::GroupResult const& group : result.groups)
-        unprocessed += group.delivery.lost;
     for (Harm const& harm : harms) {
         std::uint64_t count = 0;
         for (cli::Complaint const& complaint : complaints)
             count += complaint.name == harm.law ? complaint.count : 0;
-        if (count != 0 && harm.law == "lost-processing" && unprocessed != 0)
-            return fmt::format("{} {} committed and never processed.",
-                               cli::counted(unprocessed, "record"),
-                               unprocessed == 1 ? "was" : "were");
         if (count != 0 && harm.of_one.empty())
             return std::string{harm.of_many};
         if (count != 0)
@@ -220,7 +217,7 @@ std::vector<std::string> summary_of(cli::RunRecord const& record,
 {
     kafka::RunResult const& result = record.result;
     std::vector<std::string> lines;
-    std::string const harm = harm_done(result, complaints);
+    std::string const harm = harm_done(complaints);
     if (std::string const loss = loss_of(result, complaints); !loss.empty())
         lines.push_back(loss);
     else if (!harm.empty())

@@ -271,6 +271,17 @@ Json notices_json(RunRecord const& run)
     return list;
 }
 
+static Json outcomes_json(kafka::check::Account const& account)
+{
+    using kafka::check::input_outcome_keys;
+    Json json{{"kind", kafka::check::account_kind_keys.at(static_cast<std::size_t>(account.kind))},
+              {"name", account.name},
+              {"inputs", account.inputs.total()}};
+    for (std::size_t i = 0; i < input_outcome_keys.size(); ++i)
+        json[input_outcome_keys.at(i)] = account.inputs[static_cast<kafka::check::InputOutcome>(i)];
+    return json;
+}
+
 Json violations_json(RunRecord const& run)
 {
     Json list = Json::array();
@@ -287,6 +298,10 @@ Json violations_json(RunRecord const& run)
             {"because", violation.because},
             {"events", violation.events},
         });
+        if (!violation.subject.group.empty())
+            list.back()["group"] = violation.subject.group;
+        if (!violation.subject.workload.empty())
+            list.back()["workload"] = violation.subject.workload;
         for (auto const& record : violation.missing)
             list.back()["missingRecords"].push_back(
                 {{"name", record.name},
@@ -357,6 +372,8 @@ Json run_json(RunRecord const& run, std::string const& command)
     json["outages"] = outages_json(result.availability);
     if (!result.groups.empty())
         json["groups"] = groups_json(result);
+    for (kafka::check::Account const& account : result.accounts)
+        json["accounts"].push_back(outcomes_json(account));
     if (!result.receipts.empty())
         json["receipts"] = receipts_json(result);
     if (!result.machines.empty())

@@ -1,0 +1,92 @@
+#include "model/check/records/account.h"
+
+#include <numeric>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "model/base/catalog/law_table.h"
+#include "model/check/verdicts.h"
+
+namespace odradek::kafka::check {
+
+namespace {
+
+// Fewer failures can be the start of a healthy workload.
+constexpr std::uint64_t min_failures_without_faults = 5;
+
+constexpr std::array<std::pair<InputOutcome, char const*>, 4> failure_outcomes{{
+    {InputOutcome::rejected, "rejected"},
+    {InputOutcome::aborted, "aborted"},
+    {InputOutcome::dead_lettered, "dead-lettered"},
+    {InputOutcome::unknown, "without a result"},
+}};
+
+Violation failure_of(Account const& account, OutcomeCounts const& counts, char const* period,
+                     sim::Instant end)
+{
+    constexpr std::array nouns{"producer", "group", "share group", "group", "flow", "caller"};
+    std::vector<std::string> parts;
+    for (auto const& [outcome, text] : failure_outcomes)
+        if (counts[outcome] != 0)
+            parts.push_back(fmt::format("{} {}", counts[outcome], text));
+    if (!account.main_failure.empty())
+        parts.push_back("most often with " + account.main_failure);
+    Violation violation = violation_of(
+        {}, {end, 0}, counts.failed(),
+        fmt::format("{} {}: {} of {} inputs failed {} ({})",
+                    nouns.at(static_cast<std::size_t>(account.kind)), account.name, counts.failed(),
+                    counts.failed() + counts.succeeded(), period, fmt::join(parts, ", ")));
+    violation.subject.workload = account.name;
+    return violation;
+}
+
+}  // namespace
+
+OutcomeCounts& OutcomeCounts::operator+=(OutcomeCounts const& other)
+{
+    for (std::size_t i = 0; i < counts_.size(); ++i)
+        counts_.at(i) += other.counts_.at(i);
+    return *this;
+}
+
+std::uint64_t OutcomeCounts::total() const
+{
+    return std::accumulate(counts_.begin(), counts_.end(), std::uint64_t{0});
+}
+
+std::uint64_t OutcomeCounts::succeeded() const
+{
+    return (*this)[InputOutcome::done] + (*this)[InputOutcome::repeated];
+}
+
+std::uint64_t OutcomeCounts::failed() const
+{
+    std::uint64_t sum = 0;
+    for (auto const& failure : failure_outcomes)
+        sum += (*this)[failure.first];
+    return sum;
+}
+
+void check_account(Account const& account, sim::Instant end, Verdicts& verdicts)
+{
+    // Without any success, the setup may be wrong, so notices make the run inconclusive.
+    if (account.kind != Account::Kind::share_group &&
+        account.inputs.failed() == account.inputs.total() &&
+        account.without_faults[InputOutcome::aborted] == 0)
+        return;
+    OutcomeCounts const& healthy = account.without_faults;
+    verdicts.exercised(law("work-mostly-fails"), healthy.total());
+    if (healthy.failed() > healthy.succeeded() && healthy.failed() >= min_failures_without_faults)
+        verdicts.violated(law("work-mostly-fails"),
+                          failure_of(account, healthy, "while no fault was active", end));
+    OutcomeCounts const& healed = account.after_healing;
+    verdicts.exercised(law("work-not-resumed"), healed.total());
+    if (healed.failed() != 0 && healed.succeeded() == 0)
+        verdicts.violated(law("work-not-resumed"),
+                          failure_of(account, healed, "after all faults were healed", end));
+}
+
+}  // namespace odradek::kafka::check

@@ -1,0 +1,70 @@
+// The outcome of every input of a producer, group, flow or HTTP caller, and the rule that turns
+// these outcomes into a verdict. tools/manual/reference/judging.md defines each outcome.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "sim/time.h"
+
+namespace odradek::kafka::check {
+
+class Verdicts;
+
+enum class InputOutcome : std::uint8_t {
+    done,
+    repeated,
+    rejected,  // The sender got an error, or the receiver refused the input.
+    aborted,
+    dead_lettered,
+    skipped,  // On purpose, as by a filter, a seek or compaction.
+    lost,
+    unknown,
+};
+inline constexpr std::array input_outcome_keys{"done",         "repeated", "rejected", "aborted",
+                                               "deadLettered", "skipped",  "lost",     "unknown"};
+
+class OutcomeCounts {
+public:
+    std::uint64_t& operator[](InputOutcome outcome)
+    {
+        return counts_.at(static_cast<std::size_t>(outcome));
+    }
+    std::uint64_t operator[](InputOutcome outcome) const
+    {
+        return counts_.at(static_cast<std::size_t>(outcome));
+    }
+    OutcomeCounts& operator+=(OutcomeCounts const& other);
+
+    std::uint64_t total() const;
+    std::uint64_t succeeded() const;  // Done or repeated.
+    std::uint64_t failed() const;     // Rejected, aborted, dead-lettered or unknown.
+
+private:
+    std::array<std::uint64_t, input_outcome_keys.size()> counts_{};
+};
+
+struct Account {
+    enum class Kind : std::uint8_t { producer, group, share_group, transform, flow, caller };
+
+    Kind kind{};
+    std::string name;  // Of the workload, group or flow.
+    OutcomeCounts inputs{};
+    // The inputs that began and ended while no fault was active. It omits those that are still
+    // pending, and the failures that the scenario asks for, such as intended aborts.
+    OutcomeCounts without_faults{};
+    OutcomeCounts after_healing{};  // The inputs that test the recovery of programs.
+    std::string main_failure{};     // The most frequent error, such as "HTTP 500"; can be empty.
+};
+inline constexpr std::array account_kind_keys{"producer",  "group", "shareGroup",
+                                              "transform", "flow",  "caller"};
+
+using SendOutcomes = std::map<std::uint32_t, Account>;  // By client.
+
+// Checks `work-mostly-fails` and `work-not-resumed`. The checker that finds a lost or repeated
+// input reports it itself, with its history.
+void check_account(Account const& account, sim::Instant end, Verdicts& verdicts);
+
+}  // namespace odradek::kafka::check

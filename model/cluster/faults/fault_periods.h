@@ -1,0 +1,22 @@
+// The periods of a run in which a fault, or the recovery from it, can make work fail.
+#pragma once
+
+#include <utility>
+#include <vector>
+
+#include "model/cluster/deed.h"
+
+namespace odradek::kafka {
+
+class FaultPeriods {
+public:
+    FaultPeriods(std::vector<Deed> const& applied, sim::Instant heal_time);
+
+    bool empty() const { return periods_.empty(); }
+    bool overlaps(sim::Instant begin, sim::Instant end) const;
+
+private:
+    std::vector<std::pair<sim::Instant, sim::Instant>> periods_;  // Ascending and disjoint.
+};
+
+}  // namespace odradek::kafka
