@@ -204,12 +204,13 @@ std::vector<Ban> const& bans()
         {{"std::hash"}, all, {}, "it differs between standard libraries; order by value"},
         {{"thread_local"},
          all,
-         {"tools/cli/host/block_cache"},  // The allocator's, of which no run can tell.
+         {"tools/cli/host/block_cache",     // The allocator's, of which no run can tell.
+          "model/base/switches/hits.cpp"},  // A run only writes hits, and cannot read them.
          "two engines may live in one process; pass what is needed"},
         {{"sleep", "usleep", "nanosleep", "sleep_for", "sleep_until"},
          all,
          {"tools/cli/serving/transport/event_loop.cpp",  // It paces a served cluster in real time.
-          "tools/cli/importer/live/record_rates.cpp"},      // It samples a real cluster.
+          "tools/cli/importer/live/record_rates.cpp"},   // It samples a real cluster.
          "nothing waits for wall time; arm a timer in virtual time"},
         {{"float", "double"},
          run,

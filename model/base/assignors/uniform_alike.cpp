@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "model/base/assignors/server_assignor.h"
+#include "model/base/switches/hits.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -51,7 +52,8 @@ Assignment assign_uniform_alike(ServerAssignorInput const& input)
         }
         // Who does not need it leaves the one more to somebody who has it, unless so few are left
         // that each of them must take it.
-        if (input.balanced_stays && extra && quota > 0 && count - m > extras) {
+        if (extra && quota > 0 && count - m > extras &&
+            fixed_or_hit(input.balanced_stays, "balanced-assignment-stays")) {
             extra = false;
             --quota;
         }

@@ -4,6 +4,7 @@ sources += files(
   'consumer_groups.cpp',
   'controller.cpp',
   'groups.cpp',
+  'hits.cpp',
   'kraft.cpp',
   'migration.cpp',
   'open.cpp',

@@ -5,6 +5,7 @@
 
 #include "model/base/assignors/assignor.h"
 #include "model/base/observations/groups.h"
+#include "model/base/switches/hits.h"
 #include "model/client/consumer/partition_sets.h"
 #include "model/client/membership/abstract_coordinator.h"
 #include "model/client/membership/commit_request_manager.h"
@@ -254,7 +255,9 @@ void AbstractCoordinator::complete_join(GroupTurn const& at)
     follow_topics(at);  // The leader may have known the former topic only.
     // A mend, not Kafka's: what was read since the commit before it joined is committed, too.
     std::vector<TopicPartition> const moves = without(assigned_, *joined_);
-    if (at.plan.switches.revoked_is_committed && at.config.enable_auto_commit && !moves.empty()) {
+    if (at.config.enable_auto_commit && !moves.empty() &&
+        fixed_or_hit(at.plan.switches.revoked_is_committed, "revoked-is-committed",
+                     {.group = at.plan.group})) {
         at.consumer.stop_fetching(moves);
         if (!at.commits.commit_before_join(at))
             return;

@@ -5,6 +5,7 @@
 
 #include "model/base/observations/clients.h"
 #include "model/base/observations/groups.h"
+#include "model/base/switches/hits.h"
 #include "model/client/membership/coordinator_request_manager.h"
 #include "model/client/membership/group_membership.h"
 
@@ -34,19 +35,20 @@ bool is_retriable_commit(Error error)
 }  // namespace
 
 // -- By the clock -------------------------------------------------------------------------------
-void CommitRequestManager::maybe_auto_commit(GroupTurn const& at)
+bool CommitRequestManager::maybe_auto_commit(GroupTurn const& at)
 {
     if (!at.config.enable_auto_commit || at.env.now < auto_commit_at_)
-        return;
+        return false;
     // Under KIP-848 there is one at a time (CommitRequestManager.maybeAutoCommitAsync).
     if (at.config.consumer_protocol && at.coordinator.commits_by_itself())
-        return;
+        return false;
     begin_interval(at);
     std::vector<OffsetCommitPartition> offsets = at.consumer.consumed();
     if (offsets.empty())
-        return;
+        return false;
     if (!send(at, {.offsets = std::move(offsets), .automatic = true}))
         auto_commit_at_ = at.env.now + at.config.retry_backoff;
+    return true;
 }
 
 void CommitRequestManager::begin_interval(GroupTurn const& at)
@@ -149,7 +151,8 @@ bool CommitRequestManager::commit_before_moving(GroupTurn const& at)
     if (is_first)
         before_join_.deadline = at.env.now + at.config.max_poll_interval;
     if (!before_join_.done && !before_join_.under_way) {
-        if (is_first || !at.plan.switches.retried_commit_is_worked_on)
+        if (is_first || !fixed_or_hit(at.plan.switches.retried_commit_is_worked_on,
+                                      "retried-commit-is-worked-on", {.group = at.plan.group}))
             look_at_consumed(at);
         before_join_.done = before_join_.offsets.empty();
         if (!before_join_.done)
@@ -231,6 +234,8 @@ void CommitRequestManager::commit_failed(GroupTurn const& at, Commit const& comm
     // (autoCommitSyncBeforeRebalanceWithRetries); a classic one tries on until it may join late.
     bool const gone = error == Error::unknown_topic_or_partition && reconciles;
     bool const again = (is_retriable_commit(error) && !gone) || next_epoch;
+    if (error == Error::unknown_topic_or_partition)
+        record_hit("auto-commit-retries-deleted-topic", {.is_provisional = true});
     at.out.note(
         words::CommitFailed{at.plan.client_id, at.plan.group, commit.offsets.size(), error});
     if (commit.synchronous && sync_.state == Sync::under_way) {

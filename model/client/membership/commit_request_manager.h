@@ -18,7 +18,7 @@ public:
     enum class Sync : std::uint8_t { none, under_way, done, failed };
 
     // -- By the clock
-    void maybe_auto_commit(GroupTurn const& at);
+    bool maybe_auto_commit(GroupTurn const& at);  // True if it has tried to commit.
     // The clock starts again with each assignment.
     void begin_interval(GroupTurn const& at);
 

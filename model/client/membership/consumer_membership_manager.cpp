@@ -4,6 +4,7 @@
 
 #include "model/base/observations/groups.h"
 #include "model/base/process/draw_uuid.h"
+#include "model/base/switches/hits.h"
 #include "model/client/consumer/partition_sets.h"
 #include "model/client/membership/commit_request_manager.h"
 #include "model/client/membership/coordinator_request_manager.h"
@@ -183,7 +184,9 @@ void ConsumerMembershipManager::begin_reconciliation(GroupTurn const& at, bool i
     if (is_.current().number >= 0 && to == is_.current().partitions)
         return is_.acknowledge(std::move(to));
     // KAFKA-18641: what is committed before must have been worked on, and not only been fetched.
-    if (at.config.enable_auto_commit && !in_poll && at.plan.switches.committed_before_fetched)
+    if (at.config.enable_auto_commit && !in_poll &&
+        fixed_or_hit(at.plan.switches.committed_before_fetched, "committed-before-fetched",
+                     {.group = at.plan.group}))
         return;
     std::vector<TopicPartition> const revoked = without(assigned_, to);
     if (!in_poll && !revoked.empty() && !at.config.enable_auto_commit &&
@@ -229,8 +232,11 @@ void ConsumerMembershipManager::on_beat(GroupTurn const& at, NextOf& next)
 {
     if (!is_.is(MembershipState::fatal))
         at.coordinator.look_up(at);
-    if (std::exchange(has_poll_event_, false) || !at.plan.switches.committed_before_fetched)
-        at.commits.maybe_auto_commit(at);
+    bool const follows_poll = std::exchange(has_poll_event_, false);
+    if ((follows_poll || !at.plan.switches.committed_before_fetched) &&
+        at.commits.maybe_auto_commit(at))
+        record_hit(follows_poll ? "auto-commit-omits-current-poll" : "committed-before-fetched",
+                   {.group = at.plan.group});
     begin_reconciliation(at, false);
     go_on_with_reconciliation(at);
     if (idle(at) && at.coordinator.known() && !is_.silent() && !is_.is(MembershipState::leaving)) {
@@ -271,6 +277,9 @@ ConsumerMembership::Wish ConsumerMembershipManager::wish(GroupTurn const& at) co
         wish.takes = is_.target().partitions;
         if (reconciliation_.step != ReconciliationStep::none)
             wish.takes = united(wish.takes, reconciliation_.to);
+    } else if (!without(is_.target().partitions, is_.current().partitions).empty() ||
+               reconciliation_.step != ReconciliationStep::none) {
+        record_hit("target-counts-as-owned", {.group = at.plan.group});
     }
     if (at.plan.pattern.empty() || !at.config.broker_matches_topics)
         wish.topics = topics_;
@@ -301,7 +310,9 @@ void ConsumerMembershipManager::send_heartbeat(GroupTurn const& at)
 bool ConsumerMembershipManager::counts(GroupTurn const& at,
                                        asked::ConsumerGroupHeartbeat const& asked) const
 {
-    return !at.plan.switches.answers_before_leaving_ignored || asked.times_left == times_left_;
+    return asked.times_left == times_left_ ||
+           !fixed_or_hit(at.plan.switches.answers_before_leaving_ignored,
+                         "answers-before-leaving-ignored", {.group = at.plan.group});
 }
 
 // AbstractHeartbeatRequestManager.onResponse

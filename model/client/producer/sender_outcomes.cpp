@@ -5,6 +5,7 @@
 
 #include "model/base/messages/produce.h"
 #include "model/base/observations/clients.h"
+#include "model/base/switches/hits.h"
 #include "model/client/producer/sender.h"
 
 namespace odradek::kafka {
@@ -205,7 +206,8 @@ void Sender::split(Turn const& at, BatchId id)
     ProducerBatch const& batch = accumulator_.pool()[id];
     std::uint32_t const queue = batch.queue;
     bool const by_sequence = idempotent_;
-    bool const halves = batch.is_part && split_again_in_halves_;
+    bool const halves =
+        batch.is_part && fixed_or_hit(split_again_in_halves_, "split-again-in-halves");
     at.out.note(
         words::BatchSplit{named(at, accumulator_.queues()[queue]), batch.size_bytes, halves});
     if (by_sequence)

@@ -4,6 +4,8 @@
 #include <limits>
 #include <tuple>
 
+#include "model/base/switches/hits.h"
+
 namespace odradek::kafka {
 
 namespace {
@@ -183,9 +185,10 @@ bool Sequences::can_retry(BatchPool& pool, BatchId id, Error error, Offset log_s
     }
     if (error == Error::out_of_order_sequence_number) {
         // A later batch may have been acknowledged before an earlier one.
-        bool const waits = bump_waits_for_earlier_ && !mine.in_flight.empty() &&
-                           mine.in_flight.front() != id;
-        bool const next = batch.base_sequence - mine.last_acked == 1 && !waits;
+        bool const has_earlier = !mine.in_flight.empty() && mine.in_flight.front() != id;
+        bool const next =
+            batch.base_sequence - mine.last_acked == 1 &&
+            !(has_earlier && fixed_or_hit(bump_waits_for_earlier_, "bump-waits-for-earlier"));
         if (!mine.unresolved && (batch.sequence_reset || !next)) {
             // An earlier batch failed; in its turn this one will be in order.
             if (!bump_only_when_next_ && !transactional_ && !batch.sequence_reset)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/switches/hits.h"
 #include "model/client/membership/coordinator_request_manager.h"
 
 namespace odradek::kafka::share_client {
@@ -96,7 +97,8 @@ bool RequestManager::can_commit(Context const& context, CommitKind kind, RecordR
     bool const has_session = is_known_broker(context, range.node) &&
                              (kind == CommitKind::close ||
                               has_partition(sessions_[range.node].partitions, range.partition));
-    if (!has_session && !context.setup.switches.share_unsent_acknowledgements_fail) {
+    if (!has_session && !fixed_or_hit(context.setup.switches.share_unsent_acknowledgements_fail,
+                                      "share-unsent-acknowledgements-fail", {range.partition})) {
         context.trace("discards an acknowledgement that it cannot send, without a callback");
         return false;
     }

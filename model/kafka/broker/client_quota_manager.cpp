@@ -13,6 +13,7 @@
 #include "model/base/messages/share_fetch.h"
 #include "model/base/observations/clients.h"
 #include "model/base/protocol/client_quota_entity.h"
+#include "model/base/switches/hits.h"
 #include "model/base/words/broker.h"
 #include "sim/wide.h"
 
@@ -292,6 +293,8 @@ void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* ans
         wait(*of_bytes, record(env, *of_bytes, bytes));
     if (is_owed_ && asked.type == Type::produce)
         wait(*of_bytes, owe(env, *of_bytes, bytes));
+    else if (beyond != nullptr && asked.type == Type::produce)
+        record_hit("shared-quota-is-owed");
     auto* const fetched = answer != nullptr ? get_if<FetchResponse>(answer) : nullptr;
     if (beyond != nullptr && fetched != nullptr) {
         record(env, *of_bytes, -bytes);

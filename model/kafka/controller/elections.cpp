@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/switches/hits.h"
 #include "model/base/words/controller.h"
 
 namespace odradek::kafka {
@@ -170,11 +171,15 @@ void begin_controlled_shutdown(ControllerView const& cluster, BrokerId broker,
 void take_from_former_life(ControllerView const& cluster, BrokerId broker, bool clean_shutdown,
                            std::vector<MetadataRecord>& records, Out& out)
 {
-    if (!cluster.switches.former_life_leaves_isr)
-        return;
-    bool const unclean =
-        !clean_shutdown && cluster.elr_enabled() && cluster.switches.unclean_shutdown_detected;
     std::vector<TopicPartition> const in_isr = in_isr_of(cluster.image, broker);
+    if (!cluster.switches.former_life_leaves_isr) {
+        for (TopicPartition const partition : in_isr)
+            record_hit("former-life-leaves-isr", {partition});
+        return;
+    }
+    bool const unclean =
+        !clean_shutdown && cluster.elr_enabled() &&
+        fixed_or_hit(cluster.switches.unclean_shutdown_detected, "unclean-shutdown-detected");
     if (!unclean)
         return update_leader_and_isr(cluster, {.leaving = broker}, in_isr, records, out);
     update_leader_and_isr(cluster, {.unclean = broker}, in_isr, records, out);

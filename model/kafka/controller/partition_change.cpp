@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/base/protocol/list_of_brokers.h"
+#include "model/base/switches/hits.h"
 
 namespace odradek::kafka {
 
@@ -60,7 +61,9 @@ struct Targets {
                 candidates.push_back(broker);
         elr = without(candidates, isr);
         elr.erase(std::remove(elr.begin(), elr.end(), change.unclean_shutdown), elr.end());
-        if (rules.only_replicas_eligible)
+        if (!contains_all(replicas, elr) &&
+            fixed_or_hit(rules.only_replicas_eligible, "removed-replica-not-eligible",
+                         {change.partition}))
             std::erase_if(elr, [&](BrokerId broker) { return !contains(replicas, broker); });
         std::sort(elr.begin(), elr.end());
     }
@@ -74,6 +77,8 @@ struct Targets {
     {
         if (elected.leader == now.leader)
             return;
+        if (isr.empty() && elr.empty() && rules.elr && !rules.last_known_leader_must_be_acceptable)
+            record_hit("last-known-leader-must-be-acceptable", {change.partition});
         if (contains(elr, elected.leader)) {
             isr = {elected.leader};
             elr.erase(std::find(elr.begin(), elr.end(), elected.leader));

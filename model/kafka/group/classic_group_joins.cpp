@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/switches/hits.h"
 #include "model/base/words/group.h"
 #include "model/kafka/group/classic_groups.h"
 #include "model/kafka/group/group_metadata.h"
@@ -240,8 +241,9 @@ void ClassicGroups::rejoin_static(Entry& entry, ClassicGroup& group, RequestId r
             return rebalance_or_complete(
                 entry, group,
                 fmt::format("{} is back and wants another assignor", message.instance_id));
-        if (at_.switches.static_rejoin_heeds_subscription &&
-            !reads_the_same(mine.protocols, before.protocols))
+        if (!reads_the_same(mine.protocols, before.protocols) &&
+            fixed_or_hit(at_.switches.static_rejoin_heeds_subscription,
+                         "static-rejoin-heeds-subscription", {.group = message.group}))
             return rebalance_or_complete(
                 entry, group,
                 fmt::format("{} is back and reads other topics", message.instance_id));

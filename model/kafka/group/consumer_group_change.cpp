@@ -1,5 +1,6 @@
-#include "model/base/observations/groups.h"
 #include "model/kafka/group/consumer_group_change.h"
+#include "model/base/observations/groups.h"
+#include "model/base/switches/hits.h"
 
 #include <algorithm>
 #include <utility>
@@ -99,7 +100,9 @@ Error ConsumerGroupChange::identify_static(Asking const& asking)
 Error ConsumerGroupChange::check_epoch(ConsumerGroupMember const& member,
                                        Asking const& asking) const
 {
-    if (asking.epoch == join_group_epoch && at_.switches.fenced_member_joins_at_once)
+    if (asking.epoch == join_group_epoch &&
+        fixed_or_hit(at_.switches.fenced_member_joins_at_once, "fenced-member-joins-at-once",
+                     {.group = std::string{group_.id()}}))
         return Error::none;
     bool const same = asking.epoch == member.has.epoch;
     bool const late = asking.epoch < member.has.epoch &&

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/base/observations/groups.h"
+#include "model/base/switches/hits.h"
 #include "model/kafka/group/classic_groups.h"
 #include "model/kafka/group/consumer_group_records.h"
 #include "model/kafka/group/consumer_groups.h"
@@ -98,8 +99,10 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
                                                         : Error::unknown_server_error);
     // getOrMaybeSubscribeDynamicConsumerGroupMember takes whoever has an id; a classic group tells
     // whom it has put out that it does not know it, and it gives everything up.
-    if (at_.switches.forgotten_member_owns_nothing && message.instance_id.empty() &&
-        group.member(id) == nullptr && !owned_by_joining_member(says).empty())
+    if (message.instance_id.empty() && group.member(id) == nullptr &&
+        !owned_by_joining_member(says).empty() &&
+        fixed_or_hit(at_.switches.forgotten_member_owns_nothing, "forgotten-member-owns-nothing",
+                     {.group = message.group}))
         return refuse(Error::unknown_member_id);
     ConsumerGroupChange change(at_, group);
     Error error = change.identify({id, message.client_id, message.instance_id, no_generation,
@@ -124,7 +127,8 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
     // Since KIP-1263 a pending assignment also forces the rebalance.
     bool const pending = at_.switches.assignments_wait && group.assignment_epoch() < group.epoch();
     bool const rebalances = last && (change.subscription_changed || pending) &&
-                            at_.switches.downgrade_heeds_subscription;
+                            fixed_or_hit(at_.switches.downgrade_heeds_subscription,
+                                         "downgrade-heeds-subscription", {.group = message.group});
     if (!rebalances) {
         change.assign();
         change.reconcile(owned_by_joining_member(says));
@@ -138,7 +142,8 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
     write(entry, message.group, std::move(change.records), std::move(change.facts),
           answer_of(message.group, request, std::move(response)),
           "a member of the classic protocol joins");
-    if (at_.switches.every_member_has_a_session)
+    if (fixed_or_hit(at_.switches.every_member_has_a_session, "every-member-has-a-session",
+                     {.group = message.group}))
         expect(*entry.shard.find_consumer(message.group), id, message.session_timeout);
 }
 

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <utility>
 
+#include "model/base/switches/hits.h"
+
 namespace odradek::kafka {
 
 namespace {
@@ -74,8 +76,9 @@ MemberProgress next(MemberProgress const& has, std::int32_t epoch, Reconciliatio
     // What it has just given back itself is free (KAFKA-19449).
     auto const free = [&](TopicPartition partition) {
         return with.group.owner_epoch(partition) == -1 ||
-               (with.switches.taken_back_at_once &&
-                std::binary_search(has.revoking.begin(), has.revoking.end(), partition));
+               (std::binary_search(has.revoking.begin(), has.revoking.end(), partition) &&
+                fixed_or_hit(with.switches.taken_back_at_once, "taken-back-at-once",
+                             {partition, std::string{with.group.id()}}));
     };
     for (TopicPartition const partition : wanted)
         if (with.switches.released_before_assigned && !free(partition))

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "model/base/observations/groups.h"
+#include "model/base/switches/hits.h"
 #include "model/base/text/name_pattern.h"
 #include "model/base/words/group.h"
 #include "model/kafka/group/consumer_group_records.h"
@@ -37,7 +38,8 @@ void ConsumerGroups::remove(Entry& entry, ConsumerGroup const& group,
         return downgrade(entry, group, members, nullptr, true, {}, {}, std::move(answer));
     // cancelTimers: who leaves is waited for no more before it has left. Who was put out by a timer
     // is put out again if it comes to nothing.
-    if (answer && !at_.switches.every_member_has_a_session)
+    if (answer && !fixed_or_hit(at_.switches.every_member_has_a_session,
+                                "every-member-has-a-session", {.group = std::string{group.id()}}))
         cancel_deadlines(entry, *entry.shard.find_consumer(group.id()), members);
     ConsumerGroupChange change(at_, group);
     change.remove(members, reason);

@@ -1,5 +1,6 @@
-#include "model/base/observations/groups.h"
 #include "model/kafka/group/consumer_groups.h"
+#include "model/base/observations/groups.h"
+#include "model/base/switches/hits.h"
 
 #include <algorithm>
 #include <utility>
@@ -92,10 +93,11 @@ Error ConsumerGroups::check(ConsumerGroupHeartbeatRequest const& message) const
 bool ConsumerGroups::is_full_for(ConsumerGroup const& group, std::string const& member,
                                  std::string const& instance) const
 {
-    bool const replaces =
-        at_.switches.full_group_takes_replacement && group.static_member(instance) != nullptr;
-    return !replaces && group.member(member) == nullptr &&
-           group.members().size() >= static_cast<std::size_t>(at_.config.group_consumer_max_size);
+    return group.member(member) == nullptr &&
+           group.members().size() >= static_cast<std::size_t>(at_.config.group_consumer_max_size) &&
+           (group.static_member(instance) == nullptr ||
+            !fixed_or_hit(at_.switches.full_group_takes_replacement, "full-group-takes-replacement",
+                          {.group = std::string{group.id()}}));
 }
 
 Error ConsumerGroups::create(Entry& entry, ConsumerGroupHeartbeatRequest const& message,

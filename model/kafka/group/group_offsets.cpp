@@ -8,6 +8,7 @@
 #include "model/base/messages/groups/offset_commit.h"
 #include "model/base/messages/groups/offset_fetch.h"
 #include "model/base/observations/groups.h"
+#include "model/base/switches/hits.h"
 #include "model/base/words/group.h"
 #include "model/kafka/group/classic_groups.h"
 #include "model/kafka/group/group_metadata.h"
@@ -307,7 +308,11 @@ void GroupOffsets::fetch(RequestId request, OffsetFetchRequest const& message)
     }
     DeferredAnswer then{message.group, request, std::move(response), refuse_fetch};
     // Kafka's answers though another broker may have its place. What only a leader can do tells.
-    if (at_.switches.deposed_coordinator_silent)
+    if (fixed_or_hit(at_.switches.deposed_coordinator_silent, "deposed-coordinator-is-silent",
+                     {.partition = entry->log(),
+                      .group = message.group,
+                      .is_provisional = true,
+                      .epoch = entry->epoch}))
         append(*entry, {offset_tombstone(message.group, {}, -1)}, std::move(then));
     else if (message.require_stable)
         answer(*entry, std::move(then));

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/base/record_bytes/control_record.h"
+#include "model/base/switches/hits.h"
 
 namespace odradek::kafka {
 
@@ -68,12 +69,15 @@ ProducerState::Verdict ProducerState::check(RecordBatch const& batch,
             }
     }
     bool const fenced = known != nullptr && batch.producer_epoch < known->epoch;
-    if (fenced && rules_.epoch_before_verification) {
+    if (fenced && fixed_or_hit(rules_.epoch_before_verification, "epoch-before-verification",
+                               {.producer = batch.producer_id})) {
         verdict.error = Error::invalid_producer_epoch;
         return verdict;
     }
     bool const in_transaction = known != nullptr && known->in_transaction();
     Verification const* const verifying = verification(batch.producer_id);
+    if (ongoing(known, batch) && known->epoch != batch.producer_epoch)
+        record_hit("ongoing-transaction-in-same-epoch", {.producer = batch.producer_id});
     if (batch.transactional && origin.verification && !ongoing(known, batch)) {
         bool const verified = rules_.verification_guard_unique
                                   ? verifying != nullptr && verifying->guard == origin.guard
@@ -96,10 +100,13 @@ ProducerState::Verdict ProducerState::check(RecordBatch const& batch,
         // KAFKA-6003, KIP-360: a producer we know nothing of may begin anywhere, but for one whose
         // every transaction begins at 0 (KAFKA-18202).
         bool const nothing_known = known == nullptr || known->last() == nullptr;
-        bool const from_zero =
-            rules_.producer_begins_at_zero ||
-            (rules_.first_sequence_in_transaction && verifying != nullptr && verifying->epoch_each);
-        if (nothing_known && from_zero && batch.base_sequence != 0) {
+        bool const has_own_epoch = verifying != nullptr && verifying->epoch_each;
+        if (nothing_known && batch.base_sequence != 0 &&
+            ((has_own_epoch &&
+              fixed_or_hit(rules_.first_sequence_in_transaction, "first-sequence-in-transaction",
+                           {.producer = batch.producer_id})) ||
+             fixed_or_hit(rules_.producer_begins_at_zero, "producer-begins-at-zero",
+                          {.producer = batch.producer_id}))) {
             verdict.expected_sequence = 0;
             verdict.error = Error::out_of_order_sequence_number;
             return verdict;
@@ -124,7 +131,10 @@ Error ProducerState::check_epoch(RecordBatch const& batch) const
 {
     ProducerEntry const* const known = find(batch.producer_id);
     bool const fenced = known != nullptr && batch.producer_epoch < known->epoch;
-    return fenced && rules_.epoch_before_verification ? Error::invalid_producer_epoch : Error::none;
+    return fenced && fixed_or_hit(rules_.epoch_before_verification, "epoch-before-verification",
+                                  {.producer = batch.producer_id})
+               ? Error::invalid_producer_epoch
+               : Error::none;
 }
 
 ProducerState::Verdict ProducerState::check_marker(RecordBatch const& batch,
@@ -137,9 +147,12 @@ ProducerState::Verdict ProducerState::check_marker(RecordBatch const& batch,
         return verdict;
     // KAFKA-19446 (KIP-1228): with an epoch for each transaction, a marker of the epoch that is
     // written in is a late one, unless nothing is open: then it is sent again (KAFKA-19999).
-    if (bumps_epoch(origin.version) && rules_.marker_epoch_strictly_newer &&
-        batch.producer_epoch == known->epoch) {
-        if (known->in_transaction() || !rules_.marker_retry_idempotent)
+    if (bumps_epoch(origin.version) && batch.producer_epoch == known->epoch &&
+        fixed_or_hit(rules_.marker_epoch_strictly_newer, "marker-epoch-strictly-newer",
+                     {.producer = batch.producer_id})) {
+        if (known->in_transaction() ||
+            !fixed_or_hit(rules_.marker_retry_idempotent, "marker-retry-idempotent",
+                          {.producer = batch.producer_id}))
             verdict.error = Error::invalid_producer_epoch;
         else
             verdict.done_already = true;

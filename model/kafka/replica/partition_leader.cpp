@@ -9,6 +9,7 @@
 #include "model/base/observations/replicas.h"
 #include "model/base/observations/transactions.h"
 #include "model/base/protocol/list_of_brokers.h"
+#include "model/base/switches/hits.h"
 #include "model/base/words/leader.h"
 #include "model/base/words/replica.h"
 #include "model/kafka/replica/high_watermark.h"
@@ -62,12 +63,17 @@ Partition::Changed Partition::become_leader(ReplicaContext const& at, PartitionS
         return changed;
     bool const led = is_leader();
     bool const new_epoch = state.leader_epoch > leader_epoch_;
-    if (led && !new_epoch && state.partition_epoch == partition_epoch_ &&
-        at.switches.proposal_outlives_equal_epoch)
-        return changed;
+    if (led && !new_epoch && state.partition_epoch == partition_epoch_) {
+        if (at.switches.proposal_outlives_equal_epoch)
+            return changed;
+        if (std::get<LeaderRole>(role_).pending)
+            record_hit("proposal-outlives-equal-epoch", {id_});
+    }
     // In an epoch that it has not heard of another may have led, and followers cut their logs.
     bool const missed = state.leader_epoch.value > leader_epoch_.value + 1;
-    bool const remembers = led && !(missed && at.switches.reelected_leader_forgets_followers);
+    bool const remembers =
+        led && !(missed && fixed_or_hit(at.switches.reelected_leader_forgets_followers,
+                                        "reelected-leader-forgets-followers", {id_}));
     if (!led)
         role_ = LeaderRole{};
     auto& role = std::get<LeaderRole>(role_);
@@ -80,7 +86,8 @@ Partition::Changed Partition::become_leader(ReplicaContext const& at, PartitionS
     std::vector<BatchRef> markers;
     if (new_epoch) {
         if (state.recovery == LeaderRecoveryState::recovering &&
-            at.switches.unclean_leader_cuts_to_stable)
+            fixed_or_hit(at.switches.unclean_leader_cuts_to_stable, "unclean-leader-cuts-to-stable",
+                         {id_}))
             markers = cut_to_stable(at);
         leader_epoch_ = state.leader_epoch;
         role.epoch_start = log_.end();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/switches/hits.h"
 #include "model/base/words/broker.h"
 
 namespace odradek::kafka {
@@ -282,7 +283,8 @@ BrokerLifecycle::on_heartbeat(Env const& env, BrokerHeartbeatResponse const& res
     Progress progress;
     if (response.error != Error::none) {
         out.note(words::HeartbeatRefused{broker_epoch_, response.error});
-        if (response.error == Error::stale_broker_epoch && config_.registers_again) {
+        if (response.error == Error::stale_broker_epoch &&
+            fixed_or_hit(config_.registers_again, "stale-epoch-registers-again")) {
             out.note(words::BrokerStep::registers_again);
             registered_ = false;
             incarnation_ = env.below(incarnation_site, std::uint64_t{1} << 63);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "model/base/messages/transactions/write_txn_markers.h"
+#include "model/base/switches/hits.h"
 #include "model/base/versions/metadata_version.h"
 #include "model/base/words/transaction.h"
 #include "model/kafka/transaction/transaction_log.h"
@@ -145,6 +146,10 @@ void TransactionCoordinator::append(CoordinatorContext const& at, Entry const& e
         for (TopicPartition const partition : next.partitions)
             if (names.empty() || names.back().first != partition.topic)
                 names.emplace_back(partition.topic, at.topic_name(partition.topic));
+        if (!at.switches.producer_ids_in_log && (next.next_producer_id != no_producer ||
+                                                 (next.previous_producer_id != no_producer &&
+                                                  next.previous_producer_id != next.producer_id)))
+            record_hit("producer-ids-in-log", {.transactional_id = transaction.transactional_id});
         record.value = sim::share<TransactionLogValue>(
             next, std::move(names), version_in(at.image) >= TransactionVersion::tv1,
             at.switches.producer_ids_in_log);
@@ -165,6 +170,8 @@ void TransactionCoordinator::on_written(CoordinatorContext const& at, Append con
 {
     using How = words::TransactionStepWritten::How;
     Step const& step = *deferred_as<Step>(*append.then.front());
+    if (error == Error::request_timed_out)
+        record_hit("coordinator-awaits-its-record", {.transactional_id = step.transactional_id});
     if (in == nullptr) {
         // Whoever coordinates it now has read the log, or will: the log counts.
         at.out.note(words::TransactionStepWritten{.transactional_id = step.transactional_id,
@@ -355,8 +362,10 @@ void TransactionCoordinator::on_timer(CoordinatorContext const& at, Timer which)
     switch (static_cast<TimerKind>(which.kind)) {
     case TimerKind::coordinator_load: {
         Entry const* const entry = shards_.find(static_cast<std::int32_t>(which.index));
-        if (at.switches.coordinator_loads_committed && entry != nullptr &&
-            !at.broker.committed(entry->log()))
+        if (entry != nullptr && !at.broker.committed(entry->log()) &&
+            fixed_or_hit(at.switches.coordinator_loads_committed,
+                         "coordinator-loads-what-is-committed",
+                         {.partition = entry->log(), .is_provisional = true}))
             return at.out.arm(which, commit_poll);
         return Coordinator::on_timer(at, which);
     }

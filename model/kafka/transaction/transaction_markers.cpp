@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/switches/hits.h"
 #include "model/base/words/transaction.h"
 #include "model/kafka/coordinator/internal_topic.h"
 
@@ -54,6 +55,10 @@ void TransactionMarkers::enqueue(CoordinatorContext const& at, Queued queued)
         BrokerRegistration const* const leader = live_leader(at.image, partition);
         if (at.image.partition(partition) == nullptr) {
             at.out.note(words::MarkerMissing{queued.transactional_id, {}, partition.partition});
+            record_hit("marker-skipped-without-metadata",
+                       {.partition = partition,
+                        .transactional_id = queued.transactional_id,
+                        .is_provisional = true});
             answered(queued.transactional_id, partition);
         } else if (leader != nullptr) {
             by_leader[leader->node].push_back(partition);

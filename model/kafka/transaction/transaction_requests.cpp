@@ -5,6 +5,7 @@
 
 #include "model/base/messages/any.h"
 #include "model/base/observations/transactions.h"
+#include "model/base/switches/hits.h"
 #include "model/base/words/transaction.h"
 #include "model/kafka/coordinator/internal_topic.h"
 #include "model/kafka/transaction/transaction_coordinator.h"
@@ -144,6 +145,15 @@ void TransactionCoordinator::fence(CoordinatorContext const& at, Entry& entry,
     end_transaction(at, entry, transaction, end, EndReply{std::nullopt, init, take && !end_bumps});
 }
 
+// A coordinator cannot know that it has been replaced.
+static void record_rejection(std::string const& id, Epoch coordinator_epoch, Error error)
+{
+    record_hit("stale-coordinator-rejects-commit", {.transactional_id = id,
+                                                    .is_provisional = true,
+                                                    .epoch = coordinator_epoch,
+                                                    .error = error});
+}
+
 // -- AddPartitionsToTxn -------------------------------------------------------------------------
 void TransactionCoordinator::on_add_partitions(CoordinatorContext const& at, RequestId request,
                                                AddPartitionsToTxnRequest const& message)
@@ -176,6 +186,7 @@ void TransactionCoordinator::add_partitions(CoordinatorContext const& at,
         return answer(Error::none);
     if (auto const refused = refuse_add(at.switches, *found.transaction, asked.producer_id,
                                         asked.producer_epoch, asked.partitions)) {
+        record_rejection(asked.transactional_id, found.entry->epoch, *refused);
         if (*refused != Error::none)
             at.out.note(
                 words::TransactionStepRefused{.transactional_id = asked.transactional_id,
@@ -204,8 +215,10 @@ void TransactionCoordinator::on_add_offsets(CoordinatorContext const& at, Reques
         return answer(found.error != Error::none ? found.error
                                                  : Error::invalid_producer_id_mapping);
     if (auto const refused = refuse_add(at.switches, *found.transaction, message.producer_id,
-                                        message.producer_epoch, {*partition}))
+                                        message.producer_epoch, {*partition})) {
+        record_rejection(message.transactional_id, found.entry->epoch, *refused);
         return answer(*refused);
+    }
     append(at, *found.entry, *found.transaction,
            found.transaction->prepare_add({*partition}, at.env.wall), AddOffsetsReply{request});
 }
@@ -236,8 +249,9 @@ void TransactionCoordinator::on_end_txn(CoordinatorContext const& at, RequestId 
 bool TransactionCoordinator::has_no_epoch_left(CoordinatorContext const& at,
                                                TransactionMetadata const& transaction) const
 {
-    return !at.switches.fence_takes_new_id && bumps_epoch(version_in(at.image)) &&
-           transaction.is.producer_epoch == last_epoch(at.switches.few_epochs);
+    return bumps_epoch(version_in(at.image)) &&
+           transaction.is.producer_epoch == last_epoch(at.switches.few_epochs) &&
+           !fixed_or_hit(at.switches.fence_takes_new_id, "fence-takes-new-id");
 }
 
 void TransactionCoordinator::end_transaction(CoordinatorContext const& at, Entry& entry,
@@ -266,6 +280,7 @@ void TransactionCoordinator::end_transaction(CoordinatorContext const& at, Entry
                                                   .error = error,
                                                   .state = transaction.is.state,
                                                   .epoch_now = transaction.is.producer_epoch});
+        record_rejection(transaction.transactional_id, entry.epoch, error);
         bool const said = error == Error::none;
         if (!said && reply.end)
             at.out.observe(EndRefused{at.self, entry.epoch.value, transaction.transactional_id,

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "model/base/switches/hits.h"
+
 namespace odradek::kafka {
 
 // Pending steps are not looked at: the leader's guard is the last word.
@@ -32,6 +34,9 @@ std::optional<Error> refuse_add(ProtocolSwitches const& switches,
     // has it.
     if (ending && switches.pending_before_producer_id)
         return Error::concurrent_transactions;
+    if (ending && (is.producer_id != id || is.producer_epoch != epoch))
+        record_hit("pending-before-producer-id",
+                   {.transactional_id = transaction.transactional_id});
     if (is.producer_id != id)
         return Error::invalid_producer_id_mapping;
     if (is.producer_epoch != epoch)
@@ -58,7 +63,9 @@ std::pair<Error, bool> judge_end(ProtocolSwitches const& switches,
     bool const bumped = tv2 && is.producer_epoch == end.producer_epoch + 1;
     bool const retry = overflow || bumped;
     // KAFKA-18660, as for partitions that are added.
-    if (tv2 && transaction.pending && switches.pending_before_producer_id)
+    if (tv2 && transaction.pending &&
+        fixed_or_hit(switches.pending_before_producer_id, "pending-before-producer-id",
+                     {.transactional_id = transaction.transactional_id}))
         return {Error::concurrent_transactions, false};
     if (is.producer_id != end.producer_id && !overflow)
         return {Error::invalid_producer_id_mapping, false};
@@ -89,8 +96,10 @@ std::pair<Error, bool> judge_end(ProtocolSwitches const& switches,
             return end.commit ? contradiction() : std::pair{Error::none, true};
         // KAFKA-20785: its coordinator has aborted it in the meantime.
         if (end.commit)
-            return tv2 && switches.late_commit_fenced ? std::pair{Error::producer_fenced, false}
-                                                      : contradiction();
+            return tv2 && fixed_or_hit(switches.late_commit_fenced, "late-commit-is-fenced",
+                                       {.transactional_id = transaction.transactional_id})
+                       ? std::pair{Error::producer_fenced, false}
+                       : contradiction();
         return {Error::none, false};
     case S::prepare_commit:
         return end.commit ? std::pair{Error::concurrent_transactions, false} : contradiction();

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "model/base/switches/hits.h"
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/replica/partition.h"
 
@@ -73,7 +74,8 @@ void RemoteLogManager::stop_partition(TaskContext const& at, TopicPartition id)
             partition->set_highest_remote_offset(at.self, no_offset, at.out);
         bool const deletes =
             partition->is_leader() && partition->topic().remote_log_delete_on_disable;
-        if ((deletes || at.switches.disabling_raises_follower_start) &&
+        if ((deletes || fixed_or_hit(at.switches.disabling_raises_follower_start,
+                                     "disabling-raises-follower-start", {id})) &&
             at.raise_log_start(*partition, partition->log().local_start(),
                                LogStartReason::tiering_disabled) &&
             deletes)

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/base/messages/offsets_for_leader_epoch.h"
+#include "model/base/switches/hits.h"
 #include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
@@ -86,7 +87,9 @@ void ReplicaRebuild::on_offset(TaskContext const& at, Partition& partition,
 // The record before the first fetched one may belong to an earlier epoch.
 void ReplicaRebuild::find_epoch(TaskContext const& at, Partition& partition)
 {
-    if (first_fetched_ == log_start_ && at.switches.rebuild_accepts_empty_store) {
+    if (first_fetched_ == log_start_ &&
+        fixed_or_hit(at.switches.rebuild_accepts_empty_store, "rebuild-accepts-empty-store",
+                     {partition.id()})) {
         empty_log(at, partition, log_start_);
         at.out.observe(partition.tiered_state(at.self, TieredLogChanged::Kind::rebuild_finished));
         outcome_ = Error::none;

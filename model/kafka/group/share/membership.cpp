@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/switches/hits.h"
 #include "model/base/words/share/coordinator.h"
 #include "model/kafka/group/group_metadata.h"
 #include "model/kafka/group/share/share_groups.h"
@@ -86,13 +87,16 @@ std::vector<ShareStatePartition> partitions_to_initialize(CoordinatorContext con
             return first != ids.end() && first->topic == topic->id();
         };
         // As in Kafka, the retry of a topic's first initialization counts as an expansion too.
-        bool const from_zero = at.switches.share_added_partitions_start_at_zero &&
-                               (has_topic(known.initialized) || has_topic(known.initializing));
+        bool const is_expansion = has_topic(known.initialized) || has_topic(known.initializing);
         for (TopicPartition id{topic->id(), 0}; id.partition < topic->partition_count();
              ++id.partition)
-            if (!known.initialized.contains(id) && (retries || !known.initializing.contains(id)))
+            if (!known.initialized.contains(id) && (retries || !known.initializing.contains(id))) {
+                bool const from_zero =
+                    is_expansion && fixed_or_hit(at.switches.share_added_partitions_start_at_zero,
+                                                 "share-added-partitions-start-at-zero", {id});
                 result.push_back(
                     {id, {group.metadata.epoch, no_epoch, from_zero ? Offset{0} : no_offset}});
+            }
     }
     return result;
 }

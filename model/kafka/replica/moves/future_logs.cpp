@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/switches/hits.h"
 #include "model/base/words/moves/move_words.h"
 #include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/truncation.h"
@@ -278,7 +279,8 @@ void ReplicaManager::FutureLogs::promote(TopicPartition id)
     delete_directory(source.files().directory, source.path(), log.name());
     log.take_over(source, sim::share<PartitionName>(path));
     follow_offsets(id);
-    if (at_.switches.promotion_keeps_leader_epoch && partition.is_leader())
+    if (partition.is_leader() && fixed_or_hit(at_.switches.promotion_keeps_leader_epoch,
+                                              "promotion-keeps-leader-epoch", {id}))
         log.begin_epoch(partition.leader_epoch(), at_.out);
     replicas_.logs_.went(source);
     source = std::move(log);

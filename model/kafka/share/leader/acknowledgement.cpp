@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "model/base/switches/hits.h"
 #include "model/kafka/share/leader/share_partition.h"
 #include "sim/ensure.h"
 
@@ -43,14 +44,18 @@ public:
             range.split();
         for (InFlightState& one : range.states) {
             if (one.is_held_by(member_)) {
-                bool const refunds =
-                    !at_.switches.share_session_end_keeps_count && one.last >= partition_.start_;
+                bool const refunds = one.last >= partition_.start_ &&
+                                     !fixed_or_hit(at_.switches.share_session_end_keeps_count,
+                                                   "share-session-end-keeps-count",
+                                                   {partition_.identity_.key.partition});
                 change(one, refunds ? RecordState::available : partition_.released_state(one),
                        ShareChange::session_released);
                 if (refunds)
                     --one.delivery_count;
             } else if (one.state == RecordState::acquired &&
-                       !at_.switches.share_release_skips_other_members) {
+                       !fixed_or_hit(at_.switches.share_release_skips_other_members,
+                                     "share-release-skips-other-members",
+                                     {partition_.identity_.key.partition})) {
                 return;
             }
         }
@@ -269,7 +274,9 @@ void SharePartition::roll_back(LeaderContext const& at, InFlightState& records) 
 {
     records.write = 0;
     records.delivery_count = records.rollback_count;
-    if (records.lock_deadline != Instant::never() || !at.switches.share_rollback_checks_lock)
+    if (records.lock_deadline != Instant::never() ||
+        !fixed_or_hit(at.switches.share_rollback_checks_lock, "share-rollback-checks-lock",
+                      {identity_.key.partition}))
         records.state = RecordState::acquired;
     else if (records.delivery_count < config_.share_delivery_count_limit)
         records.state = RecordState::available;

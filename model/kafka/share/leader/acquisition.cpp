@@ -4,6 +4,7 @@
 #include <set>
 
 #include "model/base/record_bytes/control_record.h"
+#include "model/base/switches/hits.h"
 #include "model/kafka/share/leader/share_partition.h"
 
 namespace odradek::kafka::share {
@@ -77,8 +78,10 @@ public:
         auto const below = partition_.floor(first_);
         if (below != ranges.end() && below->second.last() >= first_)
             next = below->first;
-        else if (below == ranges.end() &&
-                 (ranges.empty() || at_.switches.share_acquire_from_start_offset))
+        else if (below == ranges.end() && next < partition_.start_ &&
+                 (ranges.empty() || fixed_or_hit(at_.switches.share_acquire_from_start_offset,
+                                                 "share-acquire-from-start-offset",
+                                                 {partition_.identity_.key.partition})))
             next = std::max(next, partition_.start_);
         for (auto it = ranges.lower_bound(std::min(first_, next));
              it != ranges.end() && it->first <= last_ && remaining_ > 0; ++it) {
@@ -118,7 +121,10 @@ private:
     {
         if (remaining_ < last - first + 1) {
             Offset const rounded = round_up_to_batch(first + (remaining_ - 1));
-            bool const stops = partition_.has_gap_window() && at_.switches.share_gap_stops_at_range;
+            bool const stops =
+                partition_.has_gap_window() && rounded > last &&
+                fixed_or_hit(at_.switches.share_gap_stops_at_range, "share-gap-stops-at-range",
+                             {partition_.identity_.key.partition});
             last = stops ? std::min(rounded, last) : rounded;
         }
         Offset from = first;
@@ -254,8 +260,10 @@ SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
     if (read.batches.empty() || read.batches.back()->last_offset() < start_)
         return {};
     Offset last = read.batches.back()->last_offset();
-    if (at.switches.share_window_limits_fetch) {
-        std::int64_t const room = config_.share_partition_max_record_locks - window_size();
+    std::int64_t const room = config_.share_partition_max_record_locks - window_size();
+    if (max_records > room &&
+        fixed_or_hit(at.switches.share_window_limits_fetch, "share-window-limits-fetch",
+                     {identity_.key.partition})) {
         max_records = std::min(max_records, room > 0 ? room : end_ - offset + 1);
         if (room <= 0)
             last = std::min(last, end_);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "model/base/switches/hits.h"
 #include "model/kafka/share/leader/partition_story.h"
 #include "sim/ensure.h"
 
@@ -19,7 +20,9 @@ Error SharePartition::load(LeaderContext const& at, ShareState const& stored, Of
     end_ = stored.batches.empty() ? start : stored.batches.back().last;
     Offset expected = start;
     for (ShareStateBatch const& batch : stored.batches) {
-        if (!gaps_ && batch.first > expected && at.switches.share_gaps_tracked)
+        if (!gaps_ && batch.first > expected &&
+            fixed_or_hit(at.switches.share_gaps_tracked, "share-gaps-tracked",
+                         {identity_.key.partition}))
             gaps_ = GapWindow{expected, end_};
         expected = batch.last + 1;
         ranges_[batch.first].states = {InFlightState{batch}};
@@ -169,8 +172,10 @@ bool SharePartition::advance_start(LeaderContext const& at)
         auto kept = floor(finished);
         bool const ends_range = kept->second.last() == finished;
         start_ = ends_range ? (++kept)->first : finished + 1;
-        if (at.switches.share_start_keeps_log_start)
-            start_ = std::max(start_, before);
+        if (start_ < before &&
+            fixed_or_hit(at.switches.share_start_keeps_log_start, "share-start-keeps-log-start",
+                         {identity_.key.partition}))
+            start_ = before;
         if (ends_range && has_gap_window())
             start_ = std::min(start_, gaps_->first);
         ranges_.erase(ranges_.begin(), kept);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/base/process/owners.h"
+#include "model/base/switches/hits.h"
 #include "model/kafka/zk/migration/migration_zk_writer.h"
 
 namespace odradek::kafka {
@@ -179,7 +180,8 @@ void KRaftMigrationDriver::interrupt(words::MigrationInterrupted::Why why, Out& 
         return out.exit();
     }
     bool const is_poll = queue_.front().kind == Event::Kind::poll;
-    if (!switches_.driver_begins_anew || !switches_.driver_survives_errors ||
+    if (!fixed_or_hit(switches_.driver_begins_anew, "driver-begins-anew") ||
+        !switches_.driver_survives_errors ||
         (why == words::MigrationInterrupted::Why::refused && !switches_.new_driver_writes_first)) {
         out.note(words::MigrationInterrupted{why, is_poll ? Then::tries_again : Then::forgets});
         return give_up(out);
@@ -339,8 +341,10 @@ KRaftMigrationDriver::after_quorum(MigrationLeadership const& leadership) const
     case ZkMigrationState::migration:
         // Who fell between the copy and the word of it in ZooKeeper leaves a cluster without a
         // controller.
-        return leadership.is_copied() || switches_.copy_found_in_log ? State::become_controller
-                                                                     : State::inactive;
+        return leadership.is_copied() ||
+                       fixed_or_hit(switches_.copy_found_in_log, "copy-found-in-log")
+                   ? State::become_controller
+                   : State::inactive;
     case ZkMigrationState::post_migration:
         return State::inactive;
     }

@@ -13,6 +13,7 @@
 
 #include "model/base/metadata/records.h"
 #include "model/base/process/out.h"
+#include "model/base/switches/hits.h"
 #include "model/base/switches/switches.h"
 #include "model/kafka/metadata/zk_data.h"
 #include "model/kafka/zk/zookeeper/resumable_task.h"
@@ -54,8 +55,11 @@ public:
     // In which the states of partitions are written.
     Epoch epoch_of_states() const
     {
-        return switches_.states_in_zookeepers_epoch ? leadership_.controller_epoch
-                                                    : leadership_.kraft_epoch;
+        return leadership_.kraft_epoch == leadership_.controller_epoch ||
+                       fixed_or_hit(switches_.states_in_zookeepers_epoch,
+                                    "states-in-zookeepers-epoch")
+                   ? leadership_.controller_epoch
+                   : leadership_.kraft_epoch;
     }
 
     // -- /migration and /controller ---------------------------------------------------------------

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "model/base/protocol/list_of_brokers.h"
+#include "model/base/switches/hits.h"
 #include "model/base/words/partition.h"
 #include "model/kafka/zk/zk_controller/controller_request_batch.h"
 #include "model/kafka/zk/zk_controller/controller_zk_client.h"
@@ -97,7 +98,8 @@ void write_isrs(ControllerThread& thread,
     std::vector<std::size_t> to_read;
     for (std::size_t i = 0; i < states.size(); ++i) {
         bool const is_refused = written[i].code == zookeeper::Code::bad_version;
-        if (written[i].code == zookeeper::Code::ok || (is_refused && looks))
+        if (written[i].code == zookeeper::Code::ok ||
+            (is_refused && fixed_or_hit(looks, "written-isr-recognized", {states[i].first})))
             to_read.push_back(i);
         if (written[i].code != zookeeper::Code::ok)
             response.partitions[isrs[i].first].error =
