@@ -5,43 +5,19 @@
 
 #include <fmt/format.h>
 
-#include "model/base/catalog/cause_names.h"
+#include "model/base/catalog/causes/cause_table.h"
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/causes/detection.h"
-#include "model/causes/invariant_sets.h"
 #include "model/cluster/outcome/expectations.h"
 
 namespace odradek::kafka::explain {
 
 namespace {
 
-// A violation of one of the invariants keeps its partition or group from reaching the states.
-struct BlockedStates {
-    std::string_view invariants;
-    std::string_view states;
-};
-
-constexpr BlockedStates blocked_states[] = {
-    {"led-when-possible metadata-cache-agrees metadata-followed zookeeper-agrees-with-log",
-     "all-partitions-online isr-full preferred-leaders reassignments-complete replicas-identical "
-     "lag-zero no-hanging-transactions"},
-    {"replicas-identical-after-settle tiering-progress",
-     "isr-full preferred-leaders reassignments-complete replicas-identical"},
-    {"offsets-contiguous committed-prefix-agree offset-epoch-unique", "replicas-identical"},
-    {"hanging-transaction", "no-hanging-transactions lag-zero"},
-    {"group-owns-all group-rebalance-ends group-single-owner share-group-drains",
-     "groups-stable lag-zero"},
-    {"remote-read-correct tiered-durability", "lag-zero"},
-    {"quorum-led-after-settle", "controller-present"},
-};
-
 bool blocks_state(check::Violation const& violation, std::string const& partition,
                   std::string const& state, ExpectationResult::Shortfall const& place)
 {
-    if (std::ranges::none_of(blocked_states, [&](BlockedStates const& row) {
-            return lists_name(row.invariants, violation.name) &&
-                   (lists_name("not-recovered step-unfinished", state) ||
-                    lists_name(row.states, state));
-        }))
+    if (!can_block(violation.name, state))
         return false;
     if (violation.subject.group.empty())
         return place.partition.empty() ? partition.empty() && place.group.empty()
@@ -52,8 +28,12 @@ bool blocks_state(check::Violation const& violation, std::string const& partitio
 
 bool entry_covers(Allow const& entry, Attribution const& found, Cause const& cause)
 {
-    bool const is_bug_of_version = cause.kind == Cause::Kind::known_bug && !cause.injected;
-    return (entry.cause == cause.name || (entry.cause == all_known_bugs && is_bug_of_version)) &&
+    bool const is_unavoidable =
+        cause.kind == Cause::Kind::known_bug && !cause.injected &&
+        (cause.workaround.empty() || !lists_name(record_losses, found.invariant));
+    CauseRow const* const row = find_cause_row(cause.name);
+    return (entry.cause == cause.name || (row != nullptr && entry.cause == row->companion) ||
+            (entry.cause == all_known_bugs && is_unavoidable)) &&
            (entry.violation.empty() || covers_invariant(entry.violation, found.invariant)) &&
            (entry.topic.empty() ||
             entry.topic == found.partition.substr(0, found.partition.rfind('-')));
@@ -71,6 +51,14 @@ void set_causes(Attribution& found, std::vector<Cause> causes)
             std::ranges::count(found.other_causes, cause.name, &Cause::name) == 0)
             found.other_causes.push_back(cause);
     found.accepted = found.cause.allowed && !found.partly_unexplained;
+}
+
+// The violation then describes a case of the cause that is named first.
+void show_example(check::Violation example, check::Violation& violation)
+{
+    example.count = violation.count;
+    example.missing = std::move(violation.missing);
+    violation = std::move(example);
 }
 
 // Nothing: in some partition or group, no known cause accounts for the failure.
@@ -130,7 +118,8 @@ std::vector<Attribution> match_violations(std::vector<Attribution> replayed,
         check::Violation const& violation = result.violations[i];
         auto const same = std::ranges::find_if(replayed, [&](Attribution const& each) {
             return each.invariant == violation.name && each.partition == partitions[i] &&
-                   each.count == violation.count && each.time == violation.time;
+                   each.group == violation.subject.group && each.count == violation.count &&
+                   each.time == violation.time;
         });
         if (same == replayed.end())
             continue;
@@ -150,6 +139,10 @@ void accept_final_states(std::vector<Attribution>& attributions, RunResult& resu
     std::erase_if(attributions, [](Attribution const& each) { return !each.violation; });
     std::set<std::pair<std::string, std::string>> accepted_places;
     for (ExpectationResult& state : result.expectations) {
+        // A bound is the user's own limit, so it holds whatever the cause.
+        if (auto const bound = std::ranges::find(sources, state.name, &Attribution::invariant);
+            state.bound && bound != sources.end())
+            attributions.push_back(*bound);
         auto const found = attribute_final_state(state.name, state.shortfalls, result, sources);
         if (state.held || !found)
             continue;
@@ -204,12 +197,19 @@ std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
     std::vector<Allow> const& entries = run.scenario->expect.allow_causes;
     for (Attribution& found : attributions) {
         std::vector<Cause> causes = found.causes();
+        bool const is_bound =
+            std::ranges::any_of(result.expectations, [&](ExpectationResult const& one) {
+                return one.bound && one.name == found.invariant;
+            });
         for (Cause& cause : causes)
-            cause.allowed = std::ranges::any_of(
-                entries, [&](Allow const& entry) { return entry_covers(entry, found, cause); });
+            cause.allowed = !is_bound && std::ranges::any_of(entries, [&](Allow const& entry) {
+                return entry_covers(entry, found, cause);
+            });
         set_causes(found, std::move(causes));
         if (found.accepted && found.violation)
             result.expected[*found.violation] = true;
+        if (found.violation && !found.other_causes.empty())
+            show_example(*found.cause.example, result.violations[*found.violation]);
     }
     for (Allow const& entry : entries)
         result.expectations.push_back(check_allowed_count(entry, attributions));

@@ -3,11 +3,12 @@
 #include <algorithm>
 #include <map>
 
+#include <fmt/format.h>
+
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/catalog/vocabulary.h"
 #include "model/base/external/setup.h"
 #include "model/causes/detection.h"
-#include "model/causes/invariant_sets.h"
-#include "model/causes/share/detector.h"
 #include "model/causes/suspects.h"
 
 namespace odradek::kafka::explain {
@@ -16,27 +17,12 @@ namespace {
 
 class Attributor {
 public:
-    Attributor(FailedRun const& run, std::vector<std::string> const& invariants,
-               std::function<bool()> const& interrupted)
+    Attributor(FailedRun const& run, std::function<bool()> const& interrupted)
         : run_(run),
           interrupted_(interrupted),
           suspects_(suspects_of(*run.scenario)),
-          replay_(detect_incidents(run, invariants, interrupted))
+          replay_(detect_incidents(run, interrupted))
     {
-        for (Suspect const& suspect : suspects_)
-            if (suspect.injected)
-                injected_.insert(suspect.cause.name);
-        // These fixes shift the timing of every run, which can hide an unrelated violation. They
-        // are tried only if the run shows the bug's first step.
-        std::erase_if(suspects_, [&](Suspect const& suspect) {
-            std::string const& name = suspect.cause.name;
-            if (lists_name(ShareDetector::detected_bugs, name))
-                return true;
-            return (name == "deposed-coordinator-is-silent" &&
-                    !replay_.evidence.stale_offset_fetched) ||
-                   (name == "coordinator-loads-what-is-committed" &&
-                    !replay_.evidence.transaction_state_dropped);
-        });
     }
 
     std::vector<Attribution> attribute(std::vector<std::string> const& invariants)
@@ -56,7 +42,7 @@ public:
                                             .cause = *incident.cause,
                                             .group = incident.group});
                     attributions.back().cause.evidence = incident.evidence;
-                    attributions.back().cause.injected = injected_.contains(incident.cause->name);
+                    attributions.back().cause.injected = is_injected(*incident.cause);
                 }
         return interrupted_() ? std::vector<Attribution>{} : attributions;
     }
@@ -66,171 +52,140 @@ private:
     using Fixes = std::vector<std::size_t>;  // Indexes of suspects.
     using Filter = std::function<bool(Suspect const&)>;
 
-    FailedRun with(Fixes const& fixes) const
+    bool is_injected(Cause const& cause) const
     {
-        auto fixed = std::make_shared<Scenario>(*run_.scenario);
-        for (std::size_t const index : fixes)
-            suspects_[index].fix(*fixed);
-        return {std::move(fixed), run_.seed, run_.until};
+        return std::ranges::any_of(suspects_, [&](Suspect const& suspect) {
+            return suspect.cause.injected && suspect.cause.name == cause.name;
+        });
     }
 
-    Detection const& rerun(Fixes const& fixes)
+    Detection const& rerun(Fixes const& fixes, bool with_incidents)
     {
-        auto const [known, is_new] = reruns_.try_emplace(fixes);
-        if (is_new)
-            known->second = detect_violations(with(fixes), interrupted_);
+        auto const [known, is_new] = reruns_.try_emplace({fixes, with_incidents});
+        if (is_new) {
+            auto fixed = std::make_shared<Scenario>(*run_.scenario);
+            for (std::size_t const index : fixes)
+                suspects_[index].fix(*fixed);
+            known->second = (with_incidents ? detect_incidents : detect_violations)(
+                {std::move(fixed), run_.seed, run_.until}, interrupted_);
+        }
         return known->second;
     }
 
-    bool disappears(LocatedViolation const& found, Fixes const& fixes)
+    // With `only_unexplained`, the cases that have a pattern may remain.
+    bool cures(LocatedViolation const& found, Fixes const& fixes, bool only_unexplained)
     {
-        Detection const& left = rerun(fixes);
+        Detection const& fixed = rerun(fixes, only_unexplained);
+        auto const remains = [&](std::string_view invariant) {
+            LocatedViolation const* const left = fixed.find(invariant, found);
+            return left != nullptr &&
+                   !(only_unexplained &&
+                     std::ranges::all_of(fixed.explain(*left), &ExplainedCases::has_pattern));
+        };
         // Timing decides which of these two a missing record violates.
         if (lists_name("lost-write unseen", found.violation.name))
             for (char const* const loss : {"lost-write", "unseen"})
-                if (left.find(loss, found.partition) != nullptr &&
-                    replay_.find(loss, found.partition) == nullptr)
+                if (replay_.find(loss, found) == nullptr && remains(loss))
                     return false;
-        return !left.cut_short && left.find(found.violation.name, found.partition) == nullptr;
+        return !fixed.cut_short && !remains(found.violation.name);
     }
 
-    Fixes candidates_for(LocatedViolation const& found, Filter const& filter = {}) const
+    LocatedHit const* hit_of(Suspect const& suspect, ExplainedCases const& part) const
     {
+        for (check::Violation const* one : part.cases)
+            if (LocatedHit const* const hit = replay_.evidence.hits.find(suspect.cause.name, *one))
+                return hit;
+        return nullptr;
+    }
+
+    // The scenario's own choices come first, and then the bug that acted last.
+    Fixes candidates_for(ExplainedCases const& part, Filter const& filter) const
+    {
+        std::multimap<sim::Instant, std::size_t, std::greater<>> by_time;
+        for (std::size_t i = 0; i < suspects_.size(); ++i) {
+            Suspect const& suspect = suspects_[i];
+            if (!filter(suspect))
+                continue;
+            if (LocatedHit const* const hit = hit_of(suspect, part);
+                (hit != nullptr || !suspect.needs_hit) && suspect.can_cause(part.example->name))
+                by_time.emplace(suspect.needs_hit ? hit->time : sim::Instant::never(), i);
+        }
         Fixes candidates;
-        // Recorded clients cannot react to a fix, so a rerun would prove nothing.
-        if (run_.scenario->external)
-            return candidates;
-        for (std::size_t i = 0; i < suspects_.size(); ++i)
-            if ((!filter || filter(suspects_[i])) &&
-                lists_name(suspects_[i].invariants, found.violation.name))
-                candidates.push_back(i);
-        if (!replay_.evidence.replaced_at_startup.contains(found.violation.partition))
-            std::erase_if(candidates, [&](std::size_t i) {
-                return suspects_[i].cause.name == "startup-keeps-current-log";
-            });
+        for (auto const& candidate : by_time)
+            candidates.push_back(candidate.second);
         return candidates;
     }
 
-    Causes confirmed(Fixes const& fixes, std::string const& subject = "the violation") const
+    // The fewest fixes that cure the cases; several bugs can break one invariant in one run.
+    Fixes smallest_cure(LocatedViolation const& found, Fixes fixes, bool only_unexplained)
     {
-        std::string evidence = subject + " disappears when the same seed runs with";
         for (std::size_t const index : fixes)
-            evidence += " " + suspects_[index].fix_text;
+            if (cures(found, {index}, only_unexplained))
+                return {index};
+        if (fixes.empty() || !cures(found, fixes, only_unexplained))
+            return {};
+        for (std::size_t const index : Fixes{fixes}) {
+            Fixes fewer = fixes;
+            std::erase(fewer, index);
+            if (cures(found, fewer, only_unexplained))
+                fixes = fewer;
+        }
+        return fixes;
+    }
+
+    Causes by_rerun(LocatedViolation const& found, ExplainedCases const& part, Filter const& filter)
+    {
+        // Recorded clients cannot react to a fix, so a rerun would prove nothing.
+        if (run_.scenario->external)
+            return {};
+        Fixes const candidates = candidates_for(part, filter);
+        Fixes fixes = smallest_cure(found, candidates, false);
+        std::string rerun_text =
+            fmt::format("{} disappears when the same seed runs with",
+                        fixes.empty() ? "this part of the violation" : "the violation");
+        if (fixes.empty() && !part.has_pattern())
+            fixes = smallest_cure(found, candidates, true);
+        for (std::size_t const index : fixes)
+            rerun_text += " " + suspects_[index].fix_text;
         Causes causes;
-        for (std::size_t const index : fixes)
-            causes.emplace_back(suspects_[index].cause).evidence = evidence;
+        for (std::size_t const index : fixes) {
+            LocatedHit const* const hit = hit_of(suspects_[index], part);
+            causes.emplace_back(suspects_[index].cause).evidence =
+                hit == nullptr ? rerun_text
+                               : fmt::format("the bug occurred in {} at {}, and {}", hit->process,
+                                             to_string(hit->time), rerun_text);
+        }
         return causes;
     }
 
-    Causes by_rerun(LocatedViolation const& found, Filter const& filter = {})
+    Causes causes_of(LocatedViolation const& found, ExplainedCases const& part)
     {
-        Fixes const candidates = candidates_for(found, filter);
-        for (std::size_t const index : candidates)
-            if (disappears(found, {index}))
-                return confirmed({index});
-        // Two bugs can break one invariant in one run. The violation describes the earlier case.
-        for (std::size_t const first : candidates) {
-            auto const* const left = rerun({first}).find(found.violation.name, found.partition);
-            if (left == nullptr || left->violation.time <= found.violation.time)
-                continue;
-            for (std::size_t const second : candidates)
-                if (second != first && disappears(found, {first, second}))
-                    return confirmed({first, second});
-        }
-        return {};
-    }
-
-    // Finds a fix that leaves only the cases which a pattern explains.
-    Causes by_partial_rerun(LocatedViolation const& found)
-    {
-        std::string const& name = found.violation.name;
-        for (std::size_t const index : candidates_for(found)) {
-            auto const* left = rerun({index}).find(name, found.partition);
-            if (left == nullptr || (left->violation.count == found.violation.count &&
-                                    left->violation.time == found.violation.time))
-                continue;
-            Detection const fixed = detect_incidents(with({index}), {name}, interrupted_);
-            left = fixed.find(name, found.partition);
-            if (!fixed.cut_short && left != nullptr &&
-                std::ranges::all_of(fixed.incidents_of(*left), has_pattern))
-                return confirmed({index}, "a part of the violation");
-        }
-        return {};
-    }
-
-    // A bug that the scenario adds can have effects that its switch does not list. These must not
-    // pass for bugs of the Kafka version.
-    void add_injected_cause(LocatedViolation const& found, Causes& causes)
-    {
-        if (run_.scenario->external || !std::ranges::all_of(causes, [&](Cause const& cause) {
-                return cause.kind == Cause::Kind::known_bug && !injected_.contains(cause.name);
-            }))
-            return;
-        for (std::size_t i = 0; i < suspects_.size(); ++i)
-            if (suspects_[i].injected && disappears(found, {i})) {
-                causes.push_back(confirmed({i}).front());
-                return;
-            }
-    }
-
-    static bool has_pattern(Incident const* incident)
-    {
-        return incident != nullptr && incident->cause;
-    }
-
-    // The bugs that reruns would have ruled out before the incident is named as the cause.
-    std::string untested_suspects(Incident const& incident, std::string const& invariant) const
-    {
-        std::string text;
-        for (Suspect const& suspect : suspects_)
-            if ((suspect.injected || lists_name(incident.suspects, suspect.cause.name)) &&
-                lists_name(suspect.invariants, invariant))
-                text +=
-                    (text.empty() ? "; a recording cannot rule out " : ", ") + suspect.cause.name;
-        return text;
-    }
-
-    // With the fix, a later fault can lose the same records. The election still identifies the bug.
-    Causes by_election(Incident const& loss)
-    {
-        Causes bugs;
-        for (LocatedViolation const& election : replay_.violations)
-            if (election.violation.name == "leader-has-committed" &&
-                election.violation.partition == loss.partition &&
-                std::ranges::count(election.cases, loss.time, &check::Violation::time) != 0)
-                bugs = by_rerun(election);
-        for (Cause& bug : bugs)
-            bug.evidence = "it follows from leader-has-committed, where " + bug.evidence;
-        return bugs;
-    }
-
-    // The causes of the cases that one incident explains, or with null, that none explains.
-    Causes causes_of(LocatedViolation const& found, Incident const* incident)
-    {
-        Causes causes = by_rerun(found, &Suspect::injected);
-        if (!has_pattern(incident)) {
-            if (causes.empty())
-                causes = by_rerun(found);
-            return causes.empty() && incident != nullptr ? by_election(*incident) : causes;
-        }
-        Cause pattern = *incident->cause;
-        pattern.evidence = incident->evidence;
+        // A bug that the scenario adds must not pass for one of the Kafka version.
+        Causes causes =
+            by_rerun(found, part, [](Suspect const& one) { return one.cause.injected; });
+        if (!part.has_pattern())
+            return causes.empty() ? by_rerun(found, part, [](Suspect const&) { return true; })
+                                  : causes;
+        Cause pattern = *part.incident->cause;
+        pattern.evidence = part.incident->reason ? part.example->what : part.incident->evidence;
+        auto const leaves_pattern = [&](Suspect const& suspect) {
+            return suspect.cause.injected ||
+                   lists_name(part.incident->suspects, suspect.cause.name);
+        };
         if (run_.scenario->external)
-            pattern.evidence += untested_suspects(*incident, found.violation.name);
-        // A rerun can pass by its timing alone, so it clears a setting only with further evidence.
+            for (std::size_t const index : candidates_for(part, leaves_pattern))
+                pattern.evidence += "; a recording cannot rule out " + suspects_[index].cause.name;
+        // An injected bug has no hit, and a rerun alone does not clear a setting.
         bool const is_setting = pattern.kind == Cause::Kind::setting;
         if (is_setting && !causes.empty())
             causes.push_back(pattern);
         if (causes.empty())
-            causes = by_rerun(found, [&](Suspect const& suspect) {
-                return lists_name(incident->suspects, suspect.cause.name) &&
-                       (!is_setting || suspect.cause.name == "startup-keeps-current-log");
-            });
+            causes = by_rerun(found, part, leaves_pattern);
         if (!causes.empty())
             return causes;
-        if (pattern.kind == Cause::Kind::known_bug)
-            causes = by_rerun(found, [](Suspect const& suspect) {
-                return suspect.cause.kind == Cause::Kind::setting;
+        if (!is_setting)
+            causes = by_rerun(found, part, [](Suspect const& one) {
+                return one.cause.kind == Cause::Kind::setting;
             });
         causes.push_back(pattern);
         return causes;
@@ -239,25 +194,25 @@ private:
     // Nothing: the first case, which the violation describes, has no known cause.
     std::optional<Attribution> attribution_of(LocatedViolation const& found)
     {
-        std::vector<Incident const*> const incidents = replay_.incidents_of(found);
         Causes all;
         bool partly_unexplained = false;
-        for (Incident const* incident : incidents) {
-            Causes causes = causes_of(found, incident);
-            if (causes.empty() && std::ranges::any_of(incidents, has_pattern))
-                causes = by_partial_rerun(found);
-            add_injected_cause(found, causes);
+        for (ExplainedCases const& part : replay_.explain(found)) {
+            Causes causes = causes_of(found, part);
             if (causes.empty() && all.empty())
                 return std::nullopt;
             partly_unexplained = partly_unexplained || causes.empty();
-            for (Cause const& cause : causes)
-                if (std::ranges::count(all, cause.name, &Cause::name) == 0)
-                    all.emplace_back(cause).injected = injected_.contains(cause.name);
+            for (Cause& cause : causes)
+                if (std::ranges::count(all, cause.name, &Cause::name) == 0) {
+                    cause.injected = is_injected(cause);
+                    cause.example = std::make_shared<check::Violation>(*part.example);
+                    all.push_back(std::move(cause));
+                }
         }
         return Attribution{.invariant = found.violation.name,
                            .partition = found.partition,
                            .cause = all.front(),
                            .other_causes = {all.begin() + 1, all.end()},
+                           .group = found.violation.subject.group,
                            .count = found.violation.count,
                            .time = found.violation.time,
                            .partly_unexplained = partly_unexplained};
@@ -266,9 +221,8 @@ private:
     FailedRun const& run_;
     std::function<bool()> const& interrupted_;
     std::vector<Suspect> suspects_;
-    std::set<std::string> injected_;
     Detection replay_;
-    std::map<Fixes, Detection> reruns_;
+    std::map<std::pair<Fixes, bool>, Detection> reruns_;
 };
 
 }  // namespace
@@ -292,7 +246,7 @@ std::vector<Attribution> attribute_violations(FailedRun const& run,
     std::erase_if(of_kafka, is_application_invariant);
     if (of_kafka.empty() || !is_repeatable(*run.scenario))
         return {};
-    return Attributor(run, of_kafka, interrupted).attribute(of_kafka);
+    return Attributor(run, interrupted).attribute(of_kafka);
 }
 
 }  // namespace odradek::kafka::explain

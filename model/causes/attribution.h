@@ -1,6 +1,6 @@
 // Names the causes of a run's violations. A cause needs evidence: an incident in the run's facts
-// (incidents.h), or a rerun of the same seed in which the fix of a bug that is known to break the
-// invariant removes the violation (suspects.h). A violation without evidence gets no cause.
+// (incidents.h), or a hit of a bug (hit_log.h) whose fix removes the violation in a rerun of the
+// same seed (suspects.h). A violation without evidence gets no cause.
 #pragma once
 
 #include <functional>

@@ -2,27 +2,42 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "model/base/catalog/causes/cause_table.h"
+#include "model/check/history.h"
 #include "sim/time.h"
+
+namespace odradek::kafka {
+struct Switch;
+}
 
 namespace odradek::kafka::explain {
 
 struct Cause {
-    enum class Kind : std::uint8_t { known_bug, design, setting };
+    using Kind = CauseCategory;
 
     Kind kind{Kind::known_bug};
-    std::string name;  // A protocol switch, or listed in model/base/catalog/cause_names.cpp.
+    std::string name;  // From the table of causes, or a protocol switch.
     std::string summary;
     std::string ticket{};    // Empty: none is known.
     std::string fixed_in{};  // The first Kafka version with the fix; empty: no release has one.
     std::string evidence{};  // The reason for attributing this violation to it.
     bool injected{false};    // The Kafka version has the fix, and the scenario switches it off.
     bool allowed{false};     // An entry of `expect.allow` covers it in this violation.
+    std::string title{};
+    std::string settings{};  // The keys that decide whether it occurs, separated by spaces.
+    std::string workaround{};
+    std::shared_ptr<check::Violation const> example{};  // A case of the violation that it explains.
 };
+
+Cause named_cause(std::string_view name);
+// The lack of a switch's rules after `value`.
+Cause switch_cause(Switch const& rule, std::size_t value);
 
 inline std::string_view category_name(Cause const& cause)
 {
@@ -33,11 +48,11 @@ inline std::string_view category_name(Cause const& cause)
 
 // A run has at most one violation for each invariant and partition, which can have several causes.
 struct Attribution {
-    std::string invariant;  // Or a final state that was not reached.
+    std::string invariant;  // Or the name of a final state, bound or notice.
     std::string partition;  // "orders-0"; empty: the violation concerns no topic.
     Cause cause;            // If the scenario accepts only some causes, one of the others.
     std::vector<Cause> other_causes{};
-    std::string group{};  // Only for a final state that an incident of this group prevents.
+    std::string group{};  // Of the violation, or of an incident that prevents a final state.
     // The count and time tell whether a run has the same violation as its replay.
     std::uint64_t count{1};
     sim::Instant time{};

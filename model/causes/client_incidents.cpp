@@ -4,10 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/observations/groups.h"
-#include "model/base/words/consumer.h"
-#include "model/base/words/transaction.h"
-#include "model/causes/invariant_sets.h"
 
 namespace odradek::kafka::explain {
 
@@ -26,26 +24,6 @@ std::set<std::string> auto_committing_groups(Scenario const& scenario)
             groups.insert(reader->group->group);
     }
     return groups;
-}
-
-Cause shared_epoch_cause()
-{
-    return {Cause::Kind::known_bug, "late-end-without-epochs",
-            "Below transaction.version 2, consecutive transactions share a producer epoch, so a "
-            "delayed EndTxn request or marker ends the wrong one.",
-            "KAFKA-17754", "4.0 with transaction.version 2"};
-}
-
-template <class Words>
-bool is_note_of(sim::Note const& note)
-{
-    return note.gist.fact == sim::number_of_type<Words>();
-}
-
-template <class Words>
-bool reads_like(sim::Note const& note, Words const& words)
-{
-    return note.line == words_of(words, *sim::nobody_known()).line;
 }
 
 }  // namespace
@@ -79,22 +57,8 @@ void ClientIncidents::see_groups(check::Fact const& fact)
         member(ended->client).busy_since.reset();
     } else if (auto const* done = get_if<OffsetsAcknowledged>(&fact.is)) {
         member(done->client).busy_since.reset();
-    } else if (auto const* ack = get_if<RecordsAcknowledged>(&fact.is)) {
-        for (TopicPartition const input : member(ack->client).inputs)
-            evidence_.outputs[input].insert(ack->partition);
     } else if (auto const* transformed = get_if<RecordsTransformed>(&fact.is)) {
-        member(transformed->client).inputs.insert(transformed->partition);
         member(transformed->client).busy_since = fact.time;
-    } else if (auto const* commit = get_if<OffsetCommitted>(&fact.is)) {
-        committed_[{commit->group, commit->partition}] = commit->offset;
-    } else if (auto const* position = get_if<PositionFromCommitted>(&fact.is)) {
-        auto const known = committed_.find({position->group, position->partition});
-        evidence_.stale_offset_fetched |=
-            known != committed_.end() && position->offset < known->second;
-    } else if (auto const* reset = get_if<OffsetReset>(&fact.is)) {
-        std::pair const key{member(reset->client).group, reset->partition};
-        bool const uncommitted = reset->reason == words::ResetReason::nothing_committed;
-        evidence_.stale_offset_fetched |= uncommitted && committed_.contains(key);
     }
 }
 
@@ -110,7 +74,7 @@ void ClientIncidents::on_state(sim::Instant time, TransactionStateChanged const&
         transaction.keeps_epoch = true;
         if (transaction.commit_requested != commits)
             evidence_.incidents.push_back(
-                {shared_epoch_cause(),
+                {named_cause("late-end-without-epochs"),
                  fmt::format("broker-{} {} a transaction of {} at {}, which its application had "
                              "not requested",
                              change.broker.value, commits ? "committed" : "aborted",
@@ -128,48 +92,34 @@ void ClientIncidents::on_append(sim::Instant time, RecordsAppended const& append
         return;
     Transaction& transaction = transactions_[id->second];
     evidence_.transactional.insert(append.partition);
-    if (auto const skip = transaction.skipped.extract(append.partition); skip && !batch.control)
-        add_skipped_marker(id->second, append.partition, skip.mapped());
     if (!batch.control)
         transaction.unmarked.insert(append.partition);
     else if (transaction.unmarked.erase(append.partition) != 0 && transaction.keeps_epoch &&
              !transaction.commit_requested && transaction.state.to == TransactionState::ongoing &&
              transaction.state.producer_epoch == batch.producer_epoch)
         evidence_.incidents.push_back(
-            {shared_epoch_cause(),
+            {named_cause("late-end-without-epochs"),
              fmt::format(
                  "a marker ended a transaction of {} in {} at {}, while it was still ongoing",
                  id->second, names_.partition(append.partition), to_string(time)),
              time, std::string{broken_by_wrong_marker}});
 }
 
-void ClientIncidents::see(sim::Instant time, std::string const& process, sim::Note const& note)
+void ClientIncidents::see(LocatedHit const& hit)
 {
-    if (is_note_of<words::CommitFailed>(note)) {
-        if (note.line.ends_with(to_string(Error::unknown_topic_or_partition)))
-            members_[process].commit_rejected = time;
-    } else if (is_note_of<words::MarkerMissing>(note)) {
-        for (auto& [id, transaction] : transactions_)
-            if (reads_like(note, words::MarkerMissing{id, {}}))
-                for (TopicPartition const partition : transaction.unmarked)
-                    transaction.skipped.try_emplace(partition, time);
-    }
-}
-
-// The note of a skipped marker names no partition. It was this one if no marker followed.
-void ClientIncidents::add_skipped_marker(std::string const& id, TopicPartition partition,
-                                         sim::Instant time)
-{
-    if (!deleted_.contains(partition.topic))
+    HitSubject const& subject = hit.subject;
+    if (hit.bug == "auto-commit-retries-deleted-topic")
+        members_[hit.process].commit_rejected = hit.time;
+    else if (hit.bug == "marker-skipped-without-metadata" &&
+             !deleted_.contains(subject.partition->topic) &&
+             transactions_[subject.transactional_id].unmarked.contains(*subject.partition))
         evidence_.incidents.push_back(
-            {Cause{Cause::Kind::known_bug, "marker-skipped-without-metadata",
-                   "A broker can become a transaction coordinator before its metadata cache is "
-                   "filled. It treats unknown partitions as deleted and skips their markers. "
-                   "Simulated only; not confirmed on real brokers."},
+            {named_cause(hit.bug),
              fmt::format("the coordinator of {} skipped the marker for {} at {}, although the "
                          "partition existed",
-                         id, names_.partition(partition), to_string(time)),
-             time, std::string{broken_by_wrong_marker}});
+                         subject.transactional_id, names_.partition(*subject.partition),
+                         to_string(hit.time)),
+             hit.time, std::string{broken_by_wrong_marker}});
 }
 
 bool ClientIncidents::uses_deleted_topic(Scenario const& scenario,
@@ -188,17 +138,13 @@ bool ClientIncidents::uses_deleted_topic(Scenario const& scenario,
 
 void ClientIncidents::finish(check::ClusterEnd const& end, Scenario const& scenario)
 {
-    for (auto const& [id, transaction] : transactions_)
-        for (auto const& [partition, time] : transaction.skipped)
-            add_skipped_marker(id, partition, time);
+    if (scenario.run.kafka >= KafkaVersion{4, 0})
+        for (Incident& incident : evidence_.incidents)
+            if (incident.cause && incident.cause->name == "late-end-without-epochs")
+                incident.cause->workaround = "upgrade the feature transaction.version to 2";
     constexpr sim::Duration still_retrying{5'000'000'000};
-    Cause const blocked{Cause::Kind::design, "member-blocked-on-deleted-topic",
-                        "A call that waits for a deleted topic keeps a member from polling, and a "
-                        "rebalance waits for that member for up to max.poll.interval.ms."};
-    Cause const retried{Cause::Kind::known_bug, "auto-commit-retries-deleted-topic",
-                        "Before it rejoins, a classic consumer retries the auto-commit of a "
-                        "deleted topic until the rebalance times out.",
-                        "KAFKA-16235"};
+    Cause const blocked = named_cause("member-blocked-on-deleted-topic");
+    Cause const retried = named_cause("auto-commit-retries-deleted-topic");
     for (auto const& [process, member] : members_) {
         Incident incident{.cause = blocked,
                           .evidence = {},

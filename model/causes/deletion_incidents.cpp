@@ -42,6 +42,8 @@ void DeletionIncidents::track_log_start(check::Fact const& fact)
         replica.set_start(std::max(replica.start, segment->to));
     } else if (auto const* recovery = loaded_log(fact.is)) {
         Replica& replica = replica_of(*recovery);
+        if (recovery->log_start < replica.start)
+            record_hit("log-start-written-at-once", {recovery->partition});
         replica.set_start(recovery->log_start);
         replica.rebuilt_from = replica.start;
     } else if (auto const* truncation = get_if<LogTruncated>(&fact.is)) {
@@ -86,10 +88,7 @@ void DeletionIncidents::check_leader(sim::Instant time, BecameLeader const& lead
         leader.log_start == leader.log_end)
         return;
     evidence_.incidents.push_back(
-        {.cause = Cause{Cause::Kind::design, "fenced-replica-misses-deletion",
-                        "DeleteRecords waits only for replicas on live brokers. A replica that was "
-                        "fenced can become leader with its old log start offset.",
-                        "KIP-107"},
+        {.cause = named_cause("fenced-replica-misses-deletion"),
          .evidence = fmt::format(
              "broker-{} was fenced at {}, missed the deletion below offset {} at {}, and was the "
              "leader of {} at {} with log start offset {}",
@@ -115,11 +114,7 @@ void DeletionIncidents::on_append(sim::Instant time, RecordsAppended const& appe
         first->second.producer_epoch < batch.producer_epoch &&
         failure != partition.given_up.end() && failure->second >= first->second.time)
         evidence_.incidents.push_back(
-            {.cause =
-                 Cause{Cause::Kind::known_bug, "expired-batch-bumps-epoch",
-                       "When a request fails after a batch's delivery.timeout.ms, an idempotent "
-                       "producer bumps its epoch and renumbers the later batches, although they "
-                       "may have been written. Simulated only; not confirmed with a real client."},
+            {.cause = named_cause("expired-batch-bumps-epoch"),
              .evidence = fmt::format(
                  "{} gave up a batch at {}, and then sent the batch at offset {} again in epoch {}",
                  names_.client(batch.client), to_string(failure->second),
@@ -134,10 +129,7 @@ void DeletionIncidents::on_append(sim::Instant time, RecordsAppended const& appe
         first->second.producer_epoch != batch.producer_epoch)
         return;
     evidence_.incidents.push_back(
-        {.cause = Cause{Cause::Kind::known_bug, "deleted-batch-written-again",
-                        "A replica that rebuilds its producer state after a restart or truncation "
-                        "can forget the batches below its log start offset. It then accepts the "
-                        "retry of such a batch as new."},
+        {.cause = named_cause("deleted-batch-written-again"),
          .evidence = fmt::format("broker-{} rebuilt the producer state of {} with log start offset "
                                  "{}, and at {} appended a retry of the deleted batch at offset {}",
                                  append.broker.value, names_.partition(append.partition),

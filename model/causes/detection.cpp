@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/external/setup.h"
 #include "model/base/observations/quorum.h"
 #include "model/causes/deletion_incidents.h"
 #include "model/causes/divergence_incidents.h"
 #include "model/causes/group_incidents.h"
 #include "model/causes/incidents.h"
-#include "model/causes/invariant_sets.h"
 #include "model/causes/server_state_incidents.h"
 #include "model/causes/share/detector.h"
 #include "model/causes/stale_coordinator.h"
@@ -31,56 +31,91 @@ public:
             candidacy_ = fmt::format("{} started an election at {} in a quorum without pre-vote",
                                      *fact.process, to_string(fact.time));
         else if (holds_alternative<QuorumLeaderDeposed>(fact.is))
-            evidence.incidents.push_back(
-                {.cause =
-                     Cause{
-                         Cause::Kind::known_bug, "pre-vote",
-                         "Without pre-vote, a voter that loses contact with the quorum leader "
-                         "starts a new epoch and deposes a leader that the majority still follows.",
-                         "KIP-996", "4.0"},
-                 .evidence = candidacy_,
-                 .time = fact.time,
-                 .invariants = "healthy-leader-not-deposed",
-                 .until = fact.time});
+            evidence.incidents.push_back({.cause = named_cause("pre-vote"),
+                                          .evidence = candidacy_,
+                                          .time = fact.time,
+                                          .invariants = "healthy-leader-not-deposed",
+                                          .until = fact.time});
     }
 
 private:
     std::string candidacy_;
 };
 
+void add_unreached(std::string const& name, std::string const& case_name,
+                   std::vector<ExpectationResult::Shortfall> places, RunResult const& result,
+                   Detection& detection)
+{
+    LocatedViolation& unreached = detection.violations.emplace_back();
+    unreached.violation.name = name;
+    places.resize(std::clamp<std::size_t>(places.size(), 1, 100));
+    for (ExpectationResult::Shortfall const& place : places) {
+        check::Violation& one = unreached.cases.emplace_back();
+        one.name = case_name;
+        one.time = result.end;
+        one.subject.group = place.group;
+        if (auto const known =
+                std::ranges::find(result.partitions, place.partition, &PartitionResult::name);
+            known != result.partitions.end())
+            one.partition = known->controller.partition;
+    }
+}
+
+bool is_unreached(ExpectationResult const& state)
+{
+    return !state.held && (state.bound || !state.shortfalls.empty());
+}
+
 void finish_detection(Cluster& cluster, FailedRun const& run,
-                      std::function<bool()> const& interrupted, Detection& detection)
+                      std::function<bool()> const& interrupted, Detection& detection,
+                      std::function<void()> const& after_event)
 {
     while (!interrupted() && (!run.until || cluster.next_event_time() <= *run.until) &&
-           cluster.step()) {
-    }
+           cluster.step())
+        after_event();
     RunResult const result = cluster.over() ? cluster.run() : cluster.stop("--until");
     detection.cut_short = interrupted() || (!run.until && !result.inconclusive_because.empty());
     for (check::Violation const& violation : result.violations)
         detection.violations.push_back({violation, partition_name(violation, cluster.names()),
                                         cluster.verdicts().cases_of(violation)});
-    // A rerun with a fix can explain a final state or a missing recovery in the same way.
-    for (std::string const& name : unreached_states(result)) {
-        LocatedViolation& unreached = detection.violations.emplace_back();
-        unreached.violation.name = name;
-        unreached.cases.emplace_back().time = result.end;
-    }
+    for (ExpectationResult const& state : result.expectations)
+        if (is_unreached(state))
+            add_unreached(state.name,
+                          state.bound ? run.scenario->expect.metrics[*state.bound].metric
+                                      : state.name,
+                          state.shortfalls, result, detection);
+    for (Notice const& notice : result.notices)
+        if (!notice.expected && !notice.shortfalls.empty())
+            add_unreached(notice.name, notice.name, notice.shortfalls, result, detection);
+}
+
+LocatedHit locate(Hit hit, Cluster const& cluster)
+{
+    NodeId const node = cluster.last().node;
+    LocatedHit located{std::move(hit), cluster.now(), "the cluster", {}};
+    if (!cluster.last().to_process)
+        return located;
+    located.process = cluster.name(node);
+    if (auto const client = std::ranges::find(cluster.clients(), node);
+        client != cluster.clients().end())
+        located.client = static_cast<std::uint32_t>(client - cluster.clients().begin());
+    return located;
 }
 
 bool incident_concerns(Incident const& incident, check::Violation const& violation,
                        Evidence const& evidence)
 {
-    if (!lists_name(incident.invariants, violation.name))
+    if (!lists_name(incident.invariants,
+                    violation.name == "early-commit" ? "lost-processing" : violation.name))
         return false;
     if (!incident.group.empty())
         return true;
     if (!incident.partition)  // A coordinator's failure loses only records of transactions.
         return !lists_name("lost-write unseen", violation.name) ||
                evidence.transactional.contains(violation.partition);
-    auto const outputs = evidence.outputs.find(violation.partition);
     return *incident.partition == violation.partition ||
            (lists_name("lost-processing double-processing", violation.name) &&
-            outputs != evidence.outputs.end() && outputs->second.contains(*incident.partition));
+            evidence.hits.feeds(violation.partition, *incident.partition));
 }
 
 bool incident_explains(Incident const& incident, std::string const& invariant,
@@ -90,7 +125,8 @@ bool incident_explains(Incident const& incident, std::string const& invariant,
     bool const is_loss = lists_name("lost-write unseen", invariant);
     if ((!is_loss && one.time < incident.time) || one.time > incident.until)
         return false;
-    if (incident.client && one.subject.client != incident.client)
+    if ((incident.client && one.subject.client != incident.client) ||
+        (incident.reason && one.reason != incident.reason))
         return false;
     return incident.group.empty() || one.subject.group == incident.group;
 }
@@ -101,7 +137,7 @@ std::vector<std::string> unreached_states(RunResult const& result)
 {
     std::vector<std::string> names;
     for (ExpectationResult const& state : result.expectations)
-        if (!state.held && !state.shortfalls.empty())
+        if (is_unreached(state))
             names.push_back(state.name);
     for (Notice const& notice : result.notices)
         if (!notice.expected && !notice.shortfalls.empty())
@@ -110,58 +146,70 @@ std::vector<std::string> unreached_states(RunResult const& result)
 }
 
 LocatedViolation const* Detection::find(std::string_view invariant,
-                                        std::string const& partition) const
+                                        LocatedViolation const& like) const
 {
     for (LocatedViolation const& each : violations)
-        if (each.violation.name == invariant && each.partition == partition)
+        if (each.violation.name == invariant && each.partition == like.partition &&
+            each.violation.subject.has_owner_of(like.violation.subject))
             return &each;
     return nullptr;
 }
 
-std::vector<Incident const*> Detection::incidents_of(LocatedViolation const& found) const
+std::vector<ExplainedCases> Detection::explain(LocatedViolation const& found) const
 {
     std::vector<Incident const*> candidates;
     for (Incident const& incident : evidence.incidents)
         if (incident_concerns(incident, found.violation, evidence))
             candidates.push_back(&incident);
-    std::vector<Incident const*> matching;
-    auto const add = [&](Incident const* incident) {
-        if (std::ranges::find(matching, incident) == matching.end())
-            matching.push_back(incident);
+    std::vector<ExplainedCases> parts;
+    auto const add = [&](Incident const* incident, check::Violation const& one) -> ExplainedCases& {
+        auto const known = std::ranges::find(parts, incident, &ExplainedCases::incident);
+        ExplainedCases& part = known != parts.end() ? *known : parts.emplace_back();
+        part.incident = incident;
+        part.cases.push_back(&one);
+        return part;
+    };
+    auto const cause_of = [](Incident const* incident) {
+        return incident != nullptr && incident->cause ? std::string_view{incident->cause->name}
+                                                      : "";
     };
     std::uint64_t itemized = 0;
     for (check::Violation const& one : found.cases) {
-        bool explained = false;
+        std::vector<Incident const*> matching;
         for (Incident const* incident : candidates)
-            if (incident_explains(*incident, found.violation.name, one)) {
-                explained = true;
-                add(incident);
-            }
-        if (!explained)
-            add(nullptr);
+            if (incident_explains(*incident, found.violation.name, one))
+                matching.push_back(incident);
+        if (matching.empty())
+            matching.push_back(nullptr);
+        bool const has_one_cause = std::ranges::count(matching, cause_of(matching.front()),
+                                                      cause_of) == std::ssize(matching);
+        for (Incident const* incident : matching)
+            if (ExplainedCases& part = add(incident, one); has_one_cause && part.example == nullptr)
+                part.example = &one;
         itemized += one.count;
     }
-    if (itemized < found.violation.count)  // The remaining cases can belong to any incident.
-        std::ranges::for_each(candidates, add);
-    return matching;
+    for (Incident const* incident : candidates)  // The remaining cases can belong to any incident.
+        if (itemized < found.violation.count && !incident->reason)
+            add(incident, found.cases.back());
+    for (ExplainedCases& part : parts)
+        if (part.example == nullptr)
+            part.example =
+                *std::ranges::min_element(part.cases, {}, [&](check::Violation const* one) {
+                    return std::abs((one->time - part.incident->time).ns);
+                });
+    return parts;
 }
 
 Detection detect_violations(FailedRun const& run, std::function<bool()> const& interrupted)
 {
     Cluster cluster(run.scenario, run.seed);
     Detection detection;
-    finish_detection(cluster, run, interrupted, detection);
+    finish_detection(cluster, run, interrupted, detection, [] {});
     return detection;
 }
 
-Detection detect_incidents(FailedRun const& run, std::vector<std::string> const& invariants,
-                           std::function<bool()> const& interrupted)
+Detection detect_incidents(FailedRun const& run, std::function<bool()> const& interrupted)
 {
-    // Notes slow a replay down, and only a few detectors need them.
-    bool const with_notes = std::ranges::any_of(invariants, [&](std::string const& name) {
-        return name.starts_with("group-") || lists_name("G1a fenced-for-a-reason", name) ||
-               (run.scenario->cluster.zookeeper && lists_name(broken_by_wrong_marker, name));
-    });
     Cluster cluster(run.scenario, run.seed);
     cluster.verdicts().itemize();
     Detection detection;
@@ -172,7 +220,7 @@ Detection detect_incidents(FailedRun const& run, std::vector<std::string> const&
     GroupIncidents groups(cluster.names(), evidence);
     ServerStateIncidents servers(cluster.names(), evidence);
     DeletionIncidents deletions(cluster.names(), evidence);
-    StaleCoordinatorIncidents coordinators(cluster.names(), evidence);
+    StaleCoordinatorIncidents coordinators(evidence);
     std::optional<ShareDetector> shares;
     if (uses_share_groups(*run.scenario) || run.scenario->external)
         shares.emplace(cluster.names(), *run.scenario, evidence);
@@ -181,6 +229,7 @@ Detection detect_incidents(FailedRun const& run, std::vector<std::string> const&
     if (uses_tiered_storage(*run.scenario))
         tiers.emplace(cluster.names(), run.scenario->protocol, evidence);
     cluster.listen_to_facts([&](check::Fact const& fact) {
+        evidence.hits.see(fact);
         coordinators.see(fact);
         logs.see(fact);
         divergence.see(fact);
@@ -195,18 +244,20 @@ Detection detect_incidents(FailedRun const& run, std::vector<std::string> const&
         if (run.scenario->run.kafka < KafkaVersion{4, 0})
             elections.see(fact, evidence);
     });
-    if (with_notes)
-        cluster.listen([&](sim::StoryEvent const& event) {
-            if (!event.node.empty())
-                for (sim::Note const& note : cluster.notes()) {
-                    clients.see(event.time, event.node, note);
-                    coordinators.see(event.time, event.node, note);
-                }
-        });
-    finish_detection(cluster, run, interrupted, detection);
+    HitCollector collector;
+    finish_detection(cluster, run, interrupted, detection, [&] {
+        for (Hit& each : collector.take()) {
+            LocatedHit const hit = locate(std::move(each), cluster);
+            if (!hit.subject.is_provisional)
+                evidence.hits.add(hit);
+            logs.see(hit);
+            clients.see(hit);
+            coordinators.see(hit);
+        }
+    });
     check::ClusterEnd const end = cluster.state();
     logs.finish(end);
-    servers.finish(end);
+    servers.finish(end, cluster.violations());
     groups.finish();
     if (shares)
         shares->finish();
@@ -215,8 +266,9 @@ Detection detect_incidents(FailedRun const& run, std::vector<std::string> const&
             tiers->attribute(found.violation);
     clients.finish(end, *run.scenario);
     // An incident in the violation's own partition is the closer explanation.
-    std::stable_partition(evidence.incidents.begin(), evidence.incidents.end(),
-                          [](Incident const& incident) { return incident.partition.has_value(); });
+    std::stable_partition(
+        evidence.incidents.begin(), evidence.incidents.end(),
+        [](Incident const& incident) { return incident.partition || incident.reason; });
     return detection;
 }
 

@@ -11,10 +11,20 @@
 
 namespace odradek::kafka::explain {
 
+// A violation. A failed final state, bound or recovery has the same form.
 struct LocatedViolation {
     check::Violation violation;
-    std::string partition;  // Topic ids can differ in a rerun; names cannot.
-    std::vector<check::Violation> cases;
+    std::string partition;                // Topic ids can differ in a rerun; names cannot.
+    std::vector<check::Violation> cases;  // Those of a bound have the name of its metric.
+};
+
+// The cases that one incident explains, or without an incident, that none explains.
+struct ExplainedCases {
+    Incident const* incident{nullptr};
+    std::vector<check::Violation const*> cases;
+    check::Violation const* example{nullptr};  // If possible, one without another cause.
+
+    bool has_pattern() const { return incident != nullptr && incident->cause; }
 };
 
 struct Detection {
@@ -22,18 +32,17 @@ struct Detection {
     bool cut_short{false};  // A missing violation then proves nothing.
     Evidence evidence{};
 
-    LocatedViolation const* find(std::string_view invariant, std::string const& partition) const;
-    // The incidents that can explain the violation, closest first. Each appears once. A null
-    // pointer stands for all cases that no incident explains.
-    std::vector<Incident const*> incidents_of(LocatedViolation const& found) const;
+    // The violation of that invariant with the partition and owner of `like`.
+    LocatedViolation const* find(std::string_view invariant, LocatedViolation const& like) const;
+    // In the order of their first cases, and the closest incident first.
+    std::vector<ExplainedCases> explain(LocatedViolation const& found) const;
 };
 
-// The names of the failed final states, and of the notice `not-recovered`.
+// The names of the failed final states and bounds, and of the notice `not-recovered`.
 std::vector<std::string> unreached_states(RunResult const& result);
 
 // Finds no incidents, and only the first case of each violation.
 Detection detect_violations(FailedRun const& run, std::function<bool()> const& interrupted);
-Detection detect_incidents(FailedRun const& run, std::vector<std::string> const& invariants,
-                           std::function<bool()> const& interrupted);
+Detection detect_incidents(FailedRun const& run, std::function<bool()> const& interrupted);
 
 }  // namespace odradek::kafka::explain

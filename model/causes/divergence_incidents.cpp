@@ -8,31 +8,6 @@
 
 namespace odradek::kafka::explain {
 
-namespace {
-
-Cause compacted_epoch_cause()
-{
-    return {Cause::Kind::known_bug, "compaction-hides-divergence",
-            "A replica that copies a compacted log records too high a start offset for a leader "
-            "epoch. As leader, it does not tell a divergent follower to truncate."};
-}
-
-Cause deleted_epoch_cause()
-{
-    return {Cause::Kind::known_bug, "deletion-hides-divergence",
-            "A leader cannot detect divergence below its log start offset. The follower keeps the "
-            "producer state of its divergent records, and can miss a transaction marker."};
-}
-
-Cause reverted_log_start_cause()
-{
-    return {Cause::Kind::known_bug, "log-start-written-at-once",
-            "A crash after DeleteRecords brings the records back, but not their leader epochs, so "
-            "the leader does not tell a divergent follower to truncate."};
-}
-
-}  // namespace
-
 void DivergenceIncidents::see(check::Fact const& fact)
 {
     auto const replica_of = [&](auto const& event) -> Replica& {
@@ -112,7 +87,8 @@ std::optional<Incident> DivergenceIncidents::divergent_tail(sim::Instant time, T
         if (!deleted && history.start >= partition.compacted_to)
             continue;
         Incident incident{
-            .cause = reverted ? reverted_log_start_cause() : compacted_epoch_cause(),
+            .cause = reverted ? named_cause("log-start-written-at-once")
+                              : named_cause("compaction-hides-divergence"),
             .evidence = fmt::format(
                 "broker-{} kept {} of {} when it followed broker-{} at {}, although epoch {} "
                 "began at offset {}, which had been {}",
@@ -124,7 +100,7 @@ std::optional<Incident> DivergenceIncidents::divergent_tail(sim::Instant time, T
                           "inconsistent-offsets",
             .partition = id};
         if (deleted && !reverted) {
-            incident.cause = deleted_epoch_cause();
+            incident.cause = named_cause("deletion-hides-divergence");
             incident.invariants = "hanging-transaction";
         }
         return incident;

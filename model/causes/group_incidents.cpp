@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "model/causes/invariant_sets.h"
+#include "model/base/catalog/causes/invariant_sets.h"
 
 namespace odradek::kafka::explain {
 
@@ -32,6 +32,8 @@ void GroupIncidents::find_late_commit(sim::Instant time, OffsetCommitted const& 
                                       std::uint32_t client)
 {
     auto& [highest, first_applied] = commits_[{client, commit.partition}];
+    if (highest.member == commit.member && commit.offset < highest.offset)
+        record_hit("commits-in-order", {commit.partition, commit.group});
     if (highest.member != commit.member || highest.generation != commit.generation) {
         highest = commit;
         first_applied = time;
@@ -41,9 +43,7 @@ void GroupIncidents::find_late_commit(sim::Instant time, OffsetCommitted const& 
                position_set_[{client, commit.partition}] < first_applied) {
         late_commits_.push_back({highest, evidence_.incidents.size()});
         evidence_.incidents.push_back(
-            {.cause = Cause{Cause::Kind::known_bug, "commits-in-order",
-                            "An offset commit that the consumer had given up on is applied after "
-                            "a later one."},
+            {.cause = named_cause("commits-in-order"),
              .evidence = fmt::format("{} only moved forward, but its commit of offset {} reached "
                                      "a new coordinator at {}, after that of offset {}",
                                      names_.client(client), commit.offset.value, to_string(time),
@@ -70,9 +70,7 @@ void GroupIncidents::on_commit(sim::Instant time, OffsetCommitted const& commit)
     if (commit.generation >= 0)
         return find_late_commit(time, commit, client->second);
     evidence_.incidents.push_back(
-        {.cause = Cause{Cause::Kind::known_bug, "former-member-commits",
-                        "A KIP-848 consumer that has left its group or was fenced commits without "
-                        "a member epoch, and an empty group accepts the outdated offset."},
+        {.cause = named_cause("former-member-commits"),
          .evidence = fmt::format("{} was no longer a member when its commit was applied at {}",
                                  names_.client(client->second), to_string(time)),
          .time = time,
@@ -88,10 +86,7 @@ void GroupIncidents::on_error(sim::Instant time, ClientError const& error)
         group == group_of_client_.end())
         return;
     fatal_errors_[group->second] = {
-        .cause = Cause{Cause::Kind::design, "missing-group-is-fatal",
-                       "A KIP-848 consumer fails permanently if its coordinator no longer has the "
-                       "group, as after data loss in __consumer_offsets. The application must "
-                       "create a new consumer."},
+        .cause = named_cause("missing-group-is-fatal"),
         .evidence = fmt::format("{} failed with {} at {}, and no member was assigned partitions "
                                 "afterwards",
                                 names_.client(error.client), error.name, to_string(time)),

@@ -12,9 +12,9 @@
 #include "model/base/observations/controller.h"
 #include "model/base/observations/replicas.h"
 #include "model/causes/cause.h"
+#include "model/causes/hit_log.h"
 #include "model/check/history.h"
 #include "model/scenario/scenario.h"
-#include "sim/trace/note.h"
 
 namespace odradek::kafka::explain {
 
@@ -31,16 +31,14 @@ struct Incident {
     sim::Instant until{sim::Instant::never()};
     std::string_view suspects{};  // Bugs that leave the same pattern; they are tried first.
     std::string lossy_topic{};    // The topic that lost committed records in this incident.
+    std::optional<check::ViolationReason> reason{};  // It explains only cases with this one.
 };
 
 struct Evidence {
     std::vector<Incident> incidents;
-    bool stale_offset_fetched{false};
-    bool transaction_state_dropped{false};  // A new leader lacked its predecessor's last records.
-    std::map<TopicPartition, std::set<TopicPartition>> outputs;  // Of pipelines, by input.
-    std::set<TopicPartition> transactional;        // Partitions with records of transactions.
-    std::set<TopicPartition> replaced_at_startup;  // A future log replaced the current log.
-    std::set<TopicPartition> elected_uncleanly;    // Other than as the last known leader.
+    HitLog hits;
+    std::set<TopicPartition> transactional;      // Partitions with records of transactions.
+    std::set<TopicPartition> elected_uncleanly;  // Other than as the last known leader.
 
     Incident const* first_loss(std::string const& topic) const;  // Null: none has a cause.
     // If a setting made `topic` lose records earlier, it becomes the cause of the consequence.
@@ -55,6 +53,7 @@ public:
     {
     }
     void see(check::Fact const& fact);
+    void see(LocatedHit const& hit);
     void finish(check::ClusterEnd const& end);
 
 private:
@@ -101,6 +100,8 @@ private:
         std::optional<LossyElection> lossy_election;
         Epoch deposed_epoch{no_epoch};  // Its leader committed records after an unclean election.
         bool committed_alone{false};    // Only the leader has the last committed records.
+        std::optional<LocatedHit>
+            early_load;  // A coordinator loaded records that were not committed.
 
         Cause election_cause() const;  // Of the last unclean election.
     };
@@ -122,6 +123,7 @@ private:
     void add_loss(TopicPartition id, std::optional<Cause> const& cause, std::string const& evidence,
                   std::string_view suspects = {});
     std::string describe(TopicPartition id, BrokerId broker, DiskLoss const& loss) const;
+    Cause durability_cause(TopicPartition id, std::string const& name) const;
     bool has_min_isr_1(TopicPartition id);
     // The setting that made the partition's records depend on one disk.
     std::optional<Cause> unsafe_setting(TopicPartition id);
@@ -140,7 +142,7 @@ class ClientIncidents {
 public:
     ClientIncidents(Names const& names, Evidence& evidence) : names_(names), evidence_(evidence) {}
     void see(check::Fact const& fact);
-    void see(sim::Instant time, std::string const& process, sim::Note const& note);
+    void see(LocatedHit const& hit);
     void finish(check::ClusterEnd const& end, Scenario const& scenario);
 
 private:
@@ -148,17 +150,14 @@ private:
         std::string group;
         std::optional<sim::Instant> commit_rejected;  // The last time, for an unknown topic.
         std::optional<sim::Instant> busy_since;  // A pipeline has not committed or aborted since.
-        std::set<TopicPartition> inputs;
     };
     struct Transaction {
         TransactionStateChanged state;
         std::optional<bool> commit_requested;  // Nothing: the application has not ended it.
         bool keeps_epoch{false};               // transaction.version is below 2.
         std::set<TopicPartition> unmarked;     // Partitions with data and no marker after it.
-        std::map<TopicPartition, sim::Instant> skipped;  // Unmarked when a marker was skipped.
     };
 
-    void add_skipped_marker(std::string const& id, TopicPartition partition, sim::Instant time);
     bool uses_deleted_topic(Scenario const& scenario, std::string const& pipeline) const;
     void see_groups(check::Fact const& fact);
     void on_state(sim::Instant time, TransactionStateChanged const& change);
@@ -167,7 +166,6 @@ private:
     Names const& names_;
     Evidence& evidence_;
     std::map<std::string, Member> members_;  // By process.
-    std::map<std::pair<std::string, TopicPartition>, Offset> committed_;
     std::map<std::string, Transaction, std::less<>> transactions_;
     std::map<std::uint32_t, std::string> id_of_client_;
     std::map<ProducerId, std::string> id_of_producer_;

@@ -6,7 +6,6 @@
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/base/protocol/transaction_state.h"
 #include "model/causes/incidents.h"
-#include "model/causes/loss_causes.h"
 
 namespace odradek::kafka::explain {
 
@@ -30,7 +29,8 @@ void Evidence::blame_setting(std::string const& topic, Incident& consequence) co
 
 Cause LogIncidents::Partition::election_cause() const
 {
-    return last_known_elected ? last_known_leader_cause() : unclean_election_cause();
+    return last_known_elected ? named_cause("last-known-leader-lacks-records")
+                              : named_cause("unclean-election");
 }
 
 bool LogIncidents::has_min_isr_1(TopicPartition id)
@@ -56,13 +56,25 @@ bool LogIncidents::has_min_isr_1(TopicPartition id)
     return value == "1";
 }
 
+// An internal topic has its own settings, and therefore its own causes.
+Cause LogIncidents::durability_cause(TopicPartition id, std::string const& name) const
+{
+    static std::map<std::string, std::string> const prefixes{
+        {"__consumer_offsets", "offsets-"},
+        {"__transaction_state", "transaction-state-"},
+        {"__share_group_state", "share-state-"},
+        {"__remote_log_metadata", "remote-metadata-"}};
+    auto const prefix = prefixes.find(names_.topic(id.topic));
+    return named_cause(prefix != prefixes.end() ? prefix->second + name : name);
+}
+
 std::optional<Cause> LogIncidents::unsafe_setting(TopicPartition id)
 {
     Partition const& partition = partitions_[id];
     if (partition.state.replicas.size() == 1)
-        return single_replica_cause(names_.topic(id.topic));
+        return durability_cause(id, "replication-factor-1");
     if (partition.committed_alone && has_min_isr_1(id))
-        return min_isr_cause(names_.topic(id.topic));
+        return durability_cause(id, "min-insync-replicas-1");
     return std::nullopt;
 }
 
@@ -81,7 +93,7 @@ bool LogIncidents::explain_replaced_disk(check::ClusterEnd const& end,
         partition.replicas[broker].loaded_at >= registered_at_[broker])
         return false;
     Incident incident{
-        .cause = unsafe_setting(last.partition).value_or(replaced_disk_cause()),
+        .cause = unsafe_setting(last.partition).value_or(named_cause("last-leader-disk-replaced")),
         .evidence = fmt::format("broker-{}, the last leader of {}, registered at {} without its "
                                 "log, and no other replica is in the ISR or ELR",
                                 broker.value, names_.partition(last.partition),
@@ -111,7 +123,7 @@ void LogIncidents::explain_unaware_leader(check::ClusterEnd const& end,
     check::ReplicaEnd const* const log = end.replica(id, last.leader);
     auto const& loss = partitions_[id].replicas[last.leader].loss;
     if (log != nullptr && !log->leads && loss && log->log_end < partitions_[id].committed)
-        add_loss(id, unsafe_setting(id).value_or(disk_loss_cause()),
+        add_loss(id, unsafe_setting(id).value_or(named_cause("data-lost-on-disk")),
                  describe(id, last.leader, *loss) + ", and is its leader at the end of the run");
 }
 
@@ -137,16 +149,12 @@ void LogIncidents::finish(check::ClusterEnd const& end)
                 : "replicas-identical-after-settle";
         for (check::NodeEnd const& node : end.nodes)
             if (node.is_absent && contains(last.replicas, node.broker))
-                add({Cause::Kind::setting, "broker-removed-with-replicas",
-                     "Kafka does not move the replicas of a broker that is removed. Reassign them "
-                     "first, to as many other brokers as the replication factor needs."},
+                add(named_cause("broker-removed-with-replicas"),
                     fmt::format("{} was removed with a replica of {}", node.name,
                                 names_.partition(id)),
                     effects);
             else if (node.is_in_probe_loop && contains(last.replicas, node.broker))
-                add({Cause::Kind::setting, "probe-restart-loop",
-                     "A probe stops the broker before it has started, so its log recovery begins "
-                     "again. Allow more time in a startup probe."},
+                add(named_cause("probe-restart-loop"),
                     fmt::format("{} has a replica of {}, and its probe keeps restarting it",
                                 node.name, names_.partition(id)),
                     effects);
@@ -160,7 +168,7 @@ void LogIncidents::finish(check::ClusterEnd const& end)
             });
         if (contains(last.replicas, partition.leader)) {
             if (runs && (replica == nullptr || replica->log_end < partition.committed))
-                add(unsafe_setting(id).value_or(disk_loss_cause()),
+                add(unsafe_setting(id).value_or(named_cause("data-lost-on-disk")),
                     fmt::format("broker-{}, the last leader of {}, no longer has the committed "
                                 "records, and no other replica was elected",
                                 partition.leader.value, names_.partition(id)),
@@ -168,10 +176,7 @@ void LogIncidents::finish(check::ClusterEnd const& end)
                     "hanging-transaction");
         } else if (end.znodes != nullptr && !last.isr.empty() &&
                    !contains(last.isr, partition.leader)) {
-            add({Cause::Kind::known_bug, "leader-moved-away",
-                 "With ZooKeeper, changing a running reassignment can remove the leader, and no "
-                 "new one is elected.",
-                 "KAFKA-14808"},
+            add(named_cause("leader-moved-away"),
                 fmt::format("broker-{}, the last leader of {}, was removed from its replicas",
                             partition.leader.value, names_.partition(id)),
                 "led-when-possible unseen replicas-identical-after-settle");

@@ -5,12 +5,11 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/observations/replica_moves.h"
 #include "model/base/observations/tiered.h"
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/base/protocol/transaction_state.h"
-#include "model/causes/invariant_sets.h"
-#include "model/causes/loss_causes.h"
 #include "model/check/verdicts.h"
 
 namespace odradek::kafka::explain {
@@ -55,7 +54,7 @@ void LogIncidents::see(check::Fact const& fact)
             replica.loaded_at = now_;
     } else if (auto const* move = get_if<ReplicaMoveChanged>(&fact.is)) {
         if (move->state == MoveState::recovered && !move->from.empty())
-            evidence_.replaced_at_startup.insert(move->partition);
+            record_hit("startup-keeps-current-log", {move->partition});
     } else if (auto const* registration = get_if<BrokerRegistered>(&fact.is)) {
         registered_at_[registration->broker] = now_;
     } else if (auto const* truncation = get_if<LogTruncated>(&fact.is)) {
@@ -75,6 +74,15 @@ void LogIncidents::see(check::Fact const& fact)
     } else if (auto const* refusal = get_if<BatchRefused>(&fact.is)) {
         on_refusal(*refusal);
     }
+}
+
+void LogIncidents::see(LocatedHit const& hit)
+{
+    if (hit.bug == "coordinator-loads-what-is-committed")
+        partitions_[*hit.subject.partition].early_load = hit;
+    else if (hit.bug == "deposed-coordinator-is-silent" &&
+             hit.subject.epoch < partitions_[*hit.subject.partition].epoch)
+        evidence_.hits.add(hit);
 }
 
 void LogIncidents::on_append(RecordsAppended const& append)
@@ -97,9 +105,7 @@ void LogIncidents::on_append(RecordsAppended const& append)
     Writer& writer = partition.writers[batch.client];
     if (writer.appended == 0 && batch.producer_id == no_producer)
         evidence_.incidents.push_back(
-            {.cause = Cause{Cause::Kind::setting, "no-idempotence",
-                            "Without enable.idempotence, a broker cannot detect a batch that is "
-                            "retried or arrives out of order."},
+            {.cause = named_cause("no-idempotence"),
              .evidence = fmt::format("{} wrote these records without a producer id",
                                      names_.client(batch.client)),
              .time = now_,
@@ -162,8 +168,9 @@ void LogIncidents::on_change(PartitionChanged const& change)
         partition.replicas[winner].end < partition.committed)
         evidence_.incidents.push_back(
             {.cause = partition.last_known_elected
-                          ? unsafe_setting(change.partition).value_or(last_known_leader_cause())
-                          : unclean_election_cause(),
+                          ? unsafe_setting(change.partition)
+                                .value_or(named_cause("last-known-leader-lacks-records"))
+                          : named_cause("unclean-election"),
              .evidence =
                  fmt::format("broker-{} won the unclean election of epoch {} with log end "
                              "{}; the high watermark had reached {}",
@@ -188,9 +195,7 @@ void LogIncidents::on_leader(BecameLeader const& leader)
     Replica const& replica = partition.replicas[leader.broker];
     if (replica.loss && leader.leader_epoch == partition.epoch)
         evidence_.incidents.push_back(
-            {.cause = Cause{Cause::Kind::known_bug, "same-epoch-again",
-                            "A leader that restarts before the controller notices keeps its leader "
-                            "epoch, and assigns the offsets that it lost a second time."},
+            {.cause = named_cause("same-epoch-again"),
              .evidence =
                  fmt::format("{} and led again in epoch {}",
                              describe(id, leader.broker, *replica.loss), leader.leader_epoch.value),
@@ -233,7 +238,7 @@ void LogIncidents::on_committed_lost(BecameLeader const& leader, bool unclean)
                  "startup-keeps-current-log");
     } else if (replica.loss && (!unclean || partition.last_known_elected)) {
         std::size_t const begin = evidence_.incidents.size();
-        add_loss(id, disk_loss_cause(),
+        add_loss(id, named_cause("data-lost-on-disk"),
                  fmt::format("{} and {}", describe(id, leader.broker, *replica.loss), election),
                  partition.isr_at_election > 1 ? bugs_after_disk_loss
                                                : "startup-keeps-current-log");
@@ -243,8 +248,7 @@ void LogIncidents::on_committed_lost(BecameLeader const& leader, bool unclean)
     } else if (unclean) {
         add_loss(id, partition.election_cause(),
                  fmt::format("broker-{} was outside the ISR of {} and {}", leader.broker.value,
-                             names_.partition(id), election),
-                 "unclean-leader-cuts-to-stable");
+                             names_.partition(id), election));
     } else {
         add_loss(id, std::nullopt, {});
     }
@@ -261,8 +265,8 @@ void LogIncidents::on_truncation(LogTruncated const& truncation)
         for (std::size_t i = election->incidents_begin; i < election->incidents_end; ++i) {
             evidence_.incidents[i].cause =
                 has_min_isr_1(truncation.partition)
-                    ? min_isr_cause(names_.topic(truncation.partition.topic))
-                    : last_known_leader_cause();
+                    ? durability_cause(truncation.partition, "min-insync-replicas-1")
+                    : named_cause("last-known-leader-lacks-records");
             evidence_.incidents[i].evidence +=
                 fmt::format("; broker-{} then truncated {}", truncation.broker.value,
                             check::offsets_text(truncation.to.value, truncation.from.value));
@@ -287,7 +291,7 @@ void LogIncidents::on_log_end(TopicPartition id, BrokerId broker, Offset end)
         replica.loss = DiskLoss{now_, end, replica.loss ? replica.loss->to : replica.end,
                                 evidence_.incidents.size()};
         evidence_.incidents.push_back(
-            {.cause = unsafe_setting(id).value_or(disk_loss_cause()),
+            {.cause = unsafe_setting(id).value_or(named_cause("data-lost-on-disk")),
              .evidence = describe(id, broker, *replica.loss),
              .time = now_,
              .invariants = contains(partitions_[id].state.isr, broker) ||
@@ -295,7 +299,7 @@ void LogIncidents::on_log_end(TopicPartition id, BrokerId broker, Offset end)
                                ? "isr-has-committed elr-holds-committed"
                                : "",
              .partition = id,
-             .suspects = bugs_after_disk_loss});
+             .suspects = unsafe_setting(id) ? "startup-keeps-current-log" : bugs_after_disk_loss});
     }
     replica.end = end;
 }
@@ -316,9 +320,8 @@ void LogIncidents::find_gap(LogRecovered const& recovery)
     }
     if (next >= resumes)
         return;
-    Cause const bug{Cause::Kind::known_bug, "recovery-stops-at-a-gap",
-                    "Log recovery accepts a gap between two segments, so a replica that lacks "
-                    "records counts as in sync."};
+    record_hit("recovery-stops-at-a-gap", {id});
+    Cause const bug = named_cause("recovery-stops-at-a-gap");
     std::string const evidence =
         describe(id, recovery.broker, {now_, next, resumes}) + ", but kept a later segment";
     evidence_.incidents.push_back(
@@ -333,8 +336,8 @@ void LogIncidents::on_tail_dropped(TopicPartition id, BrokerId broker, Offset fr
 {
     Partition& partition = partitions_[id];
     Replica& replica = partition.replicas[broker];
-    if (from < replica.end && names_.topic(id.topic) == transaction_state_topic_name)
-        evidence_.transaction_state_dropped = true;
+    if (from < replica.end && partition.early_load)
+        evidence_.hits.add(*std::exchange(partition.early_load, std::nullopt));
     // The high watermark of a later leader says nothing about this replica's records.
     Offset const safe =
         replica.last_epoch < partition.committed_epoch ? from : std::max(from, partition.committed);
@@ -354,7 +357,8 @@ void LogIncidents::on_tail_dropped(TopicPartition id, BrokerId broker, Offset fr
 void LogIncidents::add_weak_acks(TopicPartition id, std::uint32_t client,
                                  std::string const& evidence)
 {
-    Cause const cause = weak_acks_cause(partitions_[id].writers[client].acks);
+    Cause const cause =
+        named_cause(partitions_[id].writers[client].acks == 0 ? "acks-0" : "acks-1");
     evidence_.incidents.push_back({cause, evidence, {}, "lost-write unseen", id, client});
     evidence_.incidents.push_back(
         {cause, evidence, {}, "inconsistent-offsets lost-processing", id});
@@ -379,10 +383,7 @@ void LogIncidents::on_refusal(BatchRefused const& refusal)
         replica.batches[refusal.producer_id] >= refill)
         return;
     evidence_.incidents.push_back(
-        {.cause = Cause{Cause::Kind::known_bug, "clean-restart-forgets-sequences",
-                        "A producer snapshot holds only the last batch of each producer. A broker "
-                        "that loads it rejects the retry of an earlier batch, and the producer "
-                        "writes it again in a new epoch."},
+        {.cause = named_cause("clean-restart-forgets-sequences"),
          .evidence = fmt::format("broker-{} reloaded the producer state of {} and returned "
                                  "OUT_OF_ORDER_SEQUENCE_NUMBER to producer {} at {}",
                                  refusal.broker.value, names_.partition(refusal.partition),

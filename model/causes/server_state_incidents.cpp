@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/observations/quorum.h"
 #include "model/base/observations/zookeeper.h"
-#include "model/causes/invariant_sets.h"
 
 namespace odradek::kafka::explain {
 
@@ -38,10 +38,7 @@ void ServerStateIncidents::on_coordinator(sim::Instant time, CoordinatorLoaded c
     if (loaded.entries != 0 || !failed_[loaded.broker].contains(loaded.partition))
         return;
     evidence_.incidents.push_back(
-        {.cause = Cause{Cause::Kind::known_bug, "coordinator-loads-failed-log",
-                        "A coordinator whose log directory fails before it has loaded the log "
-                        "starts with an empty state, and treats its clients as unknown. Simulated "
-                        "only; not confirmed on real brokers."},
+        {.cause = named_cause("coordinator-loads-failed-log"),
          .evidence = fmt::format(
              "broker-{} loaded nothing from {} at {}, after its log directory had failed",
              loaded.broker.value, names_.partition(loaded.partition), to_string(time)),
@@ -59,9 +56,7 @@ void ServerStateIncidents::see_zookeeper(check::Fact const& fact)
     if (leader == nullptr || leader->after != 0 || !leader->history.empty() || committed_zxid_ == 0)
         return;
     Incident incident{
-        .cause = Cause{Cause::Kind::design, "zookeeper-data-lost",
-                       "Only ZooKeeper stores the metadata and the ID of the cluster. Brokers "
-                       "cannot restore them after a majority of its servers has lost its data."},
+        .cause = named_cause("zookeeper-data-lost"),
         .evidence = fmt::format("{} became the ZooKeeper leader at {} without any data",
                                 *fact.process, to_string(fact.time)),
         .time = fact.time,
@@ -76,7 +71,11 @@ void ServerStateIncidents::see_zookeeper(check::Fact const& fact)
 void ServerStateIncidents::see_quorum(check::Fact const& fact)
 {
     if (auto const* commit = get_if<MetadataHighWatermarkAdvanced>(&fact.is)) {
-        nodes_with_metadata_.insert(commit->node.id);
+        Offset& stored = stored_metadata_[commit->node.id];
+        if (commit->to >= stored)
+            if (auto const voter = forgetful_voters_.extract(commit->node.id))
+                voter_losses_[voter.mapped()].until = fact.time;
+        stored = std::max(stored, commit->to);
         emptied_voters_.erase(commit->node.id);
         if (commit->as_leader)
             voters_.clear();
@@ -84,26 +83,34 @@ void ServerStateIncidents::see_quorum(check::Fact const& fact)
             voters_.insert(voter.id);
     }
     auto const* const start = get_if<QuorumNodeStarted>(&fact.is);
-    if (start == nullptr || start->log_end > Offset{0} || start->epoch > Epoch{0} ||
-        !voters_.contains(start->node.id) || nodes_with_metadata_.erase(start->node.id) == 0)
+    if (start == nullptr || !voters_.contains(start->node.id) ||
+        start->log_end >= stored_metadata_[start->node.id])
         return;
-    emptied_voters_.insert(start->node.id);
-    if (2 * emptied_voters_.size() < voters_.size())
-        return;
-    // The cluster forgets its topics and reuses its epochs, which can violate any invariant.
-    std::string invariants;
+    if (forgetful_voters_.emplace(start->node.id, voter_losses_.size()).second)
+        voter_losses_.push_back(
+            {.cause = named_cause("metadata-quorum-data-lost"),
+             .evidence = fmt::format("{} restarted at {} with a metadata log that ended at offset "
+                                     "{}, although it had stored committed records up to {}",
+                                     *fact.process, to_string(fact.time), start->log_end.value,
+                                     stored_metadata_[start->node.id].value),
+             .time = fact.time,
+             .invariants = {}});
+    if (start->log_end <= Offset{0} && start->epoch <= Epoch{0} &&
+        emptied_voters_.insert(start->node.id).second &&
+        2 * emptied_voters_.size() >= voters_.size())
+        lose_metadata(voter_losses_.back());
+}
+
+// The cluster forgets its topics and reuses its epochs, which can violate any invariant.
+void ServerStateIncidents::lose_metadata(Incident loss)
+{
     for (Law const& invariant : laws)
-        invariants += fmt::format("{} ", invariant.name);
-    add_for_every_partition(
-        {.cause = Cause{Cause::Kind::design, "metadata-quorum-data-lost",
-                        "Only the controllers' quorum stores the metadata of the cluster. It "
-                        "cannot recover unless a majority of its voters has kept its data."},
-         .evidence = fmt::format("{} started with an empty metadata log at {}; {} of {} voters "
-                                 "had then lost theirs",
-                                 *fact.process, to_string(fact.time), emptied_voters_.size(),
-                                 voters_.size()),
-         .time = fact.time,
-         .invariants = invariants});
+        loss.invariants += fmt::format("{} ", invariant.name);
+    for (Word const& state : known_final_states())
+        loss.invariants += fmt::format("{} ", state.name);
+    loss.invariants += "not-recovered";
+    loss.until = sim::Instant::never();
+    add_for_every_partition(std::move(loss));
 }
 
 void ServerStateIncidents::add_for_every_partition(Incident incident)
@@ -116,8 +123,17 @@ void ServerStateIncidents::add_for_every_partition(Incident incident)
         }
 }
 
-void ServerStateIncidents::finish(check::ClusterEnd const& end)
+void ServerStateIncidents::finish(check::ClusterEnd const& end,
+                                  std::vector<check::Violation> const& violations)
 {
+    auto const election =
+        std::ranges::find(violations, "metadata-committed-kept", &check::Violation::name);
+    for (Incident const& loss : voter_losses_)
+        if (election != violations.end() && loss.time <= election->time &&
+            election->time <= loss.until) {
+            lose_metadata(loss);
+            break;
+        }
     if (end.znodes == nullptr)
         return;
     for (check::PartitionEnd const& last : end.partitions)
@@ -128,12 +144,7 @@ void ServerStateIncidents::finish(check::ClusterEnd const& end)
             for (TopicPartition const stray : hosted_[broker])
                 if (stray != last.partition && names_.partition(stray) == name)
                     evidence_.incidents.push_back(
-                        {.cause =
-                             Cause{Cause::Kind::design, "stray-replica-blocks-topic",
-                                   "With ZooKeeper, a broker that missed the deletion of a replica "
-                                   "keeps its log. It rejects a new topic of that name with "
-                                   "INCONSISTENT_TOPIC_ID until an operator removes the directory.",
-                                   "KIP-516"},
+                        {.cause = named_cause("stray-replica-blocks-topic"),
                          .evidence = fmt::format("broker-{} still has the log of the deleted {}",
                                                  broker.value, name),
                          .time = {},

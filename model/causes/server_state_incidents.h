@@ -16,12 +16,13 @@ public:
     {
     }
     void see(check::Fact const& fact);
-    void finish(check::ClusterEnd const& end);
+    void finish(check::ClusterEnd const& end, std::vector<check::Violation> const& violations);
 
 private:
     void on_coordinator(sim::Instant time, CoordinatorLoaded const& loaded);
     void see_zookeeper(check::Fact const& fact);
     void see_quorum(check::Fact const& fact);
+    void lose_metadata(Incident loss);
     void add_for_every_partition(Incident incident);
 
     Names const& names_;
@@ -30,8 +31,11 @@ private:
     std::map<BrokerId, std::set<TopicPartition>> failed_;  // In a failed log directory.
     std::int64_t committed_zxid_{0};
     std::set<BrokerId> voters_;
-    std::set<BrokerId> emptied_voters_;  // They have lost their metadata log, and not caught up.
-    std::set<BrokerId> nodes_with_metadata_;
+    std::map<BrokerId, Offset> stored_metadata_;  // The highest high watermark of each node.
+    // The voters that restarted without committed records, until they have caught up.
+    std::map<BrokerId, std::size_t> forgetful_voters_;  // With their index in `voter_losses_`.
+    std::set<BrokerId> emptied_voters_;
+    std::vector<Incident> voter_losses_;
 };
 
 }  // namespace odradek::kafka::explain

@@ -23,15 +23,14 @@ public:
 private:
     void on_reset(sim::Instant time, OffsetReset const& reset);
     void on_fatal_error(sim::Instant time, ClientError const& error);
-    void explain_group(std::string const& name, check::GroupProgress::Group const& group);
-    void explain_skip(std::string const& group, TopicPartition id,
-                      check::GroupProgress::Skip const& skip);
+    void explain_reasons();
     void explain_shared_ids();
 
     Names const& names_;
     Evidence& evidence_;
     check::GroupProgress progress_;
     std::map<std::uint32_t, std::string> group_of_client_;
+    std::set<std::string> at_most_once_;                                // Groups.
     std::set<std::pair<std::string, TopicPartition>> pipeline_inputs_;  // With the group.
     std::map<std::string, std::set<std::uint32_t>> clients_of_id_;      // By transactional ID.
     std::map<ProducerId, std::string> id_of_producer_;

@@ -14,13 +14,9 @@ namespace odradek::kafka::explain {
 
 class StaleCoordinatorIncidents {
 public:
-    StaleCoordinatorIncidents(Names const& names, Evidence& evidence)
-        : names_(names), evidence_(evidence)
-    {
-    }
+    explicit StaleCoordinatorIncidents(Evidence& evidence) : evidence_(evidence) {}
     void see(check::Fact const& fact);
-    // A rejected AddPartitionsToTxn request has no observation, so rejections are read from notes.
-    void see(sim::Instant time, std::string const& process, sim::Note const& note);
+    void see(LocatedHit const& hit);
 
 private:
     struct Transaction {
@@ -31,12 +27,8 @@ private:
 
     void on_ended(sim::Instant time, TransactionEnded const& ended);
     void resolve(Transaction& transaction);
-    bool is_state_partition(TopicPartition partition) const;
 
-    Names const& names_;
     Evidence& evidence_;
-    // The epochs in which brokers act as coordinators, by process and state partition.
-    std::map<std::string, std::map<std::int32_t, Epoch>> coordinators_;
     std::map<std::string, Transaction> transactions_;  // By transactional id.
     std::map<std::uint32_t, std::string> id_of_client_;
 };

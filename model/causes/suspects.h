@@ -12,10 +12,13 @@ namespace odradek::kafka::explain {
 
 struct Suspect {
     Cause cause;
-    std::string invariants;  // Those that it is known to break, for lists_name().
     std::function<void(Scenario&)> fix;
     std::string fix_text;  // "--set /protocol/pre-vote=on"
-    bool injected{false};  // The Kafka version has the fix, and the scenario switches it off.
+    // False if the scenario has chosen it: a pitfall, or a released fix that it switches off.
+    bool needs_hit{false};
+
+    // `failure` is an invariant, a final state, a notice or a metric.
+    bool can_cause(std::string_view failure) const;
 };
 
 std::vector<Suspect> suspects_of(Scenario const& scenario);

@@ -1,1 +1,2 @@
-sources += files('cause_names.cpp', 'laws.cpp', 'vocabulary.cpp')
+sources += files('laws.cpp', 'vocabulary.cpp')
+subdir('causes')

@@ -40,15 +40,13 @@ void ShareDetector::explain_lost_group(std::uint32_t client, Consumer const& con
             });
         if (has_successor && known != partitions_.end() && known->second.stall)
             continue;
-        Incident failure{
-            .cause = Cause{Cause::Kind::design, "missing-group-is-fatal",
-                           "A share consumer fails permanently if its coordinator no longer has "
-                           "the group, as after data loss in __consumer_offsets."},
-            .evidence = fmt::format("{} failed with GROUP_ID_NOT_FOUND at {}",
-                                    names_.client(client), to_string(*consumer.lost_group)),
-            .time = *consumer.lost_group,
-            .invariants = "share-group-drains",
-            .partition = id};
+        Incident failure{.cause = named_cause("missing-group-is-fatal"),
+                         .evidence =
+                             fmt::format("{} failed with GROUP_ID_NOT_FOUND at {}",
+                                         names_.client(client), to_string(*consumer.lost_group)),
+                         .time = *consumer.lost_group,
+                         .invariants = "share-group-drains",
+                         .partition = id};
         evidence_.blame_setting("__consumer_offsets", failure);
         evidence_.incidents.push_back(std::move(failure));
     }
@@ -60,11 +58,7 @@ void ShareDetector::explain_pending(std::uint32_t client, Consumer const& consum
         if (unfenced_at_[broker] <= consumer.metadata_at)
             continue;
         Incident& added = evidence_.incidents.emplace_back(
-            incident(range.first,
-                     {Cause::Kind::known_bug, "share-acknowledgement-awaits-broker",
-                      "Acknowledgements for the next fetch have no outcome while their broker is "
-                      "missing from the consumer's metadata.",
-                      "KAFKA-20736", "4.4"},
+            incident(range.first, named_cause("share-acknowledgement-awaits-broker"),
                      "share-acknowledgement-completes",
                      fmt::format("the metadata of {} was older than the return of broker-{}",
                                  names_.client(client), broker.value)));

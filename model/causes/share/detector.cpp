@@ -36,11 +36,7 @@ void ShareDetector::finish()
     for (auto& [key, partition] : partitions_)
         if (!partition.stall && partition.compacted.contains(partition.start))
             partition.stall = incident(
-                key.partition,
-                {Cause::Kind::known_bug, "share-compaction-blocks-start",
-                 "The start offset of a share partition does not pass an unfinished batch that "
-                 "compaction has removed, so the window fills."},
-                "share-group-drains",
+                key.partition, named_cause("share-compaction-blocks-start"), "share-group-drains",
                 fmt::format("group {} still started at offset {}, which compaction had removed",
                             key.group, partition.start.value));
     for (auto const& [client, consumer] : consumers_)
@@ -58,6 +54,7 @@ void ShareDetector::finish()
 Incident ShareDetector::incident(TopicPartition id, Cause cause, std::string invariants,
                                  std::string const& evidence) const
 {
+    record_hit(find_cause_row(cause.name)->name, {id});
     return {.cause = std::move(cause),
             .evidence =
                 fmt::format("in {} at {}, {}", names_.partition(id), to_string(now_), evidence),
@@ -79,12 +76,7 @@ void ShareDetector::on_change(SharePartitionChanged const& change)
     if (change.change == ShareChange::start_moved && change.start_offset < partition.log_start &&
         change.start_offset == change.end_offset)
         evidence_.incidents.push_back(incident(
-            change.partition,
-            {Cause::Kind::known_bug, "share-start-survives-clearing",
-             "When the last tracked record finishes, the start offset moves to the next offset, "
-             "even if that is below the log start offset. Clients are not affected. This follows "
-             "from Kafka's source, and was not observed on real brokers."},
-            "share-start-offset",
+            change.partition, named_cause("share-start-survives-clearing"), "share-start-offset",
             fmt::format("broker-{} cleared its tracked records below the log start offset {}",
                         change.broker.value, partition.log_start.value)));
     if (change.leader_epoch < partition.leader_epoch || change.change == ShareChange::unloaded)
@@ -146,11 +138,7 @@ void ShareDetector::on_load(SharePartitionChanged const& load, Partition& partit
     if (load.offset == no_offset && partition.start != no_offset &&
         load.start_offset > partition.start)
         evidence_.incidents.push_back(incident(
-            load.partition,
-            {Cause::Kind::known_bug, "share-start-persisted",
-             "The start offset from share.auto.offset.reset is not stored before the first "
-             "acknowledgement, so the next load of the share partition resolves it again."},
-            "share-record-skipped",
+            load.partition, named_cause("share-start-persisted"), "share-record-skipped",
             fmt::format("broker-{} found no stored start offset and chose {}, although the group "
                         "had started at {}",
                         load.broker.value, load.start_offset.value, partition.start.value)));
@@ -158,9 +146,8 @@ void ShareDetector::on_load(SharePartitionChanged const& load, Partition& partit
 
 void ShareDetector::on_blocked(SharePartitionChanged const& change, Partition& partition)
 {
-    auto const stall = [&](char const* name, char const* summary, std::string const& evidence) {
-        partition.stall = incident(change.partition, {Cause::Kind::known_bug, name, summary},
-                                   "share-group-drains",
+    auto const stall = [&](char const* name, std::string const& evidence) {
+        partition.stall = incident(change.partition, named_cause(name), "share-group-drains",
                                    fmt::format("broker-{} {}", change.broker.value, evidence));
     };
     partition.filter_failed |= change.read_committed && change.error == Error::unknown_server_error;
@@ -171,27 +158,19 @@ void ShareDetector::on_blocked(SharePartitionChanged const& change, Partition& p
         });
     if (change.change == ShareChange::window_full && start_was_finished)
         stall("share-start-passes-filled-gap",
-              "The start offset does not pass the stored ranges after a gap until new records are "
-              "acquired, which a full window prevents.",
               fmt::format("had a full window that began with the finished offset {}",
                           change.start_offset.value));
     else if (change.change == ShareChange::window_full && partition.start_is_aborted)
         stall("share-aborted-moves-start",
-              "Archiving aborted records does not advance the start offset, so an aborted "
-              "transaction that fills the window stops the share group.",
               fmt::format("had a full window that began with the aborted offset {}",
                           change.start_offset.value));
     else if (change.error == Error::offset_out_of_range && change.offset < change.start_offset &&
              change.offset < partition.loaded_end)
         stall("share-gap-follows-log-start",
-              "If the log start offset moves into a gap between stored ranges, the leader keeps "
-              "reading at the deleted beginning of the gap.",
               fmt::format("read offset {}, below its start offset {}", change.offset.value,
                           change.start_offset.value));
     else if (change.error == Error::fenced_leader_epoch)
         stall("share-stale-epoch-reloads",
-              "A share partition keeps its first leader epoch while its broker stays leader, so it "
-              "cannot look up a new log start offset.",
               fmt::format("failed to look up the log start offset with the old leader epoch {}",
                           change.leader_epoch.value));
 }
@@ -207,14 +186,8 @@ void ShareDetector::on_last_attempt(SharePartitionChanged const& change, Partiti
         return;
     evidence_.incidents.push_back(
         incident(change.partition,
-                 partition.filter_failed
-                     ? Cause{Cause::Kind::known_bug, "share-aborted-batch-spans-start",
-                             "A fetch that begins inside an aborted batch fails after it has "
-                             "acquired the records, which uses up their delivery attempts."}
-                     : Cause{Cause::Kind::design, "share-attempts-without-delivery",
-                             "Every acquisition counts as a delivery attempt, even if the response "
-                             "is lost or the consumer ends before poll() returns the record.",
-                             "KIP-932"},
+                 partition.filter_failed ? named_cause("share-aborted-batch-spans-start")
+                                         : named_cause("share-attempts-without-delivery"),
                  "share-record-skipped",
                  fmt::format("broker-{} archived offset {} after {} acquisitions",
                              change.broker.value, range->first.value, range->delivery_count)));
@@ -226,11 +199,7 @@ void ShareDetector::on_archived(SharePartitionChanged const& change)
         return;
     if (change.change == ShareChange::dead_lettered || change.change == ShareChange::rolled_back)
         evidence_.incidents.push_back(incident(
-            change.partition,
-            {Cause::Kind::design, "share-dead-letters-retried",
-             "The dead-letter topic is written on a best-effort basis: after a failure, the record "
-             "is archived without a dead letter.",
-             "KIP-1191"},
+            change.partition, named_cause("share-dead-letters-retried"),
             "share-dead-letter-written",
             fmt::format("the write to {} failed with {}",
                         change.change == ShareChange::dead_lettered ? "the dead-letter topic"
@@ -244,24 +213,17 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
     if (stored.kind == ShareStateStored::Kind::initialized)
         partition.deletion_overtaken = partition.deletion_requested;
     if (stored.kind == ShareStateStored::Kind::deleted && partition.deletion_overtaken) {
-        evidence_.incidents.push_back(incident(
-            stored.partition,
-            {Cause::Kind::known_bug, "share-late-deletion",
-             "A delayed DeleteShareGroupState deletes a newer state, which the group coordinator "
-             "never initializes again."},
-            "share-group-drains",
-            fmt::format("broker-{} deleted a state that was initialized after the request",
-                        stored.broker.value)));
+        evidence_.incidents.push_back(
+            incident(stored.partition, named_cause("share-late-deletion"), "share-group-drains",
+                     fmt::format("broker-{} deleted a state that was initialized after the request",
+                                 stored.broker.value)));
         evidence_.incidents.back().until = sim::Instant::never();
     }
     partition.deleted_since_load |= stored.kind == ShareStateStored::Kind::deleted;
     if (stored.kind == ShareStateStored::Kind::written &&
         std::exchange(partition.deleted_since_load, false)) {
         evidence_.incidents.push_back(incident(
-            stored.partition,
-            {Cause::Kind::known_bug, "share-deleted-group-overwrites",
-             "A recreated share group starts its epochs over, so it does not fence a leader that "
-             "still has the state of the deleted group."},
+            stored.partition, named_cause("share-deleted-group-overwrites"),
             "share-state-epoch share-record-skipped",
             fmt::format("broker-{} applied a write although no leader had loaded the new state",
                         stored.broker.value)));
@@ -271,17 +233,10 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
     if (last && stored.kind == ShareStateStored::Kind::written &&
         stored.state.start < last->state.start &&
         !scenario_.protocol.share_stored_start_never_falls)
-        evidence_.incidents.push_back(
-            incident(stored.partition,
-                     {Cause::Kind::known_bug,
-                      "share-stored-start-never-falls",
-                      "The share coordinator stores the start offset of a delayed write, even if "
-                      "it is lower than the stored one.",
-                      {},
-                      "4.4"},
-                     "share-start-offset",
-                     fmt::format("broker-{} applied a write with the old start offset {}",
-                                 stored.broker.value, stored.state.start.value)));
+        evidence_.incidents.push_back(incident(
+            stored.partition, named_cause("share-stored-start-never-falls"), "share-start-offset",
+            fmt::format("broker-{} applied a write with the old start offset {}",
+                        stored.broker.value, stored.state.start.value)));
     if (last)
         explain_retried_initialization(*last, stored);
     if (!last || stored.initialized_at <= last->initialized_at ||
@@ -290,10 +245,7 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
         last->record_offset == last->initialized_at)
         return;
     evidence_.incidents.push_back(incident(
-        stored.partition,
-        {Cause::Kind::known_bug, "share-initialization-idempotent",
-         "The share coordinator applies a repeated initialization with the stored state epoch, "
-         "which erases the group's progress."},
+        stored.partition, named_cause("share-initialization-idempotent"),
         "share-start-offset share-delivery-count share-acknowledged-final share-record-skipped",
         fmt::format("broker-{} initialized the state again with state epoch {}",
                     stored.broker.value, stored.state.state_epoch)));
@@ -306,11 +258,7 @@ void ShareDetector::explain_retried_initialization(ShareStateStored const& last,
     if (stored.initialized_at > last.initialized_at && last.record_offset == last.initialized_at &&
         last.state.start == Offset{0} && stored.state.start == no_offset)
         evidence_.incidents.push_back(
-            incident(stored.partition,
-                     {Cause::Kind::known_bug, "share-initialization-changes-start",
-                      "Two attempts to initialize a share partition can choose different start "
-                      "offsets, 0 or share.auto.offset.reset, and the later one replaces the "
-                      "earlier. Simulated only; not confirmed on real brokers."},
+            incident(stored.partition, named_cause("share-initialization-changes-start"),
                      "share-start-offset",
                      fmt::format("broker-{} initialized an unused state again with state epoch {}",
                                  stored.broker.value, stored.state.state_epoch)));
@@ -324,10 +272,7 @@ void ShareDetector::on_election(BecameLeader const& leader)
             leader.log_end >= partition.end)
             continue;
         evidence_.incidents.push_back(incident(
-            leader.partition,
-            {Cause::Kind::known_bug, "share-truncation-resets-start",
-             "A share group does not detect log truncation, and applies the state of the lost "
-             "records to the new records at their offsets."},
+            leader.partition, named_cause("share-truncation-resets-start"),
             "share-record-skipped share-group-drains",
             fmt::format(
                 "broker-{} became leader with log end offset {}, after group {} had reached {}",

@@ -24,15 +24,6 @@ public:
     void see(check::Fact const& fact);
     void finish();
 
-    // These bugs are attributed only by their patterns. A rerun with the fix is weaker evidence.
-    static constexpr std::string_view detected_bugs =
-        "share-start-persisted share-aborted-moves-start share-gap-follows-log-start "
-        "share-stale-epoch-reloads share-truncation-resets-start "
-        "share-dead-letters-retried share-initialization-idempotent share-start-passes-filled-gap "
-        "share-late-deletion "
-        "share-deleted-group-overwrites "
-        "share-aborted-batch-spans-start share-start-survives-clearing";
-
 private:
     struct Partition {
         Epoch leader_epoch{no_epoch};

@@ -6,9 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/protocol/remote_log_metadata.h"
-#include "model/causes/invariant_sets.h"
-#include "model/causes/loss_causes.h"
 
 namespace odradek::kafka::explain {
 
@@ -16,95 +15,34 @@ namespace {
 
 struct TieredPattern {
     std::string_view name;
-    std::string_view summary;
     std::string_view invariants;
     bool ProtocolSwitches::*fix{nullptr};  // With the fix, the pattern explains nothing.
-    std::string_view ticket{};
-    std::string_view fixed_in{};
-    Cause::Kind kind{Cause::Kind::known_bug};
 };
 
 constexpr TieredPattern tiered_patterns[] = {
-    {"half-built-replica-leads",
-     "A replica whose rebuild from remote storage was interrupted joins the ISR without the "
-     "earlier leader epochs and producers. As leader, it deletes the segments of those epochs.",
-     broken_in_tiers, &ProtocolSwitches::rebuild_downloads_first},
-    {"reenabled-tiering-leaves-gap",
-     "After tiered storage is disabled and enabled again, local segments whose remote copies were "
-     "deleted still count as uploaded.",
-     broken_in_tiers, &ProtocolSwitches::deletion_lowers_remote_offset},
-    {"remote-offset-survives-truncation",
-     "Truncation does not lower a replica's highest remote offset, so it deletes new records that "
-     "were never uploaded.",
-     broken_in_tiers, &ProtocolSwitches::truncation_lowers_remote_offset},
-    {"truncation-forgets-remote-log",
-     "A follower that truncates below its first local segment forgets its log start offset and "
-     "leader epochs. As leader, it deletes the earlier remote segments.",
-     broken_in_tiers, &ProtocolSwitches::deep_truncation_rebuilds},
-    {"remote-read-stops-at-epoch-end",
-     "A remote read continues to the end of its segment, even if an election discarded those "
-     "records.",
-     "remote-read-correct", &ProtocolSwitches::remote_read_stops_at_epoch_end},
-    {"size-retention-finds-remote-offset",
-     "A new leader applies retention.bytes before it knows its highest remote offset, and counts "
-     "the segments in both tiers twice.",
-     "tiered-log-start", &ProtocolSwitches::size_retention_finds_remote_offset, "KAFKA-20732",
-     "4.4"},
-    {"remote-overlaps-count-once",
-     "Records that are stored more than once, or are already deleted, count towards "
-     "retention.bytes, so retention deletes too much.",
-     "tiered-log-start", &ProtocolSwitches::remote_overlaps_count_once},
-    {"deleted-topic-leaks-segments",
-     "When a topic is deleted or its tiered storage is disabled, only the current leader tries to "
-     "delete the remote segments, and only once.",
-     "remote-garbage"},
-    {"remote-metadata-lost",
-     "Only __remote_log_metadata lists the remote segments. If it loses or expires records, "
-     "brokers no longer find those segments.",
-     broken_in_tiers,
-     nullptr,
-     {},
-     {},
-     Cause::Kind::design},
-    {"deletion-retry-waits-for-retention",
-     "Expiration stops at the first segment that it keeps, so it does not retry the failed "
-     "deletion of a later one.",
-     "remote-garbage"},
-    {"log-start-written-at-once",
-     "After a crash, the log start offset falls back to its checkpoint. If that precedes the "
-     "leader epoch cache, a lookup by timestamp skips the remote segments.",
-     "tiered-offset-lookup", &ProtocolSwitches::log_start_written_at_once},
-    {"lookup-stops-at-deleted-segment",
-     "A lookup by timestamp searches only the first matching segment, even if its matching records "
-     "are below the log start offset.",
-     "tiered-offset-lookup"},
-    {"unclean-election",
-     "A leader deletes the remote segments that its own log does not need. After an unclean "
-     "election, another replica may depend on them.",
-     broken_in_tiers,
-     nullptr,
-     {},
-     {},
-     Cause::Kind::setting},
-    {"remote-segment-shadowed",
-     "Two leaders can upload the same offsets. If one segment lies within the other, the metadata "
-     "cache can lose track of the longer one.",
-     "remote-garbage remote-read-correct lost-write unseen"},
-    {"former-leader-expires-segments",
-     "Nothing fences the retention of a former leader, so it can delete remote segments above its "
-     "successor's log start offset.",
-     "remote-offset-covered tiered-log-start"},
-    {"remote-metadata-offline",
-     "Uploads, deletions and rebuilds wait while a partition of __remote_log_metadata has no "
-     "leader.",
-     "remote-garbage tiering-progress",
-     nullptr,
-     {},
-     {},
-     Cause::Kind::design},
-    {"upload-outlives-deletion",
-     "Nothing fences an upload, so it can complete after its segment was recorded as deleted.",
-     "remote-garbage"},
+    {"half-built-replica-leads", broken_in_tiers, &ProtocolSwitches::rebuild_downloads_first},
+    {"reenabled-tiering-leaves-gap", broken_in_tiers,
+     &ProtocolSwitches::deletion_lowers_remote_offset},
+    {"remote-offset-survives-truncation", broken_in_tiers,
+     &ProtocolSwitches::truncation_lowers_remote_offset},
+    {"truncation-forgets-remote-log", broken_in_tiers, &ProtocolSwitches::deep_truncation_rebuilds},
+    {"remote-read-stops-at-epoch-end", "remote-read-correct",
+     &ProtocolSwitches::remote_read_stops_at_epoch_end},
+    {"size-retention-finds-remote-offset", "tiered-log-start",
+     &ProtocolSwitches::size_retention_finds_remote_offset},
+    {"remote-overlaps-count-once", "tiered-log-start",
+     &ProtocolSwitches::remote_overlaps_count_once},
+    {"deleted-topic-leaks-segments", "remote-garbage"},
+    {"remote-metadata-lost", broken_in_tiers},
+    {"deletion-retry-waits-for-retention", "remote-garbage"},
+    {"log-start-written-at-once", "tiered-offset-lookup",
+     &ProtocolSwitches::log_start_written_at_once},
+    {"lookup-stops-at-deleted-segment", "tiered-offset-lookup"},
+    {"unclean-election", broken_in_tiers},
+    {"remote-segment-shadowed", "remote-garbage remote-read-correct lost-write unseen"},
+    {"former-leader-expires-segments", "remote-offset-covered tiered-log-start"},
+    {"remote-metadata-offline", "remote-garbage tiering-progress"},
+    {"upload-outlives-deletion", "remote-garbage"},
 };
 
 }  // namespace
@@ -142,10 +80,7 @@ void TierDetector::find_final_obstacles(check::Violation const& violation)
         return;
     for (auto const& [broker, deletion] : blocked_since_)
         evidence_.incidents.push_back(
-            {.cause =
-                 Cause{Cause::Kind::known_bug, "remote-deletion-blocks-metadata",
-                       "A broker applies no cluster metadata while it deletes all remote segments "
-                       "of a partition, even if the deletion itself waits for that metadata."},
+            {.cause = named_cause("remote-deletion-blocks-metadata"),
              .evidence = fmt::format("broker-{} has been blocked since {}", broker.value,
                                      to_string(deletion.second)),
              .time = deletion.second,
@@ -167,7 +102,7 @@ void TierDetector::attribute(check::Violation const& violation)
     // Among equals, the latest pattern is chosen.
     auto const rank = [](Sighting const& sighting, TieredPattern const& known) {
         return std::pair(sighting.symptom.reason || sighting.symptom.offset,
-                         known.kind == Cause::Kind::known_bug);
+                         find_cause_row(known.name)->category == Cause::Kind::known_bug);
     };
     for (Sighting const& sighting : sightings)
         for (TieredPattern const& known : tiered_patterns)
@@ -181,9 +116,7 @@ void TierDetector::attribute(check::Violation const& violation)
             }
     if (best == nullptr)
         return;
-    Incident incident{.cause = Cause{pattern->kind, std::string{pattern->name},
-                                     std::string{pattern->summary}, std::string{pattern->ticket},
-                                     std::string{pattern->fixed_in}},
+    Incident incident{.cause = named_cause(pattern->name),
                       .evidence = best->evidence,
                       .time = best->time,
                       .invariants = violation.name,
@@ -192,7 +125,7 @@ void TierDetector::attribute(check::Violation const& violation)
         evidence_.blame_setting(std::string{remote_log_metadata_topic_name}, incident);
     if (pattern->name == "unclean-election" &&
         !evidence_.elected_uncleanly.contains(violation.partition))
-        incident.cause = last_known_leader_cause();
+        incident.cause = named_cause("last-known-leader-lacks-records");
     evidence_.incidents.insert(evidence_.incidents.begin(), incident);
     if (lists_name("remote-garbage tiered-offset-lookup tiering-progress", violation.name))
         return;

@@ -18,6 +18,7 @@ std::string TierDetector::remote_range(RemoteSegment const& segment)
 void TierDetector::add(TopicPartition id, std::string_view cause, std::string evidence,
                        Symptom symptom)
 {
+    record_hit(cause, {id});
     partitions_[id].sightings.push_back({cause, now_, std::move(evidence), symptom});
 }
 
@@ -150,9 +151,7 @@ void TierDetector::on_read(RemoteRead const& read)
         return;
     constexpr sim::Duration request_timeout{30'000'000'000};
     evidence_.incidents.push_back(
-        {.cause = Cause{Cause::Kind::known_bug, "remote-read-races-deletion",
-                        "If the log start offset passes a remote read in progress, the read misses "
-                        "the aborted transactions in later segments."},
+        {.cause = named_cause("remote-read-races-deletion"),
          .evidence = fmt::format("broker-{} completed a remote read of offset {} at {}, when its "
                                  "log start offset was {}",
                                  read.broker.value, read.offset.value, to_string(now_),

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "model/base/catalog/cause_names.h"
+#include "model/base/catalog/causes/cause_table.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"

@@ -96,6 +96,7 @@ std::vector<Verb> verbs()
 
     group = "Reference";
     COMMAND(base, invariants_verb, "invariants", "List and explain the invariants.");
+    COMMAND(base, causes_verb, "causes", "List and explain the causes of failures.");
     COMMAND(base, switches_verb, "switches", "List the protocol rules a scenario can change.");
     COMMAND(base, configs_verb, "configs", "List Kafka's configuration keys and defaults.");
     COMMAND(base, schema_verb, "schema", "Print the JSON schema of scenario files.");

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/causes/invariant_sets.h"
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "tools/cli/report/explanation/decoded_records.h"
 #include "tools/cli/report/explanation/program_trace.h"
 
@@ -24,7 +24,7 @@ void attach_nearest_faults(RecordedRun& recorded)
         end_by_start[fault.when.from] =
             std::max(end_by_start[fault.when.from], fault.when.to.value_or(recorded.end));
     for (RecordedFinding& finding : recorded.findings) {
-        if (!kafka::explain::is_application_invariant(finding.law))
+        if (!kafka::is_application_invariant(finding.law))
             continue;
         cli::DecisiveTimes const times = times_of_finding(finding, recorded.settling);
         cli::NearestItems<Place> nearest(max_faults);

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "model/causes/invariant_sets.h"
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "tools/cli/host/build_version.h"
 #include "tools/cli/runner/results/section_output.h"
 
@@ -220,7 +220,7 @@ Json findings(std::vector<RecordedFinding> const& all)
                         {"unit", finding.unit},
                         {"expected", finding.expected},
                         {"t", us(finding.at)},
-                        {"application", kafka::explain::is_application_invariant(finding.law)},
+                        {"application", kafka::is_application_invariant(finding.law)},
                         {"steps", finding.steps},
                         {"needed", finding.needed},
                         {"turn", finding.turn ? Json(*finding.turn) : Json()}});

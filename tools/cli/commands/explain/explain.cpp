@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "model/analysis/shrink/written_out.h"
-#include "model/causes/invariant_sets.h"
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/cluster/cluster.h"
 #include "tools/cli/commands/explain/likely_turn.h"
 #include "tools/cli/host/jobs.h"
@@ -16,8 +16,8 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/phase_progress.h"
 #include "tools/cli/output/values.h"
-#include "tools/cli/report/explanation/decoded_records.h"
 #include "tools/cli/report/explained.h"
+#include "tools/cli/report/explanation/decoded_records.h"
 #include "tools/cli/report/explanation/question.h"
 #include "tools/cli/report/explanation/report.h"
 #include "tools/cli/report/explanation/served_explanation.h"
@@ -259,7 +259,7 @@ void explain_programs(NamedRun const& run, bool full, ExplainReport& report)
     Complaint const& complaint = report.complaints[report.chosen];
     report.shrink_command = fmt::format("odradek shrink {} --violation {} --allow-programs",
                                         shell_word(run.given), shell_word(complaint.name));
-    if (!kafka::explain::is_application_invariant(complaint.name))
+    if (!kafka::is_application_invariant(complaint.name))
         return;
     Cluster cluster(run.scenario, run.seed);
     report.program_trace = trace_programs(cluster, complaint, full);

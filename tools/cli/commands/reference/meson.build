@@ -1,4 +1,5 @@
 sources += files(
+  'causes.cpp',
   'configs.cpp',
   'examples.cpp',
   'invariants.cpp',

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "model/base/catalog/cause_names.h"
+#include "model/base/catalog/causes/cause_table.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/units.h"
 #include "sim/trace/one_line.h"

@@ -11,11 +11,11 @@
 #include "model/analysis/explain/deed_words.h"
 #include "model/analysis/explain/planned_end.h"
 #include "model/analysis/view/nodes.h"
+#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/observations/clients.h"
 #include "model/base/observations/groups.h"
 #include "model/base/observations/wire.h"
 #include "model/base/text/utf8.h"
-#include "model/causes/invariant_sets.h"
 #include "model/cluster/faults/request_faults.h"
 #include "model/cluster/situation.h"
 #include "tools/cli/report/explanation/decoded_records.h"
@@ -32,8 +32,8 @@ public:
           times_(decisive_times(violation, kafka::explain::planned_settle(cluster.scenario()))),
           scale_(full ? 50 : 1),
           shows_polling_(
-              full || kafka::explain::lists_name("group-stuck request-storm commit-past-unfetched",
-                                                 violation.name))
+              full ||
+              kafka::lists_name("group-stuck request-storm commit-past-unfetched", violation.name))
     {
     }
 
@@ -150,8 +150,8 @@ private:
         Entry entry{"request", cluster_.now(), instance(client),
                     fmt::format("{} request reaches {}", request.api, broker)};
         if (shows_polling_ ||
-            !kafka::explain::lists_name(
-                "Fetch Heartbeat ConsumerGroupHeartbeat Metadata ApiVersions", request.api))
+            !kafka::lists_name("Fetch Heartbeat ConsumerGroupHeartbeat Metadata ApiVersions",
+                               request.api))
             offer(std::move(entry), cluster_.now());
         else
             last_poll_ = std::move(entry);

@@ -241,7 +241,7 @@ std::string violation_lines(Report const& report, RunRecord const& run, std::siz
         return text;
     text += screen_lines(4, "cause: " + cause_title(*found));
     if (in_detail)
-        text += screen_lines(4, found->cause.summary);
+        text += screen_lines(4, cause_description(found->cause));
     if (std::string const others = other_causes_text(*found); !others.empty())
         text += screen_lines(4, others);
     if (!violation.expected && !found->cause.allowed)

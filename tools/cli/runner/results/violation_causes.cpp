@@ -1,8 +1,11 @@
 #include "tools/cli/runner/results/violation_causes.h"
 
 #include <algorithm>
+#include <iterator>
+#include <sstream>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include "model/base/catalog/vocabulary.h"
@@ -21,6 +24,12 @@ nlohmann::ordered_json allow_entry(kafka::explain::Cause const& cause)
 {
     return {{"cause", cause.name},
             {"because", cause.ticket.empty() ? "accepted risk" : cause.ticket}};
+}
+
+std::vector<std::string> cause_settings(kafka::explain::Cause const& cause)
+{
+    std::istringstream keys(cause.settings);
+    return {std::istream_iterator<std::string>(keys), {}};
 }
 
 }  // namespace
@@ -43,7 +52,15 @@ std::string cause_title(kafka::explain::Cause const& cause)
                        cause.fixed_in.empty()
                            ? "no release has a fix"
                            : (cause.fixed_in.starts_with("before") ? "fixed " : "fixed in ") +
-                                 cause.fixed_in);
+                                 cause.fixed_in) +
+           (cause.title.empty() ? "" : ": " + cause.title);
+}
+
+std::string cause_description(kafka::explain::Cause const& cause)
+{
+    return cause.workaround.empty()
+               ? cause.summary
+               : fmt::format("{} To avoid it, {}.", cause.summary, cause.workaround);
 }
 
 std::string allow_text(Attribution const& found) { return allow_text(found.cause); }
@@ -89,7 +106,8 @@ Attribution const* find_cause(RunRecord const& record, std::size_t violation)
 Attribution const* find_cause(RunRecord const& record, kafka::ExpectationResult const& final_state)
 {
     bool const may_have_one =
-        record.causes && final_state.kind == kafka::ExpectationResult::Kind::final_state;
+        record.causes && (final_state.kind == kafka::ExpectationResult::Kind::final_state ||
+                          final_state.kind == kafka::ExpectationResult::Kind::metric);
     return may_have_one ? find_cause(*record.causes, final_state.name, {}) : nullptr;
 }
 
@@ -108,7 +126,7 @@ std::string cause_lines(Attribution const& found, bool expected, bool repeated)
     std::string text =
         repeated ? fmt::format("    cause: {}, as above\n", found.cause.name)
                  : paragraph("    cause:", 6, cause_title(found)) +
-                       paragraph("      ", 6, found.cause.summary) +
+                       paragraph("      ", 6, cause_description(found.cause)) +
                        paragraph("      evidence:", 8, sim::one_line(found.cause.evidence));
     if (std::string const others = other_causes_text(found); !others.empty())
         text += paragraph("      ", 8, others);
@@ -121,7 +139,7 @@ std::string cause_lines(Attribution const& found, bool expected, bool repeated)
 std::string cause_sentences(Attribution const& found, bool expected)
 {
     std::string text = fmt::format("Cause: {}. {} Evidence: {}.", cause_title(found),
-                                   found.cause.summary, found.cause.evidence);
+                                   cause_description(found.cause), found.cause.evidence);
     if (std::string const others = other_causes_text(found); !others.empty())
         text += " It has " + others + ".";
     if (!expected && !found.cause.allowed)
@@ -142,7 +160,10 @@ nlohmann::ordered_json cause_json(kafka::explain::Cause const& cause)
             {"fixedIn", or_null(cause.fixed_in)},
             {"evidence", cause.evidence},
             {"allow", allow_entry(cause)},
-            {"accepted", cause.allowed}};
+            {"accepted", cause.allowed},
+            {"title", or_null(cause.title)},
+            {"settings", cause_settings(cause)},
+            {"workaround", or_null(cause.workaround)}};
 }
 
 nlohmann::ordered_json cause_json(Attribution const& found)
@@ -162,7 +183,8 @@ static kafka::explain::Cause read_single_cause(nlohmann::ordered_json const& jso
 {
     using Kind = kafka::explain::Cause::Kind;
     auto const text = [&](char const* key) {
-        return json.at(key).is_null() ? std::string{} : json.at(key).get<std::string>();
+        return !json.contains(key) || json.at(key).is_null() ? std::string{}
+                                                             : json.at(key).get<std::string>();
     };
     Kind const unless_setting = text("kind") == "known-bug" ? Kind::known_bug : Kind::design;
     return {.kind = json.value("category", "") == "setting" ? Kind::setting : unless_setting,
@@ -171,7 +193,11 @@ static kafka::explain::Cause read_single_cause(nlohmann::ordered_json const& jso
             .ticket = text("ticket"),
             .fixed_in = text("fixedIn"),
             .evidence = text("evidence"),
-            .allowed = json.value("accepted", false)};
+            .allowed = json.value("accepted", false),
+            .title = text("title"),
+            .settings =
+                fmt::to_string(fmt::join(json.value("settings", std::vector<std::string>{}), " ")),
+            .workaround = text("workaround")};
 }
 
 Attribution read_cause(nlohmann::ordered_json const& json)

@@ -23,6 +23,7 @@ bool is_known_bug(kafka::explain::Attribution const& found);
 // The name of the cause, with the ticket and the fixed version of a bug.
 std::string cause_title(kafka::explain::Attribution const& found);
 std::string cause_title(kafka::explain::Cause const& cause);
+std::string cause_description(kafka::explain::Cause const& cause);  // With its workaround.
 // The entry for `expect.allow`, as JSON.
 std::string allow_text(kafka::explain::Attribution const& found);
 std::string allow_text(kafka::explain::Cause const& cause);

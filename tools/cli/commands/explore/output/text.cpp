@@ -189,7 +189,8 @@ std::string finding_text(Exploration const& all, Finding const& finding)
                                   : fmt::format(" (reduced scenario only; {} on the full one)",
                                                 counted(finding.attempts, "attempt"))));
     if (auto const& cause = finding.symptom.cause) {
-        text += wrapped_item("  cause:    ", cause_title(*cause) + ". " + cause->cause.summary);
+        text += wrapped_item("  cause:    ",
+                             cause_title(*cause) + ". " + cause_description(cause->cause));
         if (std::string const others = other_causes_text(*cause); !others.empty())
             text += wrapped_item("            ", others);
         if (finding.symptom.fails && !cause->cause.allowed)

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "model/base/catalog/cause_names.h"
+#include "model/base/catalog/causes/cause_table.h"
 #include "model/cluster/figures/metrics.h"
 #include "tools/cli/commands/explore/space/features.h"
 #include "tools/cli/output/counted.h"

@@ -6,7 +6,7 @@
 
 #include "model/base/catalog/laws.h"
 
-namespace odradek::kafka::explain {
+namespace odradek::kafka {
 
 // A partition has lost committed records.
 inline constexpr std::string_view broken_by_log_loss =
@@ -47,16 +47,50 @@ inline constexpr std::string_view broken_by_stale_metadata =
     "replicas-identical-after-settle unseen hanging-transaction txn-atomic group-rebalance-ends "
     "group-owns-all ";
 
+// Records are lost for their consumers.
+inline constexpr std::string_view record_losses =
+    " lost-write unseen lost-processing share-record-skipped ";
+
+// A violation of one of the invariants keeps its partition or group from reaching the states.
+struct BlockedStates {
+    std::string_view invariants;
+    std::string_view states;
+};
+
+inline constexpr BlockedStates blocked_states[] = {
+    {"led-when-possible metadata-cache-agrees metadata-followed zookeeper-agrees-with-log",
+     "all-partitions-online isr-full preferred-leaders reassignments-complete replicas-identical "
+     "lag-zero no-hanging-transactions"},
+    {"replicas-identical-after-settle tiering-progress",
+     "isr-full preferred-leaders reassignments-complete replicas-identical"},
+    {"offsets-contiguous committed-prefix-agree offset-epoch-unique", "replicas-identical"},
+    {"hanging-transaction", "no-hanging-transactions lag-zero"},
+    {"group-owns-all group-rebalance-ends group-single-owner share-group-drains",
+     "groups-stable lag-zero"},
+    {"remote-read-correct tiered-durability", "lag-zero"},
+    {"quorum-led-after-settle", "controller-present"},
+};
+
 // Whether `text` contains `name` as a whole word.
 constexpr bool lists_name(std::string_view text, std::string_view name)
 {
     for (std::size_t begin = 0; begin < text.size();) {
-        std::size_t const end = std::min(text.find_first_of(" ,:;", begin), text.size());
+        std::size_t const end = std::min(text.find(' ', begin), text.size());
         if (text.substr(begin, end - begin) == name)
             return true;
         begin = end + 1;
     }
     return false;
+}
+
+// `state` can also be a notice about the recovery.
+constexpr bool can_block(std::string_view invariant, std::string_view state)
+{
+    return std::ranges::any_of(blocked_states, [&](BlockedStates const& row) {
+        return lists_name(row.invariants, invariant) &&
+               (lists_name("not-recovered step-unfinished", state) ||
+                lists_name(row.states, state));
+    });
 }
 
 // Such an invariant checks the user's programs, not Kafka.
@@ -68,4 +102,4 @@ inline bool is_application_invariant(std::string_view name)
     return false;
 }
 
-}  // namespace odradek::kafka::explain
+}  // namespace odradek::kafka

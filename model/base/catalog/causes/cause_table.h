@@ -1,0 +1,49 @@
+// Declares every named cause. Results, `expect.allow`, `odradek causes` and the manual read it.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "model/base/catalog/vocabulary.h"
+
+namespace odradek::kafka {
+
+enum class CauseCategory : std::uint8_t { known_bug, design, setting };
+
+// Lists of names are separated by spaces. If a protocol switch has the same name, it supplies the
+// summary, ticket and version that the row omits.
+struct CauseRow {
+    std::string_view name;  // Released, so it stays even where it describes the fix.
+    CauseCategory category{CauseCategory::known_bug};
+    std::string_view title{};
+    std::string_view summary{};
+    std::string_view ticket{};
+    std::string_view fixed_in{};
+    std::string_view pattern{};  // The observations that identify it without a rerun.
+    // The invariants, final states and metrics for which a rerun with the fix is tried. A bug also
+    // needs a hit (model/base/switches/hits.h).
+    std::string_view breaks{};
+    std::string_view also_breaks{};  // From invariant_sets.h.
+    std::string_view companion{};    // A switch of another name that the fix needs.
+    std::string_view settings{};     // The keys that decide whether it occurs.
+    std::string_view workaround{};   // With one, `known-kafka-bugs` does not accept a loss.
+};
+
+std::vector<CauseRow> const& cause_table();
+CauseRow const* find_cause_row(std::string_view name);
+
+// Stands for the known bugs of the simulated version that lose nothing or have no workaround.
+inline constexpr std::string_view all_known_bugs = "known-kafka-bugs";
+// The names that `expect.allow` accepts: that one, the table's, and every protocol switch.
+std::vector<Word> const& known_causes();
+
+// The parts of the table.
+std::span<CauseRow const> setting_causes();
+std::span<CauseRow const> replication_causes();
+std::span<CauseRow const> client_causes();
+std::span<CauseRow const> tiered_causes();
+std::span<CauseRow const> share_causes();
+
+}  // namespace odradek::kafka

@@ -1,0 +1,307 @@
+// The causes that lie in the user's settings or in Kafka's design.
+#include "model/base/catalog/causes/cause_table.h"
+#include "model/base/catalog/causes/invariant_sets.h"
+
+namespace odradek::kafka {
+
+constexpr CauseRow setting_cause_rows[] = {
+    {.name = "unclean-election",
+     .category = CauseCategory::setting,
+     .title = "a replica outside the ISR becomes leader",
+     .summary = "An unclean election chooses a leader from outside the ISR and discards the "
+                "committed records that it lacks. It needs unclean.leader.election.enable=true or "
+                "an operator's request.",
+     .pattern = "a leader from outside the ISR lacks committed records; or, with tiered storage, "
+                "an unclean election is followed by another, or by the deletion of segments with "
+                "unknown epochs",
+     .settings = "unclean.leader.election.enable"},
+    {.name = "replication-factor-1",
+     .category = CauseCategory::setting,
+     .title = "a topic has one replica",
+     .summary = "The topic has one replica, so one power loss or disk failure loses acknowledged "
+                "writes. Set its replication factor to 3, with at least three brokers.",
+     .pattern = "the only replica loses committed records",
+     .settings = "replicationFactor"},
+    {.name = "min-insync-replicas-1",
+     .category = CauseCategory::setting,
+     .title = "a topic needs only one in-sync replica",
+     .summary = "The topic needs only one in-sync replica, so acknowledged writes can depend on "
+                "one broker's disk. Set min.insync.replicas to 2.",
+     .pattern = "with a minimum ISR of 1, the last leader loses records that it committed alone, "
+                "or is elected instead of a complete replica",
+     .settings = "min.insync.replicas"},
+    {.name = "offsets-replication-factor-1",
+     .category = CauseCategory::setting,
+     .title = "__consumer_offsets has one replica",
+     .summary =
+         "__consumer_offsets has one replica, so one power loss or disk failure loses acknowledged "
+         "writes. Set offsets.topic.replication.factor to 3, with at least three brokers.",
+     .pattern = "as for replication-factor-1",
+     .settings = "offsets.topic.replication.factor"},
+    {.name = "offsets-min-insync-replicas-1",
+     .category = CauseCategory::setting,
+     .title = "__consumer_offsets needs only one in-sync replica",
+     .summary = "__consumer_offsets needs only one in-sync replica, so acknowledged writes can "
+                "depend on one broker's disk. Set the brokers' min.insync.replicas to 2.",
+     .pattern = "as for min-insync-replicas-1",
+     .settings = "min.insync.replicas"},
+    {.name = "transaction-state-replication-factor-1",
+     .category = CauseCategory::setting,
+     .title = "__transaction_state has one replica",
+     .summary = "__transaction_state has one replica, so one power loss or disk failure loses "
+                "acknowledged writes. Set transaction.state.log.replication.factor to 3, with at "
+                "least three brokers.",
+     .pattern = "as for replication-factor-1",
+     .settings = "transaction.state.log.replication.factor"},
+    {.name = "transaction-state-min-insync-replicas-1",
+     .category = CauseCategory::setting,
+     .title = "__transaction_state needs only one in-sync replica",
+     .summary = "__transaction_state needs only one in-sync replica, so acknowledged writes can "
+                "depend on one broker's disk. Set transaction.state.log.min.isr to 2.",
+     .pattern = "as for min-insync-replicas-1",
+     .settings = "transaction.state.log.min.isr"},
+    {.name = "share-state-replication-factor-1",
+     .category = CauseCategory::setting,
+     .title = "__share_group_state has one replica",
+     .summary = "__share_group_state has one replica, so one power loss or disk failure loses "
+                "acknowledged writes. Set share.coordinator.state.topic.replication.factor to 3, "
+                "with at least three brokers.",
+     .pattern = "as for replication-factor-1",
+     .settings = "share.coordinator.state.topic.replication.factor"},
+    {.name = "share-state-min-insync-replicas-1",
+     .category = CauseCategory::setting,
+     .title = "__share_group_state needs only one in-sync replica",
+     .summary = "__share_group_state needs only one in-sync replica, so acknowledged writes can "
+                "depend on one broker's disk. Set share.coordinator.state.topic.min.isr to 2.",
+     .pattern = "as for min-insync-replicas-1",
+     .settings = "share.coordinator.state.topic.min.isr"},
+    {.name = "remote-metadata-replication-factor-1",
+     .category = CauseCategory::setting,
+     .title = "__remote_log_metadata has one replica",
+     .summary = "__remote_log_metadata has one replica, so one power loss or disk failure loses "
+                "acknowledged writes. Set remote.log.metadata.topic.replication.factor to 3, with "
+                "at least three brokers.",
+     .pattern = "as for replication-factor-1",
+     .settings = "remote.log.metadata.topic.replication.factor"},
+    {.name = "remote-metadata-min-insync-replicas-1",
+     .category = CauseCategory::setting,
+     .title = "__remote_log_metadata needs only one in-sync replica",
+     .summary = "__remote_log_metadata needs only one in-sync replica, so acknowledged writes can "
+                "depend on one broker's disk. Set its min.insync.replicas to 2.",
+     .pattern = "as for min-insync-replicas-1",
+     .settings = "min.insync.replicas"},
+    {.name = "broker-removed-with-replicas",
+     .category = CauseCategory::setting,
+     .title = "a broker is removed while it has replicas",
+     .summary = "Kafka does not move the replicas of a broker that is removed. Reassign them "
+                "first, to as many other brokers as the replication factor needs.",
+     .pattern = "a broker is removed while it still has replicas"},
+    {.name = "probe-restart-loop",
+     .category = CauseCategory::setting,
+     .title = "a probe keeps restarting a broker",
+     .summary = "A probe stops the broker before it has started, so its log recovery begins again. "
+                "Allow more time in a startup probe.",
+     .pattern = "a probe keeps stopping a broker before it has started"},
+    {.name = "acks-0",
+     .category = CauseCategory::setting,
+     .title = "writes are not acknowledged",
+     .summary = "With acks=0, a record counts as written as soon as it is sent.",
+     .pattern =
+         "records sent with acks=0 are never appended, or are dropped before they are committed",
+     .settings = "acks"},
+    {.name = "acks-1",
+     .category = CauseCategory::setting,
+     .title = "writes are acknowledged before they are replicated",
+     .summary = "With acks=1, the leader acknowledges a record before any follower has it.",
+     .pattern = "records sent with acks=1 are dropped before they are committed",
+     .settings = "acks"},
+    {.name = "no-idempotence",
+     .category = CauseCategory::setting,
+     .title = "the producer is not idempotent",
+     .summary = "Without enable.idempotence, a broker cannot detect a batch that is retried or "
+                "arrives out of order.",
+     .pattern = "the duplicated or reordered records have no producer id",
+     .settings = "enable.idempotence acks retries max.in.flight.requests.per.connection"},
+    {.name = "offset-reset",
+     .category = CauseCategory::setting,
+     .title = "an offset reset skips records",
+     .summary = "A consumer without a valid offset starts where auto.offset.reset says, and skips "
+                "all earlier records. Only \"earliest\" skips no record that is still in the log.",
+     .pattern = "auto.offset.reset moves a consumer past records",
+     .settings = "auto.offset.reset"},
+    {.name = "offset-reset-none",
+     .category = CauseCategory::setting,
+     .title = "a consumer without a valid offset stops",
+     .summary = "With auto.offset.reset=none, poll() throws if the consumer has no valid offset, "
+                "and the application stops.",
+     .pattern = "a member fails because it has no valid offset and auto.offset.reset is none",
+     .settings = "auto.offset.reset"},
+    {.name = "retention-too-short",
+     .category = CauseCategory::setting,
+     .title = "retention deletes unread records",
+     .summary = "Retention deletes records whether or not a group has read them. retention.ms and "
+                "retention.bytes must cover the longest outage or lag of the consumers.",
+     .pattern = "retention deletes records ahead of a consumer",
+     .settings = "retention.ms retention.bytes"},
+    {.name = "offsets-retention-too-short",
+     .category = CauseCategory::setting,
+     .title = "committed offsets expire",
+     .summary = "The offsets of an empty group expire after offsets.retention.minutes, and "
+                "auto.offset.reset then chooses its position.",
+     .pattern = "a committed offset expires, and a reset skips or repeats records",
+     .settings = "offsets.retention.minutes"},
+    {.name = "commit-before-processing",
+     .category = CauseCategory::setting,
+     .title = "records are committed before they are processed",
+     .summary = "With \"pattern\": \"at-most-once\", a member commits before it processes the "
+                "records. They are lost if the member, its commit or its output fails.",
+     .pattern = "an at-most-once group drops records that it has polled"},
+    {.name = "read-uncommitted",
+     .category = CauseCategory::setting,
+     .title = "a consumer reads aborted records",
+     .summary = "With isolation.level=read_uncommitted, the default, a consumer also receives the "
+                "records of aborted transactions.",
+     .pattern =
+         "a group reads the input or output of an exactly-once pipeline with read_uncommitted",
+     .settings = "isolation.level"},
+    {.name = "shared-transactional-id",
+     .category = CauseCategory::setting,
+     .title = "producers fence each other",
+     .summary = "Producers with the same transactional.id fence each other, and their open "
+                "transactions are aborted. Each running instance needs its own ID.",
+     .pattern = "a producer is fenced, and two clients use its transactional ID",
+     .settings = "transactional.id"},
+    {.name = "goes-on-after-an-abort",
+     .category = CauseCategory::setting,
+     .title = "the application does not rewind after an abort",
+     .summary = "Aborting a transaction does not rewind the consumer; the application must seek to "
+                "the committed offsets.",
+     .ticket = "KAFKA-17582",
+     .breaks = "lost-processing"},
+    {.name = "work-handed-over-and-committed-by-the-clock",
+     .category = CauseCategory::setting,
+     .title = "auto-commit covers records in other threads",
+     .summary = "Auto-commit covers all polled records, including those that other threads are "
+                "still processing.",
+     .breaks = "lost-processing"},
+    {.name = "batch-from-the-last-transaction",
+     .category = CauseCategory::setting,
+     .title = "a delayed batch is not verified",
+     .summary = "Without partition verification, a delayed batch opens a transaction that no "
+                "coordinator knows.",
+     .ticket = "KAFKA-14402",
+     .also_breaks = broken_by_wrong_marker,
+     .settings = "transaction.partition.verification.enable"},
+    {.name = "disk-too-small",
+     .category = CauseCategory::setting,
+     .title = "a disk fills up",
+     .summary = "A full disk takes its log directory offline, and a restart frees no space. "
+                "Enlarge the disk, or lower the retention limits.",
+     .breaks = "controller-present work-mostly-fails",
+     .also_breaks = broken_by_stale_metadata},
+    {.name = "replicas-share-rack",
+     .category = CauseCategory::setting,
+     .title = "the replicas of a partition share a rack",
+     .summary = "The topic's assignment uses fewer racks than it could, so one rack's failure "
+                "takes several replicas. Spread them over the racks.",
+     .also_breaks = broken_by_log_loss},
+    {.name = "data-lost-on-disk",
+     .category = CauseCategory::design,
+     .title = "a replica that lost records is trusted",
+     .summary = "Kafka trusts the log of an in-sync replica or last leader even after a power loss "
+                "or disk failure has shortened it. By default, records are acknowledged before "
+                "they are flushed.",
+     .pattern = "a replica restarts with a shorter log, and becomes leader or stays in the ISR"},
+    {.name = "last-known-leader-lacks-records",
+     .category = CauseCategory::design,
+     .title = "the last known leader is elected without its records",
+     .summary = "When unclean restarts have emptied the ISR and the ELR, Kafka elects the last "
+                "known leader, even if unclean elections are disabled and another replica has the "
+                "records that it lost.",
+     .ticket = "KIP-966",
+     .pattern = "with an empty ISR and ELR, the last known leader is elected after it lost "
+                "committed records, and another replica truncates its complete copy"},
+    {.name = "last-leader-disk-replaced",
+     .category = CauseCategory::design,
+     .title = "the only candidate for leader has an empty disk",
+     .summary = "Only the last leader can be elected, and it returned with a new, empty log "
+                "directory. If it is unfenced before it reports that directory, the partition "
+                "stays offline until a later election chooses the empty replica.",
+     .pattern = "a partition is still offline, and its only candidate for leader has returned with "
+                "an empty disk"},
+    {.name = "stray-replica-blocks-topic",
+     .category = CauseCategory::design,
+     .title = "the log of a deleted topic blocks its successor",
+     .summary = "With ZooKeeper, a broker that missed the deletion of a replica keeps its log. It "
+                "rejects a new topic of that name with INCONSISTENT_TOPIC_ID until an operator "
+                "removes the directory.",
+     .ticket = "KIP-516",
+     .pattern = "with ZooKeeper, a broker still has the log of a deleted topic with the same name"},
+    {.name = "zookeeper-data-lost",
+     .category = CauseCategory::design,
+     .title = "ZooKeeper loses its data",
+     .summary = "Only ZooKeeper stores the metadata and the ID of the cluster. Brokers cannot "
+                "restore them after a majority of its servers has lost its data.",
+     .pattern = "a ZooKeeper server without data becomes the leader of an ensemble that had data"},
+    {.name = "metadata-quorum-data-lost",
+     .category = CauseCategory::design,
+     .title = "the controllers lose committed metadata",
+     .summary =
+         "Only the controllers' quorum stores the metadata of the cluster. A voter that has lost "
+         "its log still votes, so a controller without the committed records can be elected.",
+     .pattern = "a leader without committed metadata is elected while a voter lacks records that "
+                "it had stored, or half of the voters are empty"},
+    {.name = "member-blocked-on-deleted-topic",
+     .category = CauseCategory::design,
+     .title = "a deleted topic blocks a rebalance",
+     .summary = "A call that waits for a deleted topic keeps a member from polling, and a "
+                "rebalance waits for that member for up to max.poll.interval.ms.",
+     .pattern = "a member of the stuck group is still producing to, or committing offsets for, a "
+                "deleted topic"},
+    {.name = "fenced-replica-misses-deletion",
+     .category = CauseCategory::design,
+     .title = "a fenced replica misses DeleteRecords",
+     .summary = "DeleteRecords waits only for replicas on live brokers. A replica that was fenced "
+                "can become leader with its old log start offset.",
+     .ticket = "KIP-107",
+     .pattern = "a replica misses a DeleteRecords request after being fenced, and leads with its "
+                "old log start offset"},
+    {.name = "missing-group-is-fatal",
+     .category = CauseCategory::design,
+     .title = "a consumer stops when its group is missing",
+     .summary = "A KIP-848 or share consumer fails permanently if its coordinator no longer has "
+                "the group, as after data loss in __consumer_offsets. The application must create "
+                "a new consumer.",
+     .pattern = "a KIP-848 member fails with GROUP_ID_NOT_FOUND, and no member gets an assignment "
+                "afterwards"},
+    {.name = "remote-metadata-offline",
+     .category = CauseCategory::design,
+     .title = "the metadata of remote segments is offline",
+     .summary = "Uploads, deletions and rebuilds wait while a partition of __remote_log_metadata "
+                "has no leader.",
+     .pattern = "a partition of __remote_log_metadata has no leader at the end of the run"},
+    {.name = "remote-metadata-lost",
+     .category = CauseCategory::design,
+     .title = "the metadata of remote segments is lost",
+     .summary = "Only __remote_log_metadata lists the remote segments. If it loses or expires "
+                "records, brokers no longer find those segments.",
+     .pattern = "__remote_log_metadata loses or expires committed records"},
+    {.name = "share-attempts-without-delivery",
+     .category = CauseCategory::design,
+     .title = "lost responses use up the delivery attempts",
+     .summary = "Every acquisition counts as a delivery attempt, even if the response is lost or "
+                "the consumer ends before poll() returns the record.",
+     .ticket = "KIP-932",
+     .pattern = "a record reaches the delivery limit before any poll returns it"},
+    {.name = "share-dead-letters-retried",
+     .category = CauseCategory::design,
+     .title = "a failed dead letter is dropped",
+     .summary = "The dead-letter topic is written on a best-effort basis: after a failure, the "
+                "record is archived without a dead letter.",
+     .ticket = "KIP-1191",
+     .pattern = "a record is archived after a failed write"},
+};
+
+std::span<CauseRow const> setting_causes() { return setting_cause_rows; }
+
+}  // namespace odradek::kafka
