@@ -22,7 +22,7 @@ struct Cause {
     using Kind = CauseCategory;
 
     Kind kind{Kind::known_bug};
-    std::string name;  // From the table of causes, or a protocol switch.
+    std::string name;  // From the table of causes, a protocol switch, or a reverted setting.
     std::string summary;
     std::string ticket{};    // Empty: none is known.
     std::string fixed_in{};  // The first Kafka version with the fix; empty: no release has one.
@@ -33,6 +33,9 @@ struct Cause {
     std::string settings{};  // The keys that decide whether it occurs, separated by spaces.
     std::string workaround{};
     std::shared_ptr<check::Violation const> example{};  // A case of the violation that it explains.
+    // Set if it was found by reverting a setting, which accepts no failure. `expect.allow` can name
+    // this violation or notice instead; empty for a bound or final state.
+    std::optional<std::string> reverted_for{};
 };
 
 Cause named_cause(std::string_view name);

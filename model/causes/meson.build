@@ -12,8 +12,10 @@ sources += files(
   'log_incidents.cpp',
   'server_state_incidents.cpp',
   'setting_incidents.cpp',
+  'setting_search.cpp',
   'stale_coordinator.cpp',
   'suspects.cpp',
+  'user_settings.cpp',
 )
 subdir('share')
 subdir('tiered')

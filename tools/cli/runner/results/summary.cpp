@@ -296,7 +296,9 @@ ScreenSection cause_section(Report const& report, bool in_detail, Paint const& p
             if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes) {
                 add_unmet(prefix + each.name + unmet_text(each.kind) + ": " + each.detail);
                 if (auto const* const found = find_cause(*run, each))
-                    section.entries.back().text += screen_lines(4, "cause: " + cause_title(*found));
+                    for (kafka::explain::Cause const& cause : found->causes())
+                        section.entries.back().text +=
+                            screen_lines(4, "cause: " + cause_title(cause));
             }
         section.entries.push_back({internal_failure_text(*run, prefix, paint), true});
     }

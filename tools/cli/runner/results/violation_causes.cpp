@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "model/base/catalog/vocabulary.h"
+#include "model/base/catalog/laws.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/runner/results/cause_counts.h"
@@ -19,9 +19,13 @@ using kafka::explain::Attribution;
 
 namespace {
 
-// An entry for `expect.allow`.
+// An entry for `expect.allow`, or null if none applies.
 nlohmann::ordered_json allow_entry(kafka::explain::Cause const& cause)
 {
+    if (cause.reverted_for && cause.reverted_for->empty())
+        return nullptr;
+    if (cause.reverted_for)
+        return {{"violation", *cause.reverted_for}, {"because", cause.name + " is intended"}};
     return {{"cause", cause.name},
             {"because", cause.ticket.empty() ? "accepted risk" : cause.ticket}};
 }
@@ -61,6 +65,11 @@ std::string cause_description(kafka::explain::Cause const& cause)
     return cause.workaround.empty()
                ? cause.summary
                : fmt::format("{} To avoid it, {}.", cause.summary, cause.workaround);
+}
+
+bool can_be_allowed(kafka::explain::Cause const& cause)
+{
+    return !cause.allowed && !allow_entry(cause).is_null();
 }
 
 std::string allow_text(Attribution const& found) { return allow_text(found.cause); }
@@ -130,7 +139,7 @@ std::string cause_lines(Attribution const& found, bool expected, bool repeated)
                        paragraph("      evidence:", 8, sim::one_line(found.cause.evidence));
     if (std::string const others = other_causes_text(found); !others.empty())
         text += paragraph("      ", 8, others);
-    if (!expected && !repeated && !found.cause.allowed)
+    if (!expected && !repeated && can_be_allowed(found.cause))
         text +=
             fmt::format("      to allow it, add to expect.allow:\n        {}\n", allow_text(found));
     return text;
@@ -142,7 +151,7 @@ std::string cause_sentences(Attribution const& found, bool expected)
                                    cause_description(found.cause), found.cause.evidence);
     if (std::string const others = other_causes_text(found); !others.empty())
         text += " It has " + others + ".";
-    if (!expected && !found.cause.allowed)
+    if (!expected && can_be_allowed(found.cause))
         text += " To allow it, add to expect.allow: " + allow_text(found);
     return text;
 }
@@ -169,8 +178,7 @@ nlohmann::ordered_json cause_json(kafka::explain::Cause const& cause)
 nlohmann::ordered_json cause_json(Attribution const& found)
 {
     nlohmann::ordered_json json = cause_json(found.cause);
-    if (kafka::find_word(kafka::known_final_states(), found.invariant) == nullptr &&
-        kafka::find_word(kafka::known_notices(), found.invariant) == nullptr)
+    if (std::ranges::count(kafka::laws, found.invariant, &kafka::Law::name) != 0)
         json["allow"]["violation"] = found.invariant;
     for (kafka::explain::Cause const& other : found.other_causes)
         json["otherCauses"].push_back(cause_json(other));
@@ -186,6 +194,9 @@ static kafka::explain::Cause read_single_cause(nlohmann::ordered_json const& jso
         return !json.contains(key) || json.at(key).is_null() ? std::string{}
                                                              : json.at(key).get<std::string>();
     };
+    std::optional<std::string> reverted_for;
+    if (auto const allow = json.find("allow"); allow != json.end() && !allow->contains("cause"))
+        reverted_for = allow->is_null() ? "" : allow->value("violation", "");
     Kind const unless_setting = text("kind") == "known-bug" ? Kind::known_bug : Kind::design;
     return {.kind = json.value("category", "") == "setting" ? Kind::setting : unless_setting,
             .name = text("name"),
@@ -197,7 +208,8 @@ static kafka::explain::Cause read_single_cause(nlohmann::ordered_json const& jso
             .title = text("title"),
             .settings =
                 fmt::to_string(fmt::join(json.value("settings", std::vector<std::string>{}), " ")),
-            .workaround = text("workaround")};
+            .workaround = text("workaround"),
+            .reverted_for = reverted_for};
 }
 
 Attribution read_cause(nlohmann::ordered_json const& json)

@@ -24,6 +24,7 @@ bool is_known_bug(kafka::explain::Attribution const& found);
 std::string cause_title(kafka::explain::Attribution const& found);
 std::string cause_title(kafka::explain::Cause const& cause);
 std::string cause_description(kafka::explain::Cause const& cause);  // With its workaround.
+bool can_be_allowed(kafka::explain::Cause const& cause);
 // The entry for `expect.allow`, as JSON.
 std::string allow_text(kafka::explain::Attribution const& found);
 std::string allow_text(kafka::explain::Cause const& cause);

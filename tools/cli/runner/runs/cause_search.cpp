@@ -1,8 +1,11 @@
 #include "tools/cli/runner/runs/cause_search.h"
 
+#include <utility>
+
 #include <fmt/format.h>
 
 #include "model/causes/acceptance.h"
+#include "model/causes/setting_search.h"
 #include "tools/cli/host/signals.h"
 
 namespace odradek::cli {
@@ -32,7 +35,7 @@ Attributions causes_of(kafka::explain::FailedRun const& run,
     });
 }
 
-void name_causes(RunRecord& record, kafka::explain::FailedRun const& run)
+void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run)
 {
     if (record.causes || !kafka::explain::is_repeatable(*run.scenario) ||
         !kafka::explain::needs_causes(run.scenario->expect, record.result))
@@ -46,6 +49,17 @@ void name_causes(RunRecord& record, kafka::explain::FailedRun const& run)
         record.outcome = outcome_of(record.result);
     if (record.outcome == Outcome::held)  // Only a final state failed, and it was accepted.
         record.outcome = Outcome::expected;
+}
+
+void name_causes(RunRecord& record, kafka::explain::FailedRun const& run)
+{
+    accept_causes(record, run);
+    if ((record.outcome != Outcome::violated && record.outcome != Outcome::inconclusive) ||
+        run.scenario->external || std::exchange(record.has_searched_settings, true))
+        return;
+    kafka::explain::find_setting_causes(run, record.violation_partitions, record.result,
+                                        record.causes ? *record.causes : record.causes.emplace(),
+                                        is_cause_search_interrupted);
 }
 
 }  // namespace odradek::cli

@@ -10,9 +10,11 @@ using Attributions = std::vector<kafka::explain::Attribution>;
 
 // Fills in `record.causes` if the run has an unexpected violation, and accepts the causes that the
 // scenario allows. If a rerun fails, the verdict stands without causes.
+void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run);
+// Then also searches the settings, for the failures that have no cause. That changes no verdict.
 void name_causes(RunRecord& record, kafka::explain::FailedRun const& run);
 
-// The same for the violations of these invariants, expected or not. Accepts nothing.
+// The causes of the violations of these invariants, expected or not. Accepts nothing.
 Attributions causes_of(kafka::explain::FailedRun const& run,
                        std::vector<std::string> const& invariants);
 

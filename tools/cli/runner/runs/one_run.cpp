@@ -235,8 +235,8 @@ void conclude(kafka::Cluster& cluster, std::string_view stopped_by, RunRecord& r
 
 void name_cluster_causes(kafka::Cluster const& cluster, bool stopped, RunRecord& record)
 {
-    name_causes(record, {scenario_as_run(cluster), record.result.seed,
-                         stopped ? std::optional{cluster.now()} : std::nullopt});
+    accept_causes(record, {scenario_as_run(cluster), record.result.seed,
+                           stopped ? std::optional{cluster.now()} : std::nullopt});
 }
 
 void keep_failure(RunRecord& record, std::function<void()> const& run)

@@ -82,6 +82,7 @@ struct RunRecord {
     std::optional<GroupTotals> groups;              // Where a sweep keeps no more of them.
     // Of the violations (violation_causes.h); nothing: no search was made.
     std::optional<std::vector<kafka::explain::Attribution>> causes;
+    bool has_searched_settings{false};
     std::string error;
     // Why the files that the run leaves are not complete; never a part of the run.
     std::string storage_failure;
@@ -125,7 +126,7 @@ void name_outcome(kafka::Scenario const& scenario, kafka::Names const& names, Ru
 // Applies the entries of `expect.allow` that name a cause, if the run can be repeated.
 void conclude(kafka::Cluster& cluster, std::string_view stopped_by, RunRecord& record);
 
-// name_causes() for a cluster that has been concluded.
+// accept_causes() for a cluster that has been concluded.
 void name_cluster_causes(kafka::Cluster const& cluster, bool stopped, RunRecord& record);
 
 // Calls `run`; what breaks it is kept in the record. A UserError is not: nothing is broken.

@@ -193,7 +193,7 @@ std::string finding_text(Exploration const& all, Finding const& finding)
                              cause_title(*cause) + ". " + cause_description(cause->cause));
         if (std::string const others = other_causes_text(*cause); !others.empty())
             text += wrapped_item("            ", others);
-        if (finding.symptom.fails && !cause->cause.allowed)
+        if (finding.symptom.fails && can_be_allowed(cause->cause))
             text += "  allow:    " + allow_text(*cause) + "\n";
     }
     auto const on_real_kafka = [&](std::string const& file, kafka::Scenario const& scenario) {

@@ -101,7 +101,7 @@ RunRecord Trial::finish()
     keep_failure(record, [&] {
         run_while([] { return true; });
         conclude(cluster_, {}, record);
-        name_causes(record, {scenario_, record.seed});
+        accept_causes(record, {scenario_, record.seed});
     });
     return record;
 }

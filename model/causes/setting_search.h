@@ -1,0 +1,19 @@
+// Finds the settings behind the failures that have no other cause, by rerunning the scenario with
+// settings reverted. tools/manual/reference/causes.md describes the method and its budget.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "model/causes/attribution.h"
+#include "model/cluster/result.h"
+
+namespace odradek::kafka::explain {
+
+// Adds to `attributions`, and never changes the verdict. `partitions` has the partition_name() of
+// each violation.
+void find_setting_causes(FailedRun const& run, std::vector<std::string> const& partitions,
+                         RunResult& result, std::vector<Attribution>& attributions,
+                         std::function<bool()> const& interrupted);
+
+}  // namespace odradek::kafka::explain
