@@ -159,6 +159,13 @@ public:
     bool is_last(std::uint64_t number) const { return limit_ && number + 1 == *limit_; }
     // No more records after those taken.
     void stop_now() { stopped_ = true; }
+    // After the next begin(), this many records follow, whatever the stop time was.
+    void resume(std::uint64_t records, Rate rate)
+    {
+        limit_ = next_ + records;
+        stop_ = Instant::never();
+        rate_ = rate;
+    }
 
     // When record `number`, taken before, was due; `runs` is what remember() was given.
     Instant due_of(std::uint64_t number, std::vector<ArrivalRun> const& runs) const;

@@ -44,6 +44,15 @@ public:
     // From now on; nothing is as fast as the producer accepts. The next record comes one gap from
     // now.
     void set_rate(Env const& env, std::optional<Rate> rate, Out& out);
+    // Call while the process is down. After its next start, it sends this many more records.
+    void resume(std::uint64_t records, Rate rate)
+    {
+        arrivals_.resume(records, rate);
+        active_ = {{}, Instant::never()};
+        finished_ = false;
+        was_resumed_ = true;
+    }
+    bool is_resuming() const { return was_resumed_ && !finished_; }
 
     // It does not wake for records that only join a batch. Before it is killed or stands still, or
     // its clock is changed, it takes those that were due before now; false: it has none.
@@ -195,6 +204,7 @@ private:
     Arrivals arrivals_;
     ProducerStatistics statistics_;
     bool lived_{false};
+    bool was_resumed_{false};
     Transactions transactions_;
     // One life.
     Sender sender_;
