@@ -177,6 +177,13 @@ struct Patch {
         delta.partitions.push_back(told.partition);
     }
 
+    // Partitions that the controller has not announced yet become gaps.
+    void extend_to(TopicPartition last)
+    {
+        if (knows(last.topic) && state.topics.find(last.topic)->count <= last.partition)
+            state.topics.partition(last) = share<PartitionNode>(PartitionRegistration{});
+    }
+
     // Those of which nothing is left but gaps.
     void remove_empty(std::vector<UpdateMetadataPartition> const& told)
     {
@@ -235,6 +242,8 @@ void MetadataImage::apply_update(MetadataUpdate const& update, bool full, Metada
         patch.name_topic(topic);
     for (UpdateMetadataPartition const& partition : update.partitions)
         patch.set_partition(partition);
+    for (TopicPartition const last : update.last_internal_partitions)
+        patch.extend_to(last);
     patch.remove_empty(update.partitions);
     sort_once(delta.partitions);
     sort_once(delta.topics_created);

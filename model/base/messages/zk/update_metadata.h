@@ -46,6 +46,10 @@ struct MetadataUpdate final : sim::Shared {
     std::vector<NamedTopic> topics;
     std::vector<UpdateMetadataPartition> partitions;
     std::vector<LiveBroker> brokers;  // All that live.
+    // The last partition of each internal topic in `topics`. A key must map to the same partition
+    // while the controller has announced only some of them. Unlike Kafka: KafkaServer.startup reads
+    // the count from ZooKeeper or the configuration, so it is no field of the request.
+    std::vector<TopicPartition> last_internal_partitions{};
 
     // Of MetadataImage::apply_update; nobody can tell but by the clock.
     mutable WhatCameOfIt applied{};

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/base/messages/zk/update_metadata.h"
+#include "model/base/protocol/internal_topics.h"
 
 namespace odradek::kafka {
 
@@ -118,6 +119,10 @@ void ControllerRequestBatch::send_update_metadata()
         }
         update.partitions.push_back(std::move(told));
     }
+    for (NamedTopic const& named : update.topics)
+        if (is_internal_topic_name(named.name))
+            update.last_internal_partitions.push_back(
+                {named.topic, image.topic(named.topic)->partition_count() - 1});
     for (BrokerRegistration const& live : image.brokers())
         update.brokers.push_back(as_told(live));
     for (BrokerRegistration const& live : image.brokers())
