@@ -205,12 +205,12 @@ sim::Ref<BrokerConfig> with_limits(sim::Ref<BrokerConfig> const& config, Scenari
 std::optional<sim::Duration> time_of_send(Scenario const& scenario, Workload const& workload,
                                           ProducerConfig const& config, ValueSpec const& value)
 {
-    if (!workload.machine)
-        return std::nullopt;
-    MachineSpec const& machine = *workload.machine;
     auto const* const producer = std::get_if<ProducerWorkload>(&workload.is);
-    sim::Duration const work =
-        work_of_send(config, value, producer == nullptr ? sim::Duration{} : producer->processing);
+    sim::Duration const processing = producer == nullptr ? sim::Duration{} : producer->processing;
+    if (!workload.machine)
+        return processing.ns > 0 ? std::optional(processing) : std::nullopt;
+    MachineSpec const& machine = *workload.machine;
+    sim::Duration const work = work_of_send(config, value, processing);
     std::int64_t busy = machine.warm ? 2 : 3;
     ClusterSpec::Brokers const& brokers = scenario.cluster.brokers;
     for (std::int32_t id = brokers.first_id; id < brokers.first_id + brokers.count; ++id) {
