@@ -82,19 +82,21 @@ bool Transformer::step(Env const& env, Out& out)
         consumer_.on_start(env, out);
         break;
     case Step::polling:
-        if (consumer_.work() != nullptr) {
-            transform(env, out);
-        } else if (consumer_.finished()) {
+        if (!transform(env, out) && consumer_.finished()) {
             producer_.close(out);
             step_ = Step::closed;
         }
         break;
     case Step::sending:
         if (producer_.must_abort()) {
+            consumer_.stop_processing();
             producer_.end_transaction(env, false, out);
             step_ = Step::ending;
         } else if (!producer_.busy()) {
-            send_offsets(env, out);
+            if (transform(env, out))
+                return true;
+            if (!consumer_.is_processing())
+                send_offsets(env, out);
         }
         break;
     case Step::sending_offsets:
@@ -133,12 +135,21 @@ bool Transformer::step(Env const& env, Out& out)
 }
 
 // A record for each record.
-void Transformer::transform(Env const& env, Out& out)
+bool Transformer::transform(Env const& env, Out& out)
 {
+    std::vector<GivenOut> const processed = consumer_.take_processed();
+    if (processed.empty())
+        return false;
+    bool const is_new_poll = std::exchange(step_, Step::sending) == Step::polling;
     std::vector<std::uint64_t> keys;
     std::uint64_t const first = producer_.next_number();
-    offsets_.clear();
-    for (GivenOut const& given : *consumer_.work()) {
+    if (is_new_poll) {
+        offsets_.clear();
+        failures_ = producer_.failures();
+    } else if (offsets_.back().partition == processed.front().partition) {
+        offsets_.pop_back();
+    }
+    for (GivenOut const& given : processed) {
         out.observe(RecordsTransformed{plan_.client, consumer_.group()->group(), given.partition,
                                        given.from, given.to, given.batches, first + keys.size(),
                                        transactional()});
@@ -149,11 +160,10 @@ void Transformer::transform(Env const& env, Out& out)
                     offset >= given.from && offset < given.to)
                     keys.push_back(batch->key(place).value_or(0));
     }
-    if (transactional())
+    if (is_new_poll && transactional())
         producer_.begin_transaction(env, out);
-    step_ = Step::sending;
-    failures_ = producer_.failures();
     producer_.send(env, keys, out);
+    return true;
 }
 
 void Transformer::send_offsets(Env const& env, Out& out)

@@ -1,5 +1,6 @@
 // An application that consumes, transforms and produces. For each record that poll() gives it, it
-// sends one, with the same key. How it commits is its pattern:
+// sends one, with the same key, as soon as it has processed the record. How it commits is its
+// pattern:
 //
 // exactly_once  | begin a transaction, send, sendOffsetsToTransaction(), commit. When it must, it
 //               | aborts, and goes back to what is committed.
@@ -52,7 +53,8 @@ private:
     // Does what the application can do now.
     void go_on(Env const& env, Out& out);
     bool step(Env const& env, Out& out);  // True: it came a step further.
-    void transform(Env const& env, Out& out);
+    // Sends the outputs of newly processed records. Returns false if there are none.
+    bool transform(Env const& env, Out& out);
     void send_offsets(Env const& env, Out& out);
     void end(Env const& env, Out& out);
     void ended(Env const& env, Out& out);

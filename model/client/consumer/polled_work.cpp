@@ -83,7 +83,25 @@ bool PolledWork::step(Out& out)
     if (per_record_ && !given_.empty())
         return record_done(given_, place_, out);
     tell_done(given_, out);
+    place_ = {given_.size(), no_offset};
     return true;
+}
+
+std::vector<GivenOut> PolledWork::take_processed()
+{
+    std::vector<GivenOut> ranges;
+    while (taken_.given < place_.given || taken_.next != place_.next) {
+        GivenOut& range = ranges.emplace_back(given_[taken_.given]);
+        if (taken_.next != no_offset)
+            range.from = taken_.next;
+        if (taken_.given < place_.given) {
+            taken_ = {taken_.given + 1, no_offset};
+        } else {
+            range.to = range.behind_record = place_.next;
+            taken_ = place_;
+        }
+    }
+    return ranges;
 }
 
 // -- In another thread --------------------------------------------------------------------------

@@ -27,9 +27,11 @@ public:
     // -- Here: what the last poll() gave, until it is done
     std::vector<GivenOut>& given() { return given_; }
     std::vector<GivenOut> const& given() const { return given_; }
-    void begin() { place_ = {}; }
+    void begin() { place_ = taken_ = {}; }
     // The time is over that it takes, or one record of it. False: there are others.
     bool step(Out& out);
+    // The ranges that step() has completed since the last call.
+    std::vector<GivenOut> take_processed();
 
     // -- In another thread, which works on all of it in order
     void hand_over(Env const& env, Duration takes);
@@ -63,6 +65,7 @@ private:
     bool per_record_{false};
     std::vector<GivenOut> given_;
     Place place_;                // In it.
+    Place taken_;                // The end of the ranges that take_processed() has returned.
     std::deque<Handed> handed_;  // In the order in which it is done.
 };
 

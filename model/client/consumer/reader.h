@@ -45,11 +45,12 @@ public:
     // -- For an application in the same process (client/transformer.h) that works on what poll()
     // gives out, instead of only taking its time.
     void serve() { served_ = true; }
-    // Null while there is nothing to work on.
-    std::vector<GivenOut> const* work() const
-    {
-        return stage_ == Stage::handed_over ? &work_.given() : nullptr;
-    }
+    // The records of the last poll() whose processing time has passed since the last call.
+    std::vector<GivenOut> take_processed();
+    // True while the last poll() has further records to process.
+    bool is_processing() const { return stage_ == Stage::processing; }
+    // Abandons those records. The application must then call done(), rewind() or close().
+    void stop_processing();
     // It is done: commits, when its pattern says so, and polls again.
     void done(Env const& env, Out& out);
     // It counts for nothing: seek() to what is committed, and poll() from there.

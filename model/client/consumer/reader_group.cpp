@@ -205,6 +205,19 @@ void Reader::commit_behind(ConsumerCoordinator::Call const& at)
 }
 
 // -- For an application elsewhere ---------------------------------------------------------------
+std::vector<GivenOut> Reader::take_processed()
+{
+    if (stage_ != Stage::processing && stage_ != Stage::handed_over)
+        return {};
+    return work_.take_processed();
+}
+
+void Reader::stop_processing()
+{
+    if (stage_ == Stage::processing)
+        stage_ = Stage::handed_over;
+}
+
 void Reader::done(Env const& env, Out& out)
 {
     if (stage_ == Stage::handed_over) {

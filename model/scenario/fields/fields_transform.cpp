@@ -60,10 +60,12 @@ constexpr std::array transform_fields{
                    "acknowledged; \"at-most-once\" commits them before processing.")
         .words("exactly-once at-least-once at-most-once"),
     field<&TransformWorkload::processing>(
-        "processing", "Time that the application spends processing the records of one poll()."),
+        "processing", "Time that the application spends processing the records of one poll(), "
+                      "before it sends their outputs."),
     field<&TransformWorkload::processing>("processingPerRecord",
                                           "Time that the application spends processing each "
-                                          "record. Mutually exclusive with `processing`."),
+                                          "record, before it sends that record's output. Mutually "
+                                          "exclusive with `processing`."),
     field<&TransformWorkload::poll_timeout>(
         "pollTimeout", "Timeout passed to poll(). While a member of a classic group is discovering "
                        "its coordinator, each call blocks for the full timeout.")
