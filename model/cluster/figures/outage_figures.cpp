@@ -41,6 +41,8 @@ std::optional<OutageFigures::Kind> OutageFigures::of_metric(std::string_view met
         return Kind::under_min_isr;
     if (metric == "partition.unwritable.time")
         return Kind::unwritable;
+    if (metric == "partition.single-failure.time")
+        return Kind::single_failure;
     return std::nullopt;
 }
 
@@ -178,7 +180,7 @@ void OutageFigures::look_at(TopicPartition id, OfPartition& of, WritePath& path)
 OutageFigures::Found OutageFigures::find(TopicPartition id, OfPartition& of, WritePath& path)
 {
     Found found;
-    auto& [leaderless, under_min_isr, unwritable] = found.is;
+    auto& [leaderless, under_min_isr, unwritable, single_failure] = found.is;
     Partition const* const leader = path.leading_replica(of.leader, id);
     if (leader != nullptr) {
         of.led_by = of.leader;
@@ -192,6 +194,8 @@ OutageFigures::Found OutageFigures::find(TopicPartition id, OfPartition& of, Wri
     leaderless = leader == nullptr;
     under_min_isr = static_cast<std::int32_t>(of.isr.size()) < of.min_isr;
     unwritable = !found.suspects.brokers.empty() || found.suspects.producer || under_min_isr;
+    single_failure = (under_min_isr && of.isr.size() + 1 >= of.replicas.size()) ||
+                     (leaderless && of.replicas.size() == 1);
     // The former leader takes writes until it or a follower learns of the election.
     if (Partition const* const former = leaderless ? path.leading_replica(of.led_by, id) : nullptr;
         former != nullptr && of.leader != no_broker && !under_min_isr) {
@@ -246,8 +250,8 @@ LatencyHistogram OutageFigures::times(Kind kind, Wanted const& wanted, sim::Inst
 void OutageFigures::sum_up(Situation const& cluster, Script const& script,
                            std::vector<Deed> const& deeds, AvailabilityResult& result) const
 {
-    constexpr std::array<OutageResult::Spells OutageResult::*, kinds> of_kind{
-        &OutageResult::leaderless, &OutageResult::under_min_isr, &OutageResult::unwritable};
+    constexpr std::array of_kind{&OutageResult::leaderless, &OutageResult::under_min_isr,
+                                 &OutageResult::unwritable};
     struct OfStep {
         AvailabilityResult::OfFault is;
         std::map<std::uint32_t, sim::Instant> began;  // By deed.
@@ -270,7 +274,7 @@ void OutageFigures::sum_up(Situation const& cluster, Script const& script,
                 ++step.is.partitions;
             step.last = id;
         };
-        for (std::size_t kind = 0; kind < kinds; ++kind)
+        for (std::size_t kind = 0; kind < of_kind.size(); ++kind)
             for (Outage const& outage : outages_of(of, static_cast<Kind>(kind), cluster.now()))
                 add(kind, outage);
         if (mine.leaderless.count + mine.under_min_isr.count + mine.unwritable.count != 0)

@@ -5,6 +5,9 @@
 // A partition is led while the broker that the controllers name knows that it leads, and runs.
 // It is unwritable while it has no leader or too few replicas in sync, while its write path is
 // blocked (outages/write_path.h), and while writes to it are stalled (outages/write_stalls.h).
+//
+// A single-failure outage is one that no failover can end: the partition lacks at most one replica,
+// and cannot take writes without it. It depends neither on timeouts nor on overlapping faults.
 #pragma once
 
 #include <array>
@@ -36,7 +39,7 @@ class WritePath;
 
 class OutageFigures {
 public:
-    enum class Kind : std::uint8_t { leaderless, under_min_isr, unwritable };
+    enum class Kind : std::uint8_t { leaderless, under_min_isr, unwritable, single_failure };
     // Of "partition.leaderless.time" and the like; nothing: another metric.
     static std::optional<Kind> of_metric(std::string_view metric);
 
@@ -73,7 +76,7 @@ public:
                 AvailabilityResult& result) const;
 
 private:
-    static constexpr std::size_t kinds = 3;
+    static constexpr std::size_t kinds = 4;
     static constexpr std::uint32_t no_deed = ~std::uint32_t{0};
     struct Line {              // Of one kind.
         bool was_well{false};  // Before that there is nothing to miss.
