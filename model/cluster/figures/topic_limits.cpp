@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/base/observations/clients.h"
+#include "model/base/observations/controller.h"
 
 namespace odradek::kafka {
 
@@ -20,6 +21,8 @@ void TopicLimitFigures::observe(sim::Instant now, Observation const& observation
             topic.times.insert(now);
     } else if (auto const* const compaction = get_if<LogCompacted>(&observation)) {
         compacted.insert(compaction->partition.topic);
+    } else if (auto const* const change = get_if<PartitionChanged>(&observation)) {
+        initial_replication_factors.try_emplace(change->partition.topic, change->replicas.size());
     } else if (holds_alternative<LogDirectoryFailed>(observation)) {
         for (auto& [id, partition] : writes)
             partition.is_interrupted = true;

@@ -29,6 +29,7 @@ struct TopicLimitFigures {
 
     std::map<TopicId, Deletions> deletions;
     std::set<TopicId> compacted;
+    std::map<TopicId, std::size_t> initial_replication_factors;
     std::set<std::pair<Error, TopicId>> rejections;  // By brokers.
     std::set<std::pair<Error, TopicId>> failures;    // Of sends.
     bool counts_writes{false};

@@ -12,6 +12,7 @@
 #include "model/base/external/setup.h"
 #include "model/cluster/differences.h"
 #include "model/cluster/external/initial_state.h"
+#include "model/cluster/outcome/amount_text.h"
 #include "model/cluster/outcome/deciding_settings.h"
 #include "model/cluster/outcome/network_results.h"
 #include "model/cluster/outcome/results.h"
@@ -64,6 +65,7 @@ private:
     void notice_topics();
     void notice_refusals();
     void notice_unfinished_steps();
+    void notice_lowered_replication();
     void notice_protocol();
 
     RunHistory const& past_;
@@ -175,6 +177,28 @@ void Notices::notice_unfinished_steps()
            requested);
 }
 
+// Kafka accepts a plan that omits replicas, and then reports the partition as fully replicated.
+void Notices::notice_lowered_replication()
+{
+    for (auto const& [id, initial] : past_.limits.initial_replication_factors) {
+        auto const topic = cluster_.image().topic(id);
+        std::int64_t partitions = 0;
+        std::size_t fewest = initial;
+        for (std::int32_t i = 0; topic && i < topic->partition_count(); ++i)
+            if (std::size_t const count = topic->partition(i).replicas.size();
+                count != 0 && count < initial) {
+                ++partitions;
+                fewest = std::min(fewest, count);
+            }
+        if (partitions != 0)
+            notice("replication-factor-lowered", topic->name(),
+                   fmt::format("a reassignment lowered the replication factor of topic {} from {} "
+                               "to {}, in {}",
+                               topic->name(), initial, fewest, count_text(partitions, "partition")),
+                   false);
+    }
+}
+
 void Notices::notice_protocol()
 {
     if (auto const switches = protocol_overrides(cluster_.scenario); !switches.empty())
@@ -191,6 +215,7 @@ std::vector<Notice> Notices::all()
     add_step_notices(past_.steps, cluster_, notices_);
     notice_unfinished_steps();
     add_unfired_fault_notices(past_.steps.script, past_.request_faults, notices_);
+    notice_lowered_replication();
     notice_protocol();
     add_workload_notices(result_, cluster_, notices_);
     add_connection_notices(past_.steps.applied, cluster_, notices_);
