@@ -35,14 +35,16 @@ Attributions causes_of(kafka::explain::FailedRun const& run,
     });
 }
 
-void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run)
+void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run,
+                   std::function<bool()> const& must_stop)
 {
     if (record.causes || !kafka::explain::is_repeatable(*run.scenario) ||
         !kafka::explain::needs_causes(run.scenario->expect, record.result))
         return;
     record.causes = warn_if_search_fails(run.seed, [&] {
-        return kafka::explain::find_and_accept_causes(run, record.violation_partitions,
-                                                      record.result, is_cause_search_interrupted);
+        return kafka::explain::find_and_accept_causes(
+            run, record.violation_partitions, record.result,
+            [&] { return is_cause_search_interrupted() || (must_stop && must_stop()); });
     });
     if (!run.scenario->expect.allow_causes.empty() && record.outcome != Outcome::broken &&
         record.outcome != Outcome::interrupted)
@@ -51,15 +53,17 @@ void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run)
         record.outcome = Outcome::expected;
 }
 
-void name_causes(RunRecord& record, kafka::explain::FailedRun const& run)
+void name_causes(RunRecord& record, kafka::explain::FailedRun const& run,
+                 std::function<bool()> const& must_stop)
 {
-    accept_causes(record, run);
+    accept_causes(record, run, must_stop);
     if ((record.outcome != Outcome::violated && record.outcome != Outcome::inconclusive) ||
         run.scenario->external || std::exchange(record.has_searched_settings, true))
         return;
-    kafka::explain::find_setting_causes(run, record.violation_partitions, record.result,
-                                        record.causes ? *record.causes : record.causes.emplace(),
-                                        is_cause_search_interrupted);
+    kafka::explain::find_setting_causes(
+        run, record.violation_partitions, record.result,
+        record.causes ? *record.causes : record.causes.emplace(),
+        [&] { return is_cause_search_interrupted() || (must_stop && must_stop()); });
 }
 
 }  // namespace odradek::cli

@@ -10,9 +10,12 @@ using Attributions = std::vector<kafka::explain::Attribution>;
 
 // Fills in `record.causes` if the run has an unexpected violation, and accepts the causes that the
 // scenario allows. If a rerun fails, the verdict stands without causes.
-void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run);
+// The search ends early after Ctrl-C, or when `must_stop` returns true.
+void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run,
+                   std::function<bool()> const& must_stop = {});
 // Then also searches the settings, for the failures that have no cause. That changes no verdict.
-void name_causes(RunRecord& record, kafka::explain::FailedRun const& run);
+void name_causes(RunRecord& record, kafka::explain::FailedRun const& run,
+                 std::function<bool()> const& must_stop = {});
 
 // The causes of the violations of these invariants, expected or not. Accepts nothing.
 Attributions causes_of(kafka::explain::FailedRun const& run,
