@@ -138,7 +138,7 @@ std::string failures_and_notices(CampaignResult const& result, std::size_t heigh
 {
     return fit_on_screen({result.campaign->is_guided()
                               ? search_failure_section(result, paint)
-                              : sweep_failure_section(result.reports, paint, true),
+                              : sweep_failure_section(result.reports, paint),
                           sweep_notice_section(result.reports, result.campaign->is_guided())},
                          height);
 }

@@ -115,8 +115,7 @@ std::string real_kafka_line(std::string_view lead, std::string const& run_comman
     return options.empty() ? "" : fmt::format("{}{}{}\n", lead, run_command, options);
 }
 
-ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const& paint,
-                                    bool offers_real_kafka)
+ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const& paint)
 {
     ScreenSection section{"failure"};
     for (Report const& report : reports)
@@ -135,7 +134,7 @@ ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const
                 std::string footer =
                     fmt::format("    in {} of {}; repeat: {}\n", count.runs,
                                 counted(runs.size(), "run"), sweep.command(number));
-                if (offers_real_kafka && sweep.options.empty())
+                if (sweep.options.empty())
                     footer += real_kafka_line("    on real Kafka: ", sweep.command(number),
                                               *sweep.variants[variant].scenario);
                 add_failure_entry(

@@ -21,8 +21,7 @@ std::vector<FailureKind> failures_by_harm(RunRecord const& run);
 void add_failure_entry(ScreenSection& section, RunRecord const& only, std::string const& cause,
                        std::string const& title, std::string const& footer, Paint const& paint);
 
-ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const& paint,
-                                    bool offers_real_kafka = false);
+ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const& paint);
 // A line with `lead` and the `run` command for real Kafka. Empty if that cannot run the scenario.
 std::string real_kafka_line(std::string_view lead, std::string const& run_command,
                             kafka::Scenario const& scenario);
