@@ -136,11 +136,9 @@ class Acceptance(unittest.TestCase):
                       call("validate", {**LOG_GAP, "expect": {"allow": [entry]}}).stdout)
 
     def test_every_documented_or_detected_cause_can_be_accepted(self):
-        names = re.findall(r"^\| `([a-z0-9-]+)`[^|]*\| (?:bug|design|setting|KAFKA|KIP)",
-                           (ROOT / "tools/manual/reference/causes.md").read_text(), re.MULTILINE)
-        for source in (ROOT / "model/analysis/explain").rglob("*.*"):
-            names += re.findall(r'Kind::(?:known_bug|design|setting),\s*"([a-z0-9-]+)"',
-                                source.read_text())
+        names = re.findall(r"^\| `([a-z0-9-]+)` \|",
+                           (ROOT / "tools/manual/reference/cause-list.md").read_text(),
+                           re.MULTILINE)
         self.assertGreater(len(set(names)), 50)
         done = call("validate", allowing(LOG_GAP, *names))
         self.assertEqual(done.returncode, 0, done.stdout)

@@ -193,6 +193,7 @@ class Evidence(RunCase):
                         topic={"replicationFactor": 1})
         case["cluster"]["brokers"]["count"] = 1
         case["run"]["duration"] = "45s"
+        case["expect"]["allow"] = [{"violation": "work-mostly-fails", "because": "p is fenced"}]
         self.assertIn('"writer"',
                       self.is_inconclusive_unless_required("workload-not-started", case))
 

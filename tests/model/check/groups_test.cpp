@@ -181,7 +181,7 @@ TEST_CASE("committed-offset-monotonic: neither a commit nor where a member goes 
     }
 }
 
-TEST_CASE("lost-processing: what is committed was worked on")
+TEST_CASE("early-commit: what is committed was worked on")
 {
     Court court;
     has(court, 0, 1, {orders});
@@ -190,7 +190,7 @@ TEST_CASE("lost-processing: what is committed was worked on")
     commits(court, 10);
     CHECK(court.said() == "");
     commits(court, 12);
-    CHECK(court.said() == "lost-processing 2");
+    CHECK(court.said() == "early-commit 2");
 }
 
 TEST_CASE("committed-offset-monotonic: members are called by their clients, not by their ids")

@@ -1,4 +1,5 @@
 test_sources += files(
+  'account_test.cpp',
   'client_history_test.cpp',
   'compaction_test.cpp',
   'deletion_test.cpp',

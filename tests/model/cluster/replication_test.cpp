@@ -312,6 +312,7 @@ TEST_CASE("every law is put to the test by one crash of a leader")
                                              "reset-skips-nothing",
                                              "client-quota-held",
                                              "lost-processing",
+                                             "early-commit",
                                              "double-processing",
                                              "znodes-one-order",
                                              "znodes-committed-kept",

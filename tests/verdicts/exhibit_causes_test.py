@@ -1,0 +1,115 @@
+"""Each exhibit gets its own cause, whatever the names of its topics, groups and IDs.
+
+CI tries one exhibit in 12, on 2 seeds. For all, set EXHIBIT_STRIDE=1 and EXHIBIT_SEEDS=10.
+"""
+
+import json
+import os
+import re
+import sys
+import unittest
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from evidence import KNOWN_BUGS, cause_names, causes
+from launcher import ROOT, VERDICTS, first_run, main, odradek
+
+STRIDE = int(os.environ.get("EXHIBIT_STRIDE", "12"))
+SEEDS = os.environ.get("EXHIBIT_SEEDS", "2")
+EXHIBITS = json.loads(odradek("museum", "list", "--format", "json").stdout)["exhibits"]
+CAUSES = {cause["name"]: cause
+          for cause in json.loads(odradek("causes", "--format", "json").stdout)["causes"]}
+
+
+def is_own(cause, exhibit):
+    changed = exhibit["flaw"]["pointer"].rsplit("/", 1)[1]
+    return cause["name"] in (exhibit["name"], changed) or changed in cause["settings"]
+
+
+def failed_runs(exhibit, seeds):
+    output = odradek("run", "--exhibit", exhibit["name"], "--seeds", seeds, "--jobs", 1,
+                     "--format", "json", code=VERDICTS).stdout
+    return [run for variant in json.loads(output)["variants"] for run in variant["runs"]
+            if run["outcome"] == "violated"]
+
+
+def resolved(name):
+    return json.loads(odradek("run", "--exhibit", name, "--print-resolved", code=0).stdout)
+
+
+def java_hash(text):
+    return sum(ord(c) * 31**i for i, c in enumerate(reversed(text))) % 2**32
+
+
+def awkward_prefix():
+    """Its Java hash is 0, so a group or ID keeps its coordinator."""
+    for number in range(10_000):
+        start = f"group {number}: a,b;c (acks=1) majority "
+        rest = -java_hash(start + "A" * 7) % 2**32
+        prefix = start + "".join(chr(65 + rest // 31**i % 31) for i in reversed(range(7)))
+        if prefix[-7:].isalpha():
+            return prefix
+    raise AssertionError("no prefix was found")
+
+
+def renamed(given):
+    def rename(value, key=None):
+        if isinstance(value, dict):
+            return {prefix + k if key == "groups" else k: rename(v, k) for k, v in value.items()}
+        if isinstance(value, list):
+            return [rename(each) for each in value]
+        if key in ("group", "transactional.id", "transactionalId"):
+            return prefix + value
+        if isinstance(value, str):
+            return re.sub(r"^([a-z-]*coordinator:)", rf"\1{prefix}", value)
+        return value
+
+    prefix = awkward_prefix()
+    text = json.dumps(rename({k: v for k, v in given.items() if k != "exhibit"}))
+    for topic in (name for name in given["topics"] if not name.startswith("__")):
+        text = re.sub(rf'(?<=[":]){topic}(?=(-\d+)?")', f"{topic}-1.lost-write-2", text)
+    return json.loads(text)
+
+
+class ExhibitCauses(unittest.TestCase):
+    def test_each_exhibit_gets_its_own_cause(self):
+        checked = 0
+        for exhibit in EXHIBITS[::STRIDE]:
+            with self.subTest(exhibit["name"]):
+                runs = failed_runs(exhibit, SEEDS)
+                checked += len(runs)
+                self.assertFalse({run["seed"]: cause_names(run) for run in runs
+                                  if not any(is_own(cause, exhibit) for cause in causes(run))})
+        print(f"{checked} failed runs were checked", file=sys.stderr)
+        self.assertGreater(checked, len(EXHIBITS) // STRIDE // 2)
+
+    def test_a_bug_that_did_not_act_is_not_blamed(self):
+        runs = failed_runs({"name": "refused-offsets-asked-again"}, 10)
+        self.assertEqual({name for run in runs for name in cause_names(run)},
+                         {"refused-offsets-asked-again"})
+
+    def test_names_do_not_change_the_causes(self):
+        for name in ("stale-coordinator-rejects-commit", "former-member-commits",
+                     "auto-commit-omits-current-poll", "static-rejoin-heeds-subscription",
+                     "share-start-persisted", "late-commit-is-fenced", "remote-segment-shadowed"):
+            with self.subTest(name):
+                given = resolved(name)
+                given["expect"] = {"allow": [KNOWN_BUGS]}
+                before, after = first_run(given), first_run(renamed(given))
+                self.assertIn(name, cause_names(before))
+                self.assertEqual((after["outcome"], cause_names(after)),
+                                 (before["outcome"], cause_names(before)))
+
+    def test_the_model_names_only_declared_causes(self):
+        used = {name for path in (ROOT / "model").rglob("*.[ch]*") for name in re.findall(
+            r'(?:record_hit|fixed_or_hit|named_cause)\([^";{]*"([a-z0-9-]+)"', path.read_text())}
+        self.assertGreater(len(used), 100)
+        self.assertEqual(used - CAUSES.keys(), set())
+
+    def test_released_names_are_accepted(self):
+        names = (ROOT / "tests/released/cause-names.txt").read_text().split()
+        self.assertEqual(set(names) - CAUSES.keys(), set())
+
+
+if __name__ == "__main__":
+    main()
