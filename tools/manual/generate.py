@@ -151,6 +151,20 @@ def invariants_page(invariants: list[Json]) -> str:
                 "out, such as `lost-write`.", blocks)
 
 
+def causes_page(causes: list[Json]) -> str:
+    blocks = []
+    for category, heading in (("setting", "Your settings"), ("design", "Kafka's design"),
+                              ("known-bug", "Known Kafka bugs")):
+        rows = [[code(each["name"]), sentence(each["title"]), sentence(each["evidence"]),
+                 each["ticket"] or "", each["fixedIn"] or "", sentence(each["workaround"] or "")]
+                for each in causes if each["category"] == category]
+        blocks += [f"## {heading}", table(
+            ["Name", "Problem", "Evidence", "Ticket", "Fixed in", "Workaround"], rows)]
+    return page("List of causes", "`expect.allow` accepts these names, and "
+                "`odradek causes NAME` describes one. Many bugs have the name of their fix. "
+                "[Causes of failures](causes.md) explains the evidence.", blocks)
+
+
 def switches_page(switches: list[Json]) -> str:
     blocks = []
     for switch in sorted(switches, key=lambda each: each["name"]):
@@ -305,10 +319,12 @@ class SchemaPage:
 
 
 def pages(program: str) -> dict[str, str]:
-    invariants, switches = (json.loads(output(program, command, "--format", "json"))[command]
-                            for command in ("invariants", "switches"))
+    invariants, switches, causes = (
+        json.loads(output(program, command, "--format", "json"))[command]
+        for command in ("invariants", "switches", "causes"))
     schema = json.loads(output(program, "schema"))
     return {
+        "cause-list.md": causes_page(causes),
         "commands.md": commands_page(program),
         "invariants.md": invariants_page(invariants),
         "switches.md": switches_page(switches),
