@@ -122,11 +122,11 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
 
 bool ended_without_fault(BatchSend const& send, ClusterEnd const& end)
 {
-    bool const never_sent =
-        send.sent.time == send.settled.time && send.outcome != BatchSend::Outcome::acknowledged;
+    bool const has_failed = send.outcome != BatchSend::Outcome::acknowledged;
+    bool const never_sent = has_failed && send.sent.time == send.settled.time;
     // A transaction can fail long after its records were acknowledged.
     sim::Duration const undecided =
-        send.batch->transactional ? longest_transaction : sim::Duration{};
+        has_failed && send.batch->transactional ? longest_transaction : sim::Duration{};
     return send.settled.time != sim::Instant{} &&
            !end.had_fault(never_sent ? send.sent.time - longest_buffering : send.sent.time,
                           send.settled.time + undecided);

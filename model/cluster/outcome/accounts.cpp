@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <utility>
 
 namespace odradek::kafka {
 
@@ -36,7 +37,8 @@ check::Account account_of_sends(Workload const& workload, Probability intended_a
     }
     account.inputs[InputOutcome::unknown] += sent - std::min(sent, account.inputs.total());
     if (intended_aborts.ppb != 0)
-        account.without_faults[InputOutcome::aborted] = 0;
+        account.without_faults[InputOutcome::done] +=
+            std::exchange(account.without_faults[InputOutcome::aborted], 0);
     if (bounds_failures(expect, workload.name))
         account.without_faults = {};
     std::uint64_t most = 0;
