@@ -98,7 +98,7 @@ private:
         return nullptr;
     }
 
-    // The scenario's own choices come first, and then the bug that acted last.
+    // The causes that the user can avoid come first, and then the bug that acted last.
     Fixes candidates_for(ExplainedCases const& part, Filter const& filter) const
     {
         std::multimap<sim::Instant, std::size_t, std::greater<>> by_time;
@@ -108,7 +108,10 @@ private:
                 continue;
             if (LocatedHit const* const hit = hit_of(suspect, part);
                 (hit != nullptr || !suspect.needs_hit) && suspect.can_cause(part.example->name))
-                by_time.emplace(suspect.needs_hit ? hit->time : sim::Instant::never(), i);
+                by_time.emplace(suspect.needs_hit && suspect.cause.workaround.empty()
+                                    ? hit->time
+                                    : sim::Instant::never(),
+                                i);
         }
         Fixes candidates;
         for (auto const& candidate : by_time)
@@ -119,9 +122,14 @@ private:
     // The fewest fixes that cure the cases; several bugs can break one invariant in one run.
     Fixes smallest_cure(LocatedViolation const& found, Fixes fixes, bool only_unexplained)
     {
+        Fixes
+            necessary;  // An injected bug can depend on another one, and either fix then cures it.
         for (std::size_t const index : fixes)
-            if (cures(found, {index}, only_unexplained))
-                return {index};
+            if ((necessary.empty() || suspects_[index].cause.injected) &&
+                cures(found, {index}, only_unexplained))
+                necessary.push_back(index);
+        if (!necessary.empty())
+            return necessary;
         if (fixes.empty() || !cures(found, fixes, only_unexplained))
             return {};
         for (std::size_t const index : Fixes{fixes}) {
@@ -184,9 +192,7 @@ private:
         if (!causes.empty())
             return causes;
         if (!is_setting)
-            causes = by_rerun(found, part, [](Suspect const& one) {
-                return one.cause.kind == Cause::Kind::setting;
-            });
+            causes = by_rerun(found, part, [](Suspect const& one) { return !one.needs_hit; });
         causes.push_back(pattern);
         return causes;
     }

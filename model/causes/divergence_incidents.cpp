@@ -39,6 +39,9 @@ void DivergenceIncidents::see(check::Fact const& fact)
     } else if (auto const* raise = get_if<LogStartRaised>(&fact.is)) {
         Offset& highest = replica_of(*raise).highest_log_start;
         highest = std::max(highest, raise->to);
+    } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
+        Offset& highest = replica_of(*segment).highest_log_start;
+        highest = std::max(highest, segment->to);
     } else if (auto const* compaction = get_if<LogCompacted>(&fact.is)) {
         Offset& compacted_to = partitions_[compaction->partition].compacted_to;
         compacted_to = std::max(compacted_to, compaction->to);

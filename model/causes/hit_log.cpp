@@ -44,9 +44,10 @@ bool HitLog::feeds(TopicPartition input, TopicPartition output) const
 bool HitLog::is_related(LocatedHit const& hit, check::Violation const& one) const
 {
     HitSubject const& subject = hit.subject;
-    if (!subject.group.empty() && !one.subject.group.empty())
-        return subject.group == one.subject.group;
-    if (one.partition.topic == metadata_topic)
+    bool const both_have_groups = !subject.group.empty() && !one.subject.group.empty();
+    if (both_have_groups && subject.group != one.subject.group)
+        return false;
+    if (one.partition.topic == metadata_topic || (both_have_groups && !subject.partition))
         return true;
     // A coordinator's partition has the state of groups and producers in any other partition.
     if (subject.partition)

@@ -110,6 +110,11 @@ void ServerStateIncidents::lose_metadata(Incident loss)
         loss.invariants += fmt::format("{} ", state.name);
     loss.invariants += "not-recovered";
     loss.until = sim::Instant::never();
+    for (Incident& later : evidence_.incidents)
+        if (!later.cause && later.time >= loss.time) {
+            later.cause = loss.cause;
+            later.evidence = loss.evidence;
+        }
     add_for_every_partition(std::move(loss));
 }
 

@@ -103,6 +103,7 @@ private:
         if (auto* const producer = std::get_if<ProducerWorkload>(&workload.is)) {
             visit(producer->config, Scope::producer, place);
             visit(producer->transactions.shared_id, {"sharedId", "true", place});
+            visit(producer->transactions, {"transactions", "", place, true});
         } else if (auto* const reader = std::get_if<ReaderWorkload>(&workload.is)) {
             visit(reader->config, Scope::consumer, place);
             visit(reader->work, {"work", "", place});

@@ -21,9 +21,22 @@ CAUSES = {cause["name"]: cause
           for cause in json.loads(odradek("causes", "--format", "json").stdout)["causes"]}
 
 
+# These exhibits show a bug under another name, by a change of the timeline or a setting.
+OTHER_NAMES = {
+    "back-in-the-middle-of-a-move": "group.protocol",
+    "deleted-segments-count-as-retained": "remote-overlaps-count-once",
+    "finished-upload-counts-twice": "remote-overlaps-count-once",
+    "last-tiered-offset-empty-store": "rebuild-accepts-empty-store",
+    "late-abort-without-epochs": "late-end-without-epochs",
+    "max-timestamp-ignores-remote": "max-timestamp-searches-remote",
+    "share-start-lost-in-failover": "share-start-persisted",
+}
+
+
 def is_own(cause, exhibit):
     changed = exhibit["flaw"]["pointer"].rsplit("/", 1)[1]
-    return cause["name"] in (exhibit["name"], changed) or changed in cause["settings"]
+    name = OTHER_NAMES.get(exhibit["name"], exhibit["name"])
+    return cause["name"] in (name, changed) or changed in cause["settings"]
 
 
 def failed_runs(exhibit, seeds):

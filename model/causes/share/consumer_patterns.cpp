@@ -1,6 +1,4 @@
 // The patterns of share groups that arise in the consumer.
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "model/causes/share/detector.h"
@@ -27,29 +25,19 @@ void ShareDetector::on_fatal_error(ClientError const& error)
         consumers_[error.client].lost_group = now_;
 }
 
-// The member may have failed before any leader loaded the group's share partitions.
 void ShareDetector::explain_lost_group(std::uint32_t client, Consumer const& consumer)
 {
     if (!consumer.lost_group || consumer.group.empty())
         return;
-    for (TopicPartition const id : led_) {
-        auto const known = partitions_.find({consumer.group, id});
-        bool const has_successor =
-            std::any_of(consumers_.begin(), consumers_.end(), [&](auto const& other) {
-                return other.second.group == consumer.group && !other.second.lost_group;
-            });
-        if (has_successor && known != partitions_.end() && known->second.stall)
-            continue;
-        Incident failure{.cause = named_cause("missing-group-is-fatal"),
-                         .evidence =
-                             fmt::format("{} failed with GROUP_ID_NOT_FOUND at {}",
-                                         names_.client(client), to_string(*consumer.lost_group)),
-                         .time = *consumer.lost_group,
-                         .invariants = "share-group-drains",
-                         .partition = id};
-        evidence_.blame_setting("__consumer_offsets", failure);
-        evidence_.incidents.push_back(std::move(failure));
-    }
+    Incident failure{.cause = named_cause("missing-group-is-fatal"),
+                     .evidence =
+                         fmt::format("{} failed with GROUP_ID_NOT_FOUND at {}",
+                                     names_.client(client), to_string(*consumer.lost_group)),
+                     .time = *consumer.lost_group,
+                     .invariants = "share-group-drains",
+                     .group = consumer.group};
+    evidence_.blame_setting("__consumer_offsets", failure);
+    evidence_.incidents.push_back(std::move(failure));
 }
 
 void ShareDetector::explain_pending(std::uint32_t client, Consumer const& consumer)
@@ -57,11 +45,10 @@ void ShareDetector::explain_pending(std::uint32_t client, Consumer const& consum
     for (auto const& [range, broker] : consumer.pending) {
         if (unfenced_at_[broker] <= consumer.metadata_at)
             continue;
-        Incident& added = evidence_.incidents.emplace_back(
-            incident(range.first, named_cause("share-acknowledgement-awaits-broker"),
-                     "share-acknowledgement-completes",
-                     fmt::format("the metadata of {} was older than the return of broker-{}",
-                                 names_.client(client), broker.value)));
+        Incident& added = add(
+            range.first, "share-acknowledgement-awaits-broker", "share-acknowledgement-completes",
+            fmt::format("the metadata of {} was older than the return of broker-{}",
+                        names_.client(client), broker.value));
         added.until = sim::Instant::never();
         added.suspects = "share-unsent-acknowledgements-fail";
     }

@@ -34,9 +34,9 @@ void ShareDetector::see(check::Fact const& fact)
 void ShareDetector::finish()
 {
     for (auto& [key, partition] : partitions_)
-        if (!partition.stall && partition.compacted.contains(partition.start))
-            partition.stall = incident(
-                key.partition, named_cause("share-compaction-blocks-start"), "share-group-drains",
+        if (partition.compacted.contains(partition.start))
+            add_lasting(
+                key.partition, "share-compaction-blocks-start", "share-group-drains",
                 fmt::format("group {} still started at offset {}, which compaction had removed",
                             key.group, partition.start.value));
     for (auto const& [client, consumer] : consumers_)
@@ -44,24 +44,25 @@ void ShareDetector::finish()
     if (scenario_.run.kafka < KafkaVersion{4, 4})
         for (auto const& [client, consumer] : consumers_)
             explain_pending(client, consumer);
-    for (auto& [key, partition] : partitions_)
-        if (partition.stall) {
-            partition.stall->until = sim::Instant::never();
-            evidence_.incidents.push_back(*partition.stall);
-        }
 }
 
-Incident ShareDetector::incident(TopicPartition id, Cause cause, std::string invariants,
-                                 std::string const& evidence) const
+Incident& ShareDetector::add(TopicPartition id, std::string_view cause, char const* invariants,
+                             std::string const& evidence)
 {
-    record_hit(find_cause_row(cause.name)->name, {id});
-    return {.cause = std::move(cause),
-            .evidence =
-                fmt::format("in {} at {}, {}", names_.partition(id), to_string(now_), evidence),
-            .time = now_,
-            .invariants = std::move(invariants),
-            .partition = id,
-            .until = now_};
+    record_hit(cause, {id});
+    return evidence_.incidents.emplace_back(Incident{
+        .cause = named_cause(cause),
+        .evidence = fmt::format("in {} at {}, {}", names_.partition(id), to_string(now_), evidence),
+        .time = now_,
+        .invariants = invariants,
+        .partition = id,
+        .until = now_});
+}
+
+void ShareDetector::add_lasting(TopicPartition id, std::string_view cause, char const* invariants,
+                                std::string const& evidence)
+{
+    add(id, cause, invariants, evidence).until = sim::Instant::never();
 }
 
 void ShareDetector::on_change(SharePartitionChanged const& change)
@@ -75,104 +76,35 @@ void ShareDetector::on_change(SharePartitionChanged const& change)
         partition.log_start = change.start_offset;
     if (change.change == ShareChange::start_moved && change.start_offset < partition.log_start &&
         change.start_offset == change.end_offset)
-        evidence_.incidents.push_back(incident(
-            change.partition, named_cause("share-start-survives-clearing"), "share-start-offset",
+        add(change.partition, "share-start-survives-clearing", "share-start-offset",
             fmt::format("broker-{} cleared its tracked records below the log start offset {}",
-                        change.broker.value, partition.log_start.value)));
+                        change.broker.value, partition.log_start.value));
     if (change.leader_epoch < partition.leader_epoch || change.change == ShareChange::unloaded)
         return;
     partition.leader_epoch = change.leader_epoch;
     partition.end = std::max(partition.end, change.end_offset);
-    switch (change.change) {
-    case ShareChange::loaded:
+    if (change.change == ShareChange::loaded)
         on_load(change, partition);
-        [[fallthrough]];
-    case ShareChange::start_moved:
+    if (change.change == ShareChange::loaded || change.change == ShareChange::start_moved)
         partition.start = change.start_offset;
-        partition.start_is_aborted = false;
-        [[fallthrough]];
-    case ShareChange::acquired:
-        if (change.change != ShareChange::start_moved || !partition.read_fails)
-            partition.stall.reset();
-        break;
-    case ShareChange::compacted:
-        partition.compacted.insert(change.offset);
-        for (ShareStateBatch const& range : change.ranges)
-            partition.compacted.insert(range.first);
-        break;
-    case ShareChange::aborted:
-        for (ShareStateBatch const& range : change.ranges)
-            partition.start_is_aborted |= range.first <= change.start_offset;
-        break;
-    case ShareChange::window_full:
-    case ShareChange::read_failed:
-        partition.read_fails = change.change == ShareChange::read_failed;
-        on_blocked(change, partition);
-        break;
-    default:
-        on_gap_finished(change, partition);
-    }
-}
-
-// The record at the start offset can also finish after the load, within a gap.
-void ShareDetector::on_gap_finished(SharePartitionChanged const& change, Partition& partition)
-{
-    if (change.change == ShareChange::writing || change.change == ShareChange::log_start ||
-        change.start_offset >= partition.loaded_end)
+    partition.filter_failed |= change.change == ShareChange::read_failed && change.read_committed &&
+                               change.error == Error::unknown_server_error;
+    if (change.change != ShareChange::compacted)
         return;
-    partition.loaded.insert(partition.loaded.end(), change.ranges.begin(), change.ranges.end());
-    if (partition.read_fails || change.end_offset - change.start_offset < change.window_limit)
-        return;
-    SharePartitionChanged full = change;
-    full.change = ShareChange::window_full;
-    full.error = Error::none;
-    on_blocked(full, partition);
+    partition.compacted.insert(change.offset);
+    for (ShareStateBatch const& range : change.ranges)
+        partition.compacted.insert(range.first);
 }
 
 void ShareDetector::on_load(SharePartitionChanged const& load, Partition& partition)
 {
     partition.deleted_since_load = false;
-    partition.read_fails = false;
-    partition.loaded = load.ranges;
-    partition.loaded_end = load.ranges.empty() ? no_offset : load.end_offset;
     if (load.offset == no_offset && partition.start != no_offset &&
         load.start_offset > partition.start)
-        evidence_.incidents.push_back(incident(
-            load.partition, named_cause("share-start-persisted"), "share-record-skipped",
+        add(load.partition, "share-start-persisted", "share-record-skipped",
             fmt::format("broker-{} found no stored start offset and chose {}, although the group "
                         "had started at {}",
-                        load.broker.value, load.start_offset.value, partition.start.value)));
-}
-
-void ShareDetector::on_blocked(SharePartitionChanged const& change, Partition& partition)
-{
-    auto const stall = [&](char const* name, std::string const& evidence) {
-        partition.stall = incident(change.partition, named_cause(name), "share-group-drains",
-                                   fmt::format("broker-{} {}", change.broker.value, evidence));
-    };
-    partition.filter_failed |= change.read_committed && change.error == Error::unknown_server_error;
-    bool const start_was_finished = std::any_of(
-        partition.loaded.begin(), partition.loaded.end(), [&](ShareStateBatch const& range) {
-            return is_terminal(range.state) && range.first <= change.start_offset &&
-                   change.start_offset <= range.last;
-        });
-    if (change.change == ShareChange::window_full && start_was_finished)
-        stall("share-start-passes-filled-gap",
-              fmt::format("had a full window that began with the finished offset {}",
-                          change.start_offset.value));
-    else if (change.change == ShareChange::window_full && partition.start_is_aborted)
-        stall("share-aborted-moves-start",
-              fmt::format("had a full window that began with the aborted offset {}",
-                          change.start_offset.value));
-    else if (change.error == Error::offset_out_of_range && change.offset < change.start_offset &&
-             change.offset < partition.loaded_end)
-        stall("share-gap-follows-log-start",
-              fmt::format("read offset {}, below its start offset {}", change.offset.value,
-                          change.start_offset.value));
-    else if (change.error == Error::fenced_leader_epoch)
-        stall("share-stale-epoch-reloads",
-              fmt::format("failed to look up the log start offset with the old leader epoch {}",
-                          change.leader_epoch.value));
+                        load.broker.value, load.start_offset.value, partition.start.value));
 }
 
 void ShareDetector::on_last_attempt(SharePartitionChanged const& change, Partition const& partition)
@@ -184,13 +116,12 @@ void ShareDetector::on_last_attempt(SharePartitionChanged const& change, Partiti
         });
     if (range == change.ranges.end() || change.change == ShareChange::loaded)
         return;
-    evidence_.incidents.push_back(
-        incident(change.partition,
-                 partition.filter_failed ? named_cause("share-aborted-batch-spans-start")
-                                         : named_cause("share-attempts-without-delivery"),
-                 "share-record-skipped",
-                 fmt::format("broker-{} archived offset {} after {} acquisitions",
-                             change.broker.value, range->first.value, range->delivery_count)));
+    add(change.partition,
+        partition.filter_failed ? "share-aborted-batch-spans-start"
+                                : "share-attempts-without-delivery",
+        "share-record-skipped",
+        fmt::format("broker-{} archived offset {} after {} acquisitions", change.broker.value,
+                    range->first.value, range->delivery_count));
 }
 
 void ShareDetector::on_archived(SharePartitionChanged const& change)
@@ -198,13 +129,11 @@ void ShareDetector::on_archived(SharePartitionChanged const& change)
     if (!change.has_dead_letter_topic || change.error == Error::none)
         return;
     if (change.change == ShareChange::dead_lettered || change.change == ShareChange::rolled_back)
-        evidence_.incidents.push_back(incident(
-            change.partition, named_cause("share-dead-letters-retried"),
-            "share-dead-letter-written",
+        add(change.partition, "share-dead-letters-retried", "share-dead-letter-written",
             fmt::format("the write to {} failed with {}",
                         change.change == ShareChange::dead_lettered ? "the dead-letter topic"
                                                                     : "the share coordinator",
-                        to_string(change.error))));
+                        to_string(change.error)));
 }
 
 void ShareDetector::on_stored(ShareStateStored const& stored)
@@ -213,30 +142,26 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
     if (stored.kind == ShareStateStored::Kind::initialized)
         partition.deletion_overtaken = partition.deletion_requested;
     if (stored.kind == ShareStateStored::Kind::deleted && partition.deletion_overtaken) {
-        evidence_.incidents.push_back(
-            incident(stored.partition, named_cause("share-late-deletion"), "share-group-drains",
-                     fmt::format("broker-{} deleted a state that was initialized after the request",
-                                 stored.broker.value)));
-        evidence_.incidents.back().until = sim::Instant::never();
+        add_lasting(stored.partition, "share-late-deletion", "share-group-drains",
+                    fmt::format("broker-{} deleted a state that was initialized after the request",
+                                stored.broker.value));
     }
     partition.deleted_since_load |= stored.kind == ShareStateStored::Kind::deleted;
     if (stored.kind == ShareStateStored::Kind::written &&
         std::exchange(partition.deleted_since_load, false)) {
-        evidence_.incidents.push_back(incident(
-            stored.partition, named_cause("share-deleted-group-overwrites"),
+        add_lasting(
+            stored.partition, "share-deleted-group-overwrites",
             "share-state-epoch share-record-skipped",
             fmt::format("broker-{} applied a write although no leader had loaded the new state",
-                        stored.broker.value)));
-        evidence_.incidents.back().until = sim::Instant::never();
+                        stored.broker.value));
     }
     auto const last = std::exchange(partition.stored, stored);
     if (last && stored.kind == ShareStateStored::Kind::written &&
         stored.state.start < last->state.start &&
         !scenario_.protocol.share_stored_start_never_falls)
-        evidence_.incidents.push_back(incident(
-            stored.partition, named_cause("share-stored-start-never-falls"), "share-start-offset",
+        add(stored.partition, "share-stored-start-never-falls", "share-start-offset",
             fmt::format("broker-{} applied a write with the old start offset {}",
-                        stored.broker.value, stored.state.start.value)));
+                        stored.broker.value, stored.state.start.value));
     if (last)
         explain_retried_initialization(*last, stored);
     if (!last || stored.initialized_at <= last->initialized_at ||
@@ -244,12 +169,11 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
         stored.state.state_epoch != last->state.state_epoch ||
         last->record_offset == last->initialized_at)
         return;
-    evidence_.incidents.push_back(incident(
-        stored.partition, named_cause("share-initialization-idempotent"),
+    add_lasting(
+        stored.partition, "share-initialization-idempotent",
         "share-start-offset share-delivery-count share-acknowledged-final share-record-skipped",
         fmt::format("broker-{} initialized the state again with state epoch {}",
-                    stored.broker.value, stored.state.state_epoch)));
-    evidence_.incidents.back().until = sim::Instant::never();
+                    stored.broker.value, stored.state.state_epoch));
 }
 
 void ShareDetector::explain_retried_initialization(ShareStateStored const& last,
@@ -257,27 +181,23 @@ void ShareDetector::explain_retried_initialization(ShareStateStored const& last,
 {
     if (stored.initialized_at > last.initialized_at && last.record_offset == last.initialized_at &&
         last.state.start == Offset{0} && stored.state.start == no_offset)
-        evidence_.incidents.push_back(
-            incident(stored.partition, named_cause("share-initialization-changes-start"),
-                     "share-start-offset",
-                     fmt::format("broker-{} initialized an unused state again with state epoch {}",
-                                 stored.broker.value, stored.state.state_epoch)));
+        add(stored.partition, "share-initialization-changes-start", "share-start-offset",
+            fmt::format("broker-{} initialized an unused state again with state epoch {}",
+                        stored.broker.value, stored.state.state_epoch));
 }
 
 void ShareDetector::on_election(BecameLeader const& leader)
 {
-    led_.insert(leader.partition);
     for (auto const& [key, partition] : partitions_) {
         if (key.partition != leader.partition || leader.leader_epoch <= partition.leader_epoch ||
             leader.log_end >= partition.end)
             continue;
-        evidence_.incidents.push_back(incident(
-            leader.partition, named_cause("share-truncation-resets-start"),
+        add_lasting(
+            leader.partition, "share-truncation-resets-start",
             "share-record-skipped share-group-drains",
             fmt::format(
                 "broker-{} became leader with log end offset {}, after group {} had reached {}",
-                leader.broker.value, leader.log_end.value, key.group, partition.end.value)));
-        evidence_.incidents.back().until = sim::Instant::never();
+                leader.broker.value, leader.log_end.value, key.group, partition.end.value));
     }
 }
 

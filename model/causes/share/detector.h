@@ -29,15 +29,10 @@ private:
         Epoch leader_epoch{no_epoch};
         BrokerId last_source{no_broker};
         Offset start{no_offset};
-        Offset end{no_offset};         // Of the offsets that any leader has tracked.
-        Offset loaded_end{no_offset};  // Of the ranges that the newest leader loaded.
-        bool start_is_aborted{false};
+        Offset end{no_offset};  // Of the offsets that any leader has tracked.
         bool filter_failed{false};
-        bool read_fails{false};
         std::set<Offset> compacted;  // The first offsets of unfinished ranges that it removed.
         Offset log_start{no_offset};
-        std::vector<ShareStateBatch> loaded;
-        std::optional<Incident> stall;  // It explains a violation only if it lasts until the end.
         std::optional<ShareStateStored> stored;
         bool deleted_since_load{false};
         bool deletion_requested{false};
@@ -59,8 +54,6 @@ private:
     void explain_pending(std::uint32_t client, Consumer const& consumer);
     void on_change(SharePartitionChanged const& change);
     void on_load(SharePartitionChanged const& load, Partition& partition);
-    void on_gap_finished(SharePartitionChanged const& change, Partition& partition);
-    void on_blocked(SharePartitionChanged const& change, Partition& partition);
     void on_last_attempt(SharePartitionChanged const& change, Partition const& partition);
     void on_archived(SharePartitionChanged const& change);
     void on_stored(ShareStateStored const& stored);
@@ -68,8 +61,10 @@ private:
                                         ShareStateStored const& stored);
     void on_election(BecameLeader const& leader);
     // An incident that explains only a violation in the same instant.
-    Incident incident(TopicPartition id, Cause cause, std::string invariants,
-                      std::string const& evidence) const;
+    Incident& add(TopicPartition id, std::string_view cause, char const* invariants,
+                  std::string const& evidence);
+    void add_lasting(TopicPartition id, std::string_view cause, char const* invariants,
+                     std::string const& evidence);
 
     Names const& names_;
     Scenario const& scenario_;
@@ -78,7 +73,6 @@ private:
     std::map<SharePartitionKey, Partition> partitions_;
     std::map<std::uint32_t, Consumer> consumers_;
     std::map<BrokerId, sim::Instant> unfenced_at_;
-    std::set<TopicPartition> led_;  // Every partition that has had a leader.
 };
 
 }  // namespace odradek::kafka::explain

@@ -83,6 +83,8 @@ private:
     void notice(std::string name, std::string about, std::string what, bool untried)
     {
         notices_.push_back({std::move(name), std::move(about), std::move(what), untried});
+        if (untried)
+            notices_.back().shortfalls.push_back({{}, notices_.back().about});
     }
     void notice_producers();
     void notice_errors();

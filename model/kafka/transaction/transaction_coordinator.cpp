@@ -170,7 +170,7 @@ void TransactionCoordinator::on_written(CoordinatorContext const& at, Append con
 {
     using How = words::TransactionStepWritten::How;
     Step const& step = *deferred_as<Step>(*append.then.front());
-    if (error == Error::request_timed_out)
+    if (error == Error::coordinator_not_available && !at.switches.coordinator_awaits_its_record)
         record_hit("coordinator-awaits-its-record", {.transactional_id = step.transactional_id});
     if (in == nullptr) {
         // Whoever coordinates it now has read the log, or will: the log counts.

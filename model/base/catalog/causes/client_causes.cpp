@@ -15,7 +15,7 @@ constexpr CauseRow client_cause_rows[] = {
      .summary = "A partition accepts any first sequence number from an unknown producer, so the "
                 "second batch can overtake the first.",
      .ticket = "KAFKA-15591",
-     .breaks = "nonmonotonic-send key-order duplicate"},
+     .breaks = "produce.records.failed nonmonotonic-send key-order duplicate"},
     {.name = "first-sequence-in-transaction",
      .title = "a transaction's second batch overtakes the first",
      .summary = "A partition accepts any first sequence number in a transaction.",

@@ -27,17 +27,18 @@ constexpr CauseRow share_cause_rows[] = {
      .summary = "A fetch that begins inside an aborted batch fails after it has acquired the "
                 "records, which uses up their delivery attempts.",
      .pattern = "a record reaches the delivery limit undelivered, after a fetch failed while "
-                "filtering aborted records"},
+                "filtering aborted records",
+     .breaks = "share.delivery-count share-record-skipped"},
     {.name = "share-aborted-moves-start",
      .title = "aborted records fill the window",
      .summary = "Archiving aborted records does not advance the start offset, so an aborted "
                 "transaction that fills the window stops the share group.",
-     .pattern = "the window stays full, and begins with an aborted record"},
+     .breaks = "share-group-drains share.records.accepted share.lag"},
     {.name = "share-start-passes-filled-gap",
      .title = "the start offset stops at a filled gap",
      .summary = "The start offset does not pass the stored ranges after a gap until new records "
                 "are acquired, which a full window prevents.",
-     .pattern = "the window stays full, and begins with a record that was loaded as finished"},
+     .breaks = "share-group-drains share.records.accepted share.lag"},
     {.name = "share-compaction-blocks-start",
      .title = "the start offset stops at compacted records",
      .summary = "The start offset of a share partition does not pass an unfinished batch that "
@@ -47,12 +48,12 @@ constexpr CauseRow share_cause_rows[] = {
      .title = "the leader keeps reading a deleted gap",
      .summary = "If the log start offset moves into a gap between stored ranges, the leader keeps "
                 "reading at the deleted beginning of the gap.",
-     .pattern = "the leader keeps reading a gap below its start offset"},
+     .breaks = "share-group-drains share.records.accepted share.lag"},
     {.name = "share-stale-epoch-reloads",
      .title = "a share partition keeps an old leader epoch",
      .summary = "A share partition keeps its first leader epoch while its broker stays leader, so "
                 "it cannot look up a new log start offset.",
-     .pattern = "the leader's reads keep failing with FENCED_LEADER_EPOCH"},
+     .breaks = "share-group-drains share.records.accepted share.lag"},
     {.name = "share-start-survives-clearing",
      .title = "clearing the state lowers the start offset",
      .summary = "When the last tracked record finishes, the start offset moves to the next offset, "

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "model/base/switches/hits.h"
 #include "model/kafka/broker/image_leaders.h"
 #include "model/kafka/broker/share/group_settings.h"
 #include "model/kafka/replica/partition.h"
@@ -162,7 +163,9 @@ void SharePartitionManager::unload_if_fenced(ServiceContext const& at, SharePart
 {
     if (error == Error::not_leader_or_follower || error == Error::group_id_not_found ||
         error == Error::unknown_topic_or_partition ||
-        (error == Error::fenced_leader_epoch && at.switches.share_stale_epoch_reloads))
+        (error == Error::fenced_leader_epoch &&
+         fixed_or_hit(at.switches.share_stale_epoch_reloads, "share-stale-epoch-reloads",
+                      {key.partition, key.group})))
         unload(at, key, error);
 }
 

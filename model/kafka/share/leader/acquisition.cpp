@@ -282,7 +282,9 @@ SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
 
     std::vector<BatchRef> const aborted = aborted_batches(read);
     if (!aborted.empty() && aborted.front()->base_offset < ranges_.begin()->first &&
-        !at.switches.share_aborted_batch_spans_start)
+        !fixed_or_hit(at.switches.share_aborted_batch_spans_start,
+                      "share-aborted-batch-spans-start",
+                      {identity_.key.partition, identity_.key.group}))
         return {.error = Error::unknown_server_error};  // fetchSubMap throws.
     Batches archived;
     for (BatchRef const& batch : aborted)
@@ -293,6 +295,8 @@ SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
         report(at, event(ShareChange::aborted, std::move(archived), request.member_id));
         if (at.switches.share_aborted_moves_start)
             advance_start(at);
+        else if (is_start_finished())
+            record_hit("share-aborted-moves-start", {identity_.key.partition, identity_.key.group});
     }
     check_ranges(at);
     return {.records = without_batches(acquired, aborted)};

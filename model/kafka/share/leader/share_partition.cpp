@@ -113,6 +113,8 @@ void SharePartition::on_log_start(LeaderContext const& at, Offset log_start)
     reported_error_ = {no_offset, Error::none};
     start_ = log_start;
     end_ = std::max(end_, start_);
+    if (has_gap_window() && gaps_->first < start_ && !at.switches.share_gap_follows_log_start)
+        record_hit("share-gap-follows-log-start", {identity_.key.partition, identity_.key.group});
     bool const moves_gap = at.switches.share_gap_follows_log_start && has_gap_window();
     if (moves_gap)
         move_gap_window(std::max(gaps_->first, start_));
@@ -154,10 +156,11 @@ Offset SharePartition::end_of_finished_prefix() const
 // Source: maybeUpdateCachedStateAndOffsets. Returns whether there was a finished prefix.
 bool SharePartition::advance_start(LeaderContext const& at)
 {
-    if (at.switches.share_start_passes_filled_gap)
-        for (auto const& [first, range] : ranges_)
-            if (has_gap_window() && first <= gaps_->first && range.last() >= gaps_->first)
-                move_gap_window(range.last() + 1);
+    for (auto range = ranges_.begin(); range != ranges_.end() && has_gap_window(); ++range)
+        if (range->first <= gaps_->first && range->second.last() >= gaps_->first &&
+            fixed_or_hit(at.switches.share_start_passes_filled_gap, "share-start-passes-filled-gap",
+                         {identity_.key.partition, identity_.key.group}))
+            move_gap_window(range->second.last() + 1);
     Offset const finished = is_start_finished() ? end_of_finished_prefix() : no_offset;
     if (finished == no_offset)
         return false;

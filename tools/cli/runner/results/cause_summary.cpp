@@ -24,7 +24,9 @@ std::string brief_cause_lines(kafka::explain::Attribution const* found, std::str
         for (kafka::explain::Cause const& cause : found->causes())
             if (cause.name == name)
                 return screen_lines(4, "cause: " + cause_title(cause)) +
-                       (in_detail ? screen_lines(4, cause_description(cause)) : "") +
+                       (in_detail || !cause.workaround.empty()
+                            ? screen_lines(4, cause_description(cause))
+                            : "") +
                        "    to allow it, add to expect.allow: " + allow_text(cause) + "\n";
     return "    cause: unknown\n";
 }

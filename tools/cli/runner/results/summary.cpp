@@ -242,6 +242,8 @@ std::string violation_lines(Report const& report, RunRecord const& run, std::siz
     text += screen_lines(4, "cause: " + cause_title(*found));
     if (in_detail)
         text += screen_lines(4, cause_description(found->cause));
+    else if (!violation.expected && !found->cause.workaround.empty())
+        text += screen_lines(4, "To avoid it, " + found->cause.workaround + ".");
     if (std::string const others = other_causes_text(*found); !others.empty())
         text += screen_lines(4, others);
     if (!violation.expected && !found->cause.allowed)
