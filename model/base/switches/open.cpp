@@ -243,12 +243,13 @@ void add_open_switches(std::vector<Switch>& switches)
     switches.push_back(row<&S::written_isr_recognized>(
         {.name = "written-isr-recognized",
          .doc = "How a ZooKeeper-mode controller handles an ISR write that succeeded, but whose "
-                "response was lost and whose retry fails with a version conflict.",
+                "response was lost and whose retry fails with a version conflict or, for a new "
+                "partition, with NODEEXISTS.",
          .source = "proposed fix to KafkaController.tryProcessAlterPartition, not in Kafka",
          .read_in = "KafkaController.tryProcessAlterPartition",
          .since = no_release,
          .off = "the controller returns INVALID_UPDATE_VERSION and keeps the old version, so the "
-                "leader waits for an update that never arrives",
+                "leader waits for an update that never arrives; a new partition gets no leader",
          .on = "the controller reads the znode and recognizes its own write",
          .judge = "isr-full is not reached: the ISR cannot change until the next election"}));
     switches.push_back(row<&S::states_in_zookeepers_epoch>(

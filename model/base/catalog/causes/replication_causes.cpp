@@ -104,6 +104,14 @@ constexpr CauseRow replication_cause_rows[] = {
                 "the leader and ZooKeeper disagree on the ISR.",
      .breaks = "isr-full isr-within-maximal",
      .also_breaks = broken_by_log_loss},
+    {.name = "new-partition-stays-offline",
+     .title = "a new partition never gets a leader",
+     .summary = "If ZooKeeper's response to the creation of a partition's state is lost, the retry "
+                "fails with NODEEXISTS, and the partition has no leader until the controller "
+                "changes. Simulated only; not confirmed on real brokers.",
+     .breaks = "led-when-possible replicas-identical-after-settle metadata-cache-agrees "
+               "group-owns-all nothing-received nothing-acknowledged work-mostly-fails",
+     .companion = "written-isr-recognized"},
     {.name = "copy-found-in-log",
      .title = "the migration stalls after the copy",
      .summary = "The migration stalls if the KRaft controller fails after copying the metadata and "

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/base/protocol/list_of_brokers.h"
+#include "model/base/switches/hits.h"
 #include "model/base/versions/metadata_version.h"
 #include "model/base/words/partition.h"
 #include "model/base/words/topic.h"
@@ -112,7 +113,11 @@ void PartitionStateMachine::initialize(std::vector<TopicPartition> const& partit
     auto const written = ControllerZkClient(thread_).create_partition_states(states);
     for (std::size_t i = 0; i < states.size(); ++i) {
         auto const& [partition, is] = states[i];
-        if (written[i].code != zookeeper::Code::ok)
+        // The retry of a creation whose response was lost finds its own znode.
+        if (written[i].code != zookeeper::Code::ok &&
+            !(written[i].code == zookeeper::Code::node_exists &&
+              fixed_or_hit(thread_.is.switches.written_isr_recognized,
+                           "new-partition-stays-offline", {partition})))
             continue;
         thread_.put_leadership(partition, is);
         context.set_state(partition, State::online);

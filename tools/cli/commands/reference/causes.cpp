@@ -25,7 +25,7 @@ kafka::explain::Cause documented_cause(std::string_view name)
     kafka::CauseRow const* const row = kafka::find_cause_row(name);
     if (row != nullptr && !row->pattern.empty())
         cause.evidence = row->pattern;
-    else if (row != nullptr && kafka::find_switch(name) != nullptr)
+    else if (row != nullptr && (kafka::find_switch(name) != nullptr || !row->companion.empty()))
         cause.evidence = "a hit, and a rerun with the fix";
     else
         cause.evidence = "the scenario has it, and a rerun without it passes";
