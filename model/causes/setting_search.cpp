@@ -135,6 +135,9 @@ private:
              ++variation)
             if (fails({}, variation))
                 ++(cures(reverted, variation) ? cured : uncured);
+            else if (fails(reverted,
+                           variation))  // The change only moves the failure to other runs.
+                ++uncured;
         return is_confirmed() ? cured : 0;
     }
 
@@ -167,15 +170,15 @@ private:
         for (std::size_t i = 0; i < settings_.size(); ++i)
             if (settings_[i].is_deliberate == deliberate)
                 all.push_back(i);
-        std::vector<Cause> causes;
+        std::multimap<std::size_t, Selection> found;  // By the number of failures that remain.
         std::deque<Selection> promising{all};
         std::deque<Selection> others;
-        while (!promising.empty() || (causes.empty() && !others.empty())) {
+        while (!promising.empty() || (found.empty() && !others.empty())) {
             std::deque<Selection>& queue = promising.empty() ? others : promising;
             Selection const part = std::move(queue.front());
             queue.pop_front();
-            if (part.size() == 1 && cures(part))
-                add_if_confirmed(part, causes);
+            if (part.size() == 1 && cures(part) && confirmations(part) != 0)
+                found.emplace(rerun(part, 0)->failures.size(), part);
             if (part.size() < 2)
                 continue;
             auto const middle = part.begin() + std::ssize(part) / 2;
@@ -183,6 +186,11 @@ private:
                  {Selection(part.begin(), middle), Selection(middle, part.end())})
                 (fails(half) ? others : promising).push_back(half);
         }
+        // A setting that cures fewer of the run's failures has only shaped the harm of another.
+        std::vector<Cause> causes;
+        for (auto const& [remaining, part] : found)
+            if (remaining == found.begin()->first)
+                add_if_confirmed(part, causes);
         if (!causes.empty() || !cures(all))
             return causes;
         for (std::size_t const index :

@@ -16,10 +16,10 @@ namespace {
 constexpr std::string_view structural_keys =
     "log.dirs log.dir metadata.log.dir broker.rack transactional.id group.id client.id "
     "share.acknowledgement.mode remote.storage.enable remote.log.storage.system.enable";
-constexpr std::string_view protective_values =
+constexpr std::string_view deliberate_values =
     "min.insync.replicas=2 default.replication.factor=3 auto.offset.reset=earliest "
     "share.auto.offset.reset=earliest isolation.level=read_committed "
-    "share.isolation.level=read_committed enable.auto.commit=false";
+    "share.isolation.level=read_committed enable.auto.commit=false group.protocol=consumer";
 
 // Offers each setting to `reverts`, and reverts it if that returns true.
 class SettingVisitor {
@@ -71,7 +71,7 @@ private:
                                     !scenario_.cluster.config.contains(key->broker_synonym)));
             return !is_inert && !lists_name(structural_keys, name) &&
                    reverts_(
-                       {name, value, place, lists_name(protective_values, name + "=" + value)});
+                       {name, value, place, lists_name(deliberate_values, name + "=" + value)});
         });
     }
 

@@ -13,8 +13,8 @@ struct UserSetting {
     std::string key;  // Kafka's name, or a field of the scenario.
     std::string value;
     std::string place;  // The first one: "topic orders".
-    // It describes the load, or protects data. Such a setting can cost time or availability, but is
-    // named only if no other one is responsible.
+    // It describes the application, or protects data. Such a setting can cost time or availability,
+    // but is named only if no other one is responsible.
     bool is_deliberate{false};
 };
 
