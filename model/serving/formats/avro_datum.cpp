@@ -116,15 +116,20 @@ void AvroAccess::add_getters()
     get_long = get_avro_number<std::int64_t, &AvroDatum::integer>;
     get_float = get_avro_number<float, &AvroDatum::real>;
     get_double = get_avro_number<double, &AvroDatum::real>;
+    // The library passes null for a result that it does not need.
     get_bytes =
         get_fixed = [](AvroInterface, void const* self, void const** bytes, std::size_t* size) {
-            *bytes = datum_at(self).bytes.data();
-            *size = datum_at(self).bytes.size();
+            if (bytes != nullptr)
+                *bytes = datum_at(self).bytes.data();
+            if (size != nullptr)
+                *size = datum_at(self).bytes.size();
             return 0;
         };
     get_string = [](AvroInterface, void const* self, char const** text, std::size_t* size) {
-        *text = datum_at(self).bytes.c_str();
-        *size = datum_at(self).bytes.size() + 1;
+        if (text != nullptr)
+            *text = datum_at(self).bytes.c_str();
+        if (size != nullptr)
+            *size = datum_at(self).bytes.size() + 1;
         return 0;
     };
     get_current_branch = [](AvroInterface access, void const* self, avro_value_t* branch) {
