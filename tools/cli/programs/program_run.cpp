@@ -82,7 +82,8 @@ private:
         driver_->run(cluster_, launches_, [this](CommandRunner const& run) {
             cluster_.flush_files();
             for (std::uint32_t i = 0; i < launches_.query_count(); ++i)
-                results_.push_back(query_result(i, run(launches_.query(i), !settings_.real_time)));
+                results_.push_back(query_result(*request_.scenario, i,
+                                                run(launches_.query(i), !settings_.real_time)));
             run_check(run);
         });
         cluster_.close_logs();

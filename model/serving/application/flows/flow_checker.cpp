@@ -121,7 +121,8 @@ FlowChecker::FlowChecker(Scenario const& scenario) : drain_(scenario.application
         for (std::size_t i = 0; i < streams_.size(); ++i)
             if (streams_[i].endpoint() == endpoint)
                 return i;
-        streams_.emplace_back(endpoint, RecordDecoder(scenario, endpoint.topic));
+        streams_.emplace_back(endpoint, RecordDecoder(scenario, endpoint.topic),
+                              scenario.external->program_rules);
         return streams_.size() - 1;
     };
     for (Flow const& flow : application.flows) {

@@ -9,6 +9,7 @@
 #include "model/base/messages/share_fetch.h"
 #include "model/base/observations/controller.h"
 #include "model/scenario/passwords.h"
+#include "model/serving/application/flows/row_text.h"
 #include "model/serving/programs/program_text.h"
 #include "sim/trace/digest.h"
 
@@ -29,12 +30,19 @@ std::string bounded_identifier(std::string const& text)
     return text.substr(0, kept) + digest.text();
 }
 
+// An ID from which a password was removed is unknown.
+std::string unless_masked(std::string const& id)
+{
+    return id.find(hidden_password) == std::string::npos ? id : "";
+}
+
 constexpr std::string_view response_location = "response:";
 
 }  // namespace
 
-ItemStream::ItemStream(FlowEndpoint const& endpoint, RecordDecoder decoder)
+ItemStream::ItemStream(FlowEndpoint const& endpoint, RecordDecoder decoder, ProgramRules rules)
     : endpoint_(endpoint),
+      has_escaped_rows_(!endpoint.query.empty() && rules != ProgramRules::original),
       decoder_(std::move(decoder)),
       location_(endpoint.id.starts_with(response_location)
                     ? "json:" + endpoint.id.substr(response_location.size())
@@ -94,12 +102,16 @@ void ItemStream::on_query_result(ObserverContext const& context, sim::Instant dr
         row = row.substr(0, row.find_last_not_of(" \r") + 1);
         if (row.empty())
             continue;
-        std::string const id{row.substr(0, row.find('\t'))};
+        row = row.substr(0, row.find('\t'));
+        std::string const id =
+            unless_masked(has_escaped_rows_ ? unescape_row(row) : std::string{row});
         FlowItem const* const earlier = first_committed(bounded_identifier(id));
         check::Moment const written = earlier != nullptr ? earlier->written : seen;
         rows.push_back({.id = id,
                         .written = written,
-                        .sample = id.empty() ? "an empty first column" : "",
+                        .sample = !id.empty()   ? ""
+                                  : row.empty() ? "an empty first column"
+                                                : "a password",
                         .state = FlowItem::State::committed,
                         .readable = written.time});
     }

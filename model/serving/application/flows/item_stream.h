@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/base/external/setup.h"
 #include "model/base/process/message.h"
 #include "model/check/replication/ledger.h"
 #include "model/scenario/application.h"
@@ -30,7 +31,7 @@ public:
         std::optional<Error> response{};
     };
 
-    ItemStream(FlowEndpoint const& endpoint, RecordDecoder decoder);
+    ItemStream(FlowEndpoint const& endpoint, RecordDecoder decoder, ProgramRules rules);
 
     void see(ObserverContext const& context, Observation const& observation);
     void on_line(ObserverContext const& context, std::string_view line);
@@ -78,6 +79,7 @@ private:
     }
 
     FlowEndpoint endpoint_;
+    bool has_escaped_rows_;
     RecordDecoder decoder_;
     IdLocation location_;
     LinePattern pattern_;

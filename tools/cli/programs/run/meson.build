@@ -7,6 +7,7 @@ sources += files(
   'loopback_streams.cpp',
   'program_cluster.cpp',
   'program_log.cpp',
+  'query_rows.cpp',
   'query_schedule.cpp',
   'real_time_driver.cpp',
   'supervised_connections.cpp',

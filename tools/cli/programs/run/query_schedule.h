@@ -10,7 +10,8 @@
 
 namespace odradek::cli {
 
-kafka::ExternalInput query_result(std::uint32_t query, CommandOutput const& output);
+kafka::ExternalInput query_result(kafka::Scenario const& scenario, std::uint32_t query,
+                                  CommandOutput const& output);
 
 class QuerySchedule {
 public:

@@ -93,7 +93,7 @@ Database postgresql_database(std::string const& name, kafka::ServiceSpec const& 
             [ "$DB_USER" = postgres ] || run -U postgres -c "CREATE USER \"$DB_USER\" SUPERUSER"
             [ "$DB" = postgres ] || run -U postgres -c "CREATE DATABASE \"$DB\" OWNER \"$DB_USER\""
             PGCLIENTENCODING=UTF8 run -U "$DB_USER" -d "$DB" -f "$SCHEMA")",
-        .query = R"sh(exec "$BIN/psql" -XAtq -F "$(printf '\t')" -h 127.0.0.1 -p "$PORT" \
+        .query = R"sh(exec "$BIN/psql" -Xtq --csv -h 127.0.0.1 -p "$PORT" \
             -U "$DB_USER" -d "$DB" -c "$1")sh",
         .script_variables = {{"BIN", server.parent_path()}},
         .client_variables = {
@@ -123,8 +123,9 @@ Database redis_database(std::string const& name, kafka::ServiceSpec const& spec,
             .query = R"sh(run() { printf '%s\n' "$QUERY" | "$CLIENT" "$1" -p "$PORT" 2>&1; }
                 QUERY=$1
                 reply=$(run --no-raw)
-                ! echo "$reply" | grep -E '^(.error.|Invalid argument|Could not connect)' &&
-                    run --raw)sh",
+                ! printf '%s\n' "$reply" |
+                    grep -E '^(.error.|Invalid argument|Could not connect)' &&
+                    run --csv)sh",
             .script_variables = {{"CLIENT", package.find({"redis-cli", "valkey-cli"})}},
             .client_variables = {{"REDIS_URL", "redis://127.0.0.1:" + port}}};
 }
@@ -151,7 +152,7 @@ Database mariadb_database(std::string const& name, kafka::ServiceSpec const& spe
                     -S "$SOCKET/s" "$@"; }
                 run -e "CREATE DATABASE IF NOT EXISTS \`$DB\`"
                 run --database="$DB" <"$SCHEMA")",
-            .query = R"(exec "$CLIENT" --no-defaults --default-character-set=utf8mb4 -BN \
+            .query = R"(exec "$CLIENT" --no-defaults --default-character-set=utf8mb4 --xml \
                 -h 127.0.0.1 -P "$PORT" --user="$DB_USER" --database="$DB" --execute="$1")",
             .script_variables = {{"CLIENT", package.find({"mariadb"})},
                                  {"INSTALL", package.find({"mariadb-install-db"})}},

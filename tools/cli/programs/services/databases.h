@@ -20,7 +20,7 @@ struct Database {
     // Shell scripts, which need `script_variables`.
     std::string initialize;   // Creates the files, before any server runs.
     std::string load_schema;  // Into the private server, from the file $SCHEMA.
-    std::string query;        // Runs $1.
+    std::string query;        // Runs $1. first_column() reads its output.
     std::map<std::string, std::string> script_variables;
     std::map<std::string, std::string> client_variables;  // For programs that connect to it.
 };

@@ -105,7 +105,8 @@ void write_setup_file(std::string const& path, kafka::ExternalSetup const& setup
                                 {"startDateNs", setup.start_date.ns},
                                 {"advertisedHost", setup.advertised_host},
                                 {"maxDecompressedBytes", setup.max_decompressed_bytes},
-                                {"maxStoredBytes", setup.max_stored_bytes}};
+                                {"maxStoredBytes", setup.max_stored_bytes},
+                                {"programRules", static_cast<unsigned>(setup.program_rules)}};
     if (!setup.cluster_id.empty())
         json["clusterId"] = setup.cluster_id;
     if (setup.initial_state)
@@ -136,6 +137,10 @@ kafka::ExternalSetup read_setup_file(std::string const& path, kafka::Scenario co
     setup.advertised_host = fields.text("/advertisedHost");
     setup.max_decompressed_bytes = fields.number<std::uint64_t>("/maxDecompressedBytes");
     setup.max_stored_bytes = fields.number<std::uint64_t>("/maxStoredBytes");
+    auto const latest_rules = static_cast<std::uint8_t>(setup.program_rules);
+    setup.program_rules = fields.has("programRules")
+                              ? kafka::ProgramRules{fields.number("/programRules", latest_rules)}
+                              : kafka::ProgramRules::original;
     if (fields.has("clusterId"))
         setup.cluster_id = fields.text("/clusterId");
     read_recorded_ports(fields, scenario, setup);
