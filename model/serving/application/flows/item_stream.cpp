@@ -73,7 +73,7 @@ void ItemStream::on_call(HttpCall const& call)
         return;
     RecordInFile const source =
         reads_response ? RecordInFile{.value = call.response} : call.request;
-    std::string const id = location_.read(source);
+    std::string const id = unless_masked(location_.read(source));
     add({.id = id,
          .written = call.at,
          .client = *call.server,

@@ -73,7 +73,7 @@ bool ProgramCluster::advance(sim::Instant time)
 bool ProgramCluster::collect_outputs()
 {
     using Kind = ExternalOutput::Kind;
-    std::vector<ExternalOutput> outputs = cluster_.gateway().take_outputs();
+    std::vector<ExternalOutput> outputs = take_gateway_outputs();
     for (ExternalOutput& output : outputs) {
         if (output.kind == Kind::frame || output.kind == Kind::closed)
             outputs_.push_back(std::move(output));

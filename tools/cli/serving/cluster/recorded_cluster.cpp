@@ -7,6 +7,7 @@
 
 #include "model/cluster/situation.h"
 #include "model/serving/gateway/gateway.h"
+#include "model/serving/schemas/registry_server.h"
 
 namespace odradek::cli {
 
@@ -43,9 +44,30 @@ sim::Instant current_system_date()
                 .count()};
 }
 
+RecordedCluster::RecordedCluster(std::shared_ptr<kafka::Scenario const> const& scenario,
+                                 std::uint64_t seed, sim::Storage* storage, InputRecorder& recorder,
+                                 Ports ports)
+    : recorder_(recorder),
+      cluster_(scenario, seed, storage),
+      sasl_(*scenario, secret_seed(ports, seed)),
+      secrets_(scenario->registry() != nullptr
+                   ? std::optional{kafka::wire::registry_client(cluster_.situation())}
+                   : std::nullopt)
+{
+}
+
+std::vector<kafka::ExternalOutput> RecordedCluster::take_gateway_outputs()
+{
+    std::vector<kafka::ExternalOutput> outputs = cluster_.gateway().take_outputs();
+    for (kafka::ExternalOutput& output : outputs)
+        secrets_.restore(output);
+    return outputs;
+}
+
 void RecordedCluster::submit(ExternalInput input)
 {
     input.time = now();
+    secrets_.mask(input);
     recorder_.append(input);
     cluster_.submit(std::move(input));
     advance(now());

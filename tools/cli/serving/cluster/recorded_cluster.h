@@ -11,6 +11,7 @@
 #include "tools/cli/serving/cluster/client_endpoint.h"
 #include "tools/cli/serving/cluster/input_recorder.h"
 #include "tools/cli/serving/security/sasl_verifier.h"
+#include "tools/cli/serving/security/stream_secrets.h"
 
 namespace odradek::cli {
 
@@ -49,20 +50,17 @@ public:
 
 protected:
     RecordedCluster(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed,
-                    sim::Storage* storage, InputRecorder& recorder, Ports ports)
-        : recorder_(recorder),
-          cluster_(scenario, seed, storage),
-          sasl_(*scenario, secret_seed(ports, seed))
-    {
-    }
+                    sim::Storage* storage, InputRecorder& recorder, Ports ports);
 
     void submit(kafka::ExternalInput input);
+    std::vector<kafka::ExternalOutput> take_gateway_outputs();
 
     InputRecorder& recorder_;
     kafka::Cluster cluster_;
 
 private:
     SaslVerifier sasl_;
+    StreamSecrets secrets_;
     kafka::ConnectionId last_connection_{0};
 };
 

@@ -61,7 +61,7 @@ std::vector<kafka::ExternalOutput> ServedCluster::take_outputs()
     data_.save(now());
     if (!data_.failure().empty())
         return {};
-    std::vector<kafka::ExternalOutput> outputs = cluster_.gateway().take_outputs();
+    std::vector<kafka::ExternalOutput> outputs = take_gateway_outputs();
     auto const is_of_stream = [](kafka::ExternalOutput const& output) {
         return output.kind >= kafka::ExternalOutput::Kind::stream_accept;
     };

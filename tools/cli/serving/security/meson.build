@@ -6,5 +6,6 @@ sources += files(
   'passwords.cpp',
   'sasl_verifier.cpp',
   'security_options.cpp',
+  'stream_secrets.cpp',
   'tls_session.cpp',
 )

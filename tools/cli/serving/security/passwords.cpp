@@ -84,9 +84,10 @@ std::string hash_password(std::string const& password)
 }
 
 // Within a text, a short password such as "app" is more likely an ordinary word.
+constexpr std::size_t shortest_searched = 8;
+
 std::string hide_seen_passwords(std::string text)
 {
-    constexpr std::size_t shortest_searched = 8;
     std::string_view const stars = kafka::hidden_password;
     std::lock_guard const lock(seen_passwords().mutex);
     // In this order, a password precedes its own prefixes.
@@ -118,6 +119,16 @@ void recognize_passwords(std::string_view text)
         if (!candidate.empty() && !seen.hashed_keys.empty() &&
             seen.hashed_keys.contains(keys_of_password(SaslMechanism::scram_sha_256, candidate)))
             seen.passwords.emplace(candidate);
+}
+
+std::vector<std::string> searched_passwords()
+{
+    std::lock_guard const lock(seen_passwords().mutex);
+    std::vector<std::string> passwords;
+    for (std::string const& password : seen_passwords().passwords)
+        if (password.size() >= shortest_searched)
+            passwords.push_back(password);
+    return passwords;
 }
 
 std::string to_base64(std::string_view bytes)

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/serving/security/security_state.h"
 
@@ -13,6 +14,8 @@ namespace odradek::cli {
 void use_password_hashing();
 // If the text, or a word of it, is a password that was read as a hash, it is hidden from now on.
 void recognize_passwords(std::string_view text);
+// The known passwords that are long enough to be removed from within a text.
+std::vector<std::string> searched_passwords();
 
 std::string to_base64(std::string_view bytes);
 std::optional<std::string> from_base64(std::string_view text);
