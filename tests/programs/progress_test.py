@@ -103,6 +103,12 @@ class StuckGroupTest(ProgressCase):
         self.assert_violates("pauses-own-topic", "group-stuck", "in state-0", policy="delete")
         self.assert_violates("pauses-other-topic", "group-stuck", "in state-0", policy="compact")
 
+    def test_a_program_may_pause_its_own_topic_if_its_flows_are_complete(self):
+        self.assert_passes("pauses-own-topic", "group-lag-remains",
+                           policy="delete", flows=FLOWS)
+        self.assert_violates("pauses-other-topic", "group-stuck", "in state-0",
+                             policy="delete", flows=FLOWS)
+
     def test_a_consumer_that_retries_one_record_is_stuck(self):
         self.assert_violates("poison", "group-stuck", "keeps fetching the same records")
 

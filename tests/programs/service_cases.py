@@ -42,6 +42,7 @@ class ServiceCase(ProgramTest):
         self.summary = document["results"][0]
         self.folder = Path(self.summary["folder"])
         result = json.loads((self.folder / "result.json").read_text())["variants"][0]["runs"][0]
+        self.accounts = {one["name"]: one for one in result.get("accounts", [])}
         self.notices = {one["name"]: one["what"] for one in result["notices"]}
         self.violations = {one["name"]: one["message"] for one in self.summary["violations"]}
         return code

@@ -335,13 +335,19 @@ void ClientObserver::on_drain(Context const& context)
     programs_->flows.on_drain(context);
 }
 
-bool ClientObserver::has_caught_up(check::ClusterEnd const& cluster, Names const&,
+void ClientObserver::on_recovery_inputs(sim::Instant now)
+{
+    programs_->progress.on_recovery_inputs(now);
+    programs_->flows.on_recovery_inputs(now);
+}
+
+bool ClientObserver::has_caught_up(check::ClusterEnd const& cluster, ProgramRules rules,
                                    sim::Instant now) const
 {
     using State = ExpectedOutputs::State;
     FlowChecker const& flows = programs_->flows;
     ExpectedOutputs outputs{State::undeclared, flows.last_output_line(), flows.input_topics(),
-                            flows.has_stages()};
+                            rules != ProgramRules::original || flows.has_stages()};
     if (flows.expects_outputs())
         outputs.state = flows.has_caught_up(now) ? State::complete : State::missing;
     return programs_->progress.has_caught_up(cluster, outputs, now);
@@ -349,7 +355,8 @@ bool ClientObserver::has_caught_up(check::ClusterEnd const& cluster, Names const
 
 void ClientObserver::on_drain_end(Context const& context)
 {
-    programs_->progress.on_drain_end(context, programs_->flows.last_output_line(), findings_);
+    programs_->progress.on_drain_end(
+        context, {flows().last_output_line(), flows().is_complete(context.now)}, findings_);
     programs_->flows.on_drain_end(context);
 }
 

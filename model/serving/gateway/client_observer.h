@@ -54,7 +54,13 @@ public:
     void on_http_call(HttpCall const& call);
     void on_query_result(Context const& context, ExternalInput const& input);
     void on_drain(Context const& context);
-    bool has_caught_up(check::ClusterEnd const& cluster, Names const& names,
+    void on_recovery_inputs(sim::Instant now);  // Repeatedly, while they are being sent.
+    FlowChecker const& flows() const { return programs_->flows; }
+    std::int64_t records_moved(std::uint32_t client) const
+    {
+        return programs_->progress.records_moved(client);
+    }
+    bool has_caught_up(check::ClusterEnd const& cluster, ProgramRules rules,
                        sim::Instant now) const;
     // Just before the final SIGTERM. Not called if the run is cut short.
     void on_drain_end(Context const& context);

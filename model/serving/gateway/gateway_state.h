@@ -42,6 +42,10 @@ public:
     }
     void check_end(check::ClusterEnd const& end, Names const& names,
                    check::Verdicts& verdicts) const override;
+    std::vector<check::Account> accounts(FaultPeriods const& faults, Names const&) const override
+    {
+        return programs_ ? programs_->accounts(observer_, faults) : std::vector<check::Account>{};
+    }
     void describe(ExternalResult& external, std::vector<Notice>& notices) const override;
 
     std::shared_ptr<SecurityState const> const& security() const { return security_.state(); }

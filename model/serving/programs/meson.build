@@ -4,4 +4,5 @@ sources += files(
   'program_instance.cpp',
   'program_phases.cpp',
   'program_text.cpp',
+  'recovery_rounds.cpp',
 )

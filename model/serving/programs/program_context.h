@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <string_view>
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
@@ -24,6 +25,8 @@ struct ProgramContext {
     std::function<bool(std::uint32_t client)> has_unsent_requests;
 
     sim::Instant now() const { return cluster.now(); }
+    FaultPeriods faults() const { return {cluster.deeds(), cluster.heal_time()}; }
+    ProgramRules rules() const { return cluster.scenario().external->program_rules; }
     ObserverContext about(Origin const& origin) const
     {
         return {origin, now(), names, observations, cluster.engine().last().event.seq};
@@ -36,5 +39,11 @@ struct ProgramContext {
         return time;
     }
 };
+
+inline bool is_checked(Expect const& expect, std::string_view invariant)
+{
+    return (expect.all_invariants || std::ranges::count(expect.invariants, invariant) != 0) &&
+           std::ranges::count(expect.skip, invariant) == 0;
+}
 
 }  // namespace odradek::kafka::wire

@@ -70,6 +70,12 @@ bool ProgramInstance::is_ready() const
     return open_port() && (workload_->service->ready.empty() || has_printed_ready_);
 }
 
+bool ProgramInstance::has_worked(ProgramContext const& context) const
+{
+    return is_service() ? is_ready()
+                        : context.observer.records_moved(origin_.client) != records_before_start_;
+}
+
 std::string ProgramInstance::readiness_problem() const
 {
     return fmt::format("the service {} never {} after its {} start", workload_name(),
@@ -151,7 +157,12 @@ void ProgramInstance::restart_if_down(ProgramContext const& context)
 
 void ProgramInstance::stop_permanently(ProgramContext const& context)
 {
-    if (!retired_ && backoff_ == max_restart_backoff &&
+    // Without onFailure "restart", one failure is excused only if a later start succeeds.
+    bool const is_suspect =
+        workload_->restarts_on_failure
+            ? backoff_ == max_restart_backoff
+            : tolerated_failures_ != 0 && !(is_running() && has_worked(context));
+    if (!retired_ && is_suspect &&
         (next_start_ != sim::Instant::never() || context.now() <= started_ + 2 * last_uptime_))
         crash_loop_ = fmt::format("{} was still failing after every restart; it last {}", name_,
                                   last_failure_);
@@ -178,6 +189,7 @@ void ProgramInstance::start(ProgramContext const& context)
     incarnation_ = context.cluster.engine().incarnation(plan_.node);
     paused_ = false;
     started_ = context.now();
+    records_before_start_ = context.observer.records_moved(origin_.client);
     next_start_ = sim::Instant::never();
     excerpt_ = {};
     ports_.clear();
@@ -246,7 +258,7 @@ void ProgramInstance::on_line(ProgramContext const& context, ExternalInput const
 }
 
 std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& context,
-                                                         std::int32_t status)
+                                                         std::int32_t status, ExitTime time)
 {
     if (!is_alive())
         return std::nullopt;  // The exit raced with a kill.
@@ -260,7 +272,7 @@ std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& c
     if (!is_service())
         context.observer.on_program_ended(context.about(origin_));
     report(context, ProgramEvent::Kind::exited, exit_status_text(status));
-    if (failed && !workload_->restarts_on_failure) {
+    if (failed && !workload_->restarts_on_failure && (retired_ || time == ExitTime::ordinary)) {
         retire(context);
         return check::violation_of({metadata_topic, 0},
                                    {exited_, context.cluster.engine().last().event.seq}, 1,
@@ -289,8 +301,12 @@ void ProgramInstance::add_notices(std::vector<Notice>& notices) const
     if (tolerated_failures_ != 0)
         notices.push_back(
             {"program-restarted", name_,
-             fmt::format("{} failed {}, which onFailure \"restart\" allows; it first {}", name_,
-                         occurrence_count_text(tolerated_failures_), first_failure_)});
+             fmt::format("{} failed {}{}; it first {}", name_,
+                         occurrence_count_text(tolerated_failures_),
+                         workload_->restarts_on_failure
+                             ? ", which onFailure \"restart\" allows"
+                             : " while starting during an injected outage, and was restarted",
+                         first_failure_)});
     if (stop_timeouts_ != 0)
         notices.push_back({"program-stop-timeout", name_,
                            fmt::format("{} was killed {} because it did not exit within {} of "

@@ -14,6 +14,8 @@ namespace odradek::kafka::wire {
 
 class ProgramInstance {
 public:
+    enum class ExitTime : std::uint8_t { ordinary, start_during_outage };
+
     ProgramInstance(Situation const& cluster, std::uint32_t client, std::int32_t index_in_workload);
 
     // Call after every event: applies the starts, kills, pauses and shutdowns of the process.
@@ -22,9 +24,10 @@ public:
     void advance(ProgramContext const& context);
     void on_line(ProgramContext const& context, ExternalInput const& input);
     void on_listening(ProgramContext const& context, std::uint16_t port);
-    // Returns a violation if the program failed and its workload does not restart it. A service
-    // fails with any status.
-    std::optional<check::Violation> on_exit(ProgramContext const& context, std::int32_t status);
+    // Returns a violation if the program failed and is not restarted. A service fails with any
+    // status.
+    std::optional<check::Violation> on_exit(ProgramContext const& context, std::int32_t status,
+                                            ExitTime time);
 
     void schedule_first_start(ProgramContext const& context);
     void restart_if_down(ProgramContext const& context);  // Respects the back-off.
@@ -39,6 +42,15 @@ public:
     bool is_ready() const;  // Of a service.
     std::string readiness_problem() const;
     bool was_started() const { return incarnation_ != 0; }
+    bool was_interrupted() const
+    {
+        return incarnation_ > 1 || (was_started() && !is_running() && !retired_);
+    }
+    sim::Instant started() const { return started_; }
+    // Since its last start, a program has fetched, written or committed, or a service has been
+    // ready.
+    bool has_worked(ProgramContext const& context) const;
+    bool is_retired() const { return retired_; }
     bool is_running() const { return state_ == State::running; }
     bool is_alive() const { return is_running() || state_ == State::stopping; }
     bool has_finished() const { return retired_ && state_ == State::down; }
@@ -79,6 +91,7 @@ private:
     bool has_printed_ready_{false};
     bool retired_{false};  // It never starts again.
     sim::Instant started_;
+    std::int64_t records_before_start_{0};
     sim::Instant exited_;
     sim::Instant deadline_;  // Of the states `stopping` and `lingering`.
     sim::Instant next_start_{sim::Instant::never()};

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "model/base/catalog/law_table.h"
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/situation.h"
@@ -20,10 +22,7 @@ constexpr std::size_t check_output_bytes = 2000;
 // If the failure does not decide the verdict, the run must go on so that the other checks do.
 bool program_failure_decides(Expect const& expect, std::string_view name)
 {
-    auto const is_in = [&](std::vector<std::string> const& list) {
-        return std::find(list.begin(), list.end(), name) != list.end();
-    };
-    return (expect.all_invariants || is_in(expect.invariants)) && !is_in(expect.skip) &&
+    return is_checked(expect, name) &&
            std::none_of(expect.allow.begin(), expect.allow.end(),
                         [&](Allow const& one) { return one.violation == name; });
 }
@@ -36,15 +35,6 @@ bool all_brokers_serve_topics(Cluster const& cluster)
     return std::ranges::all_of(cluster.situation().present_brokers(), [&](NodeId node) {
         Broker const& broker = cluster.broker(cluster.broker_id(node));
         return broker.accepts_clients() && has_topics(topics, cluster.scenario(), broker.image());
-    });
-}
-
-bool any_simulated_producer_runs(Situation const& cluster)
-{
-    auto const& clients = cluster.roster.plans();
-    return std::any_of(clients.begin(), clients.end(), [&](Roster::Client const& client) {
-        return cluster.engine.running(client.node) &&
-               std::holds_alternative<ProducerWorkload>(cluster.workload(client).is);
     });
 }
 
@@ -113,6 +103,7 @@ void ProgramPhases::advance(ProgramContext const& context)
         for (HttpCaller& caller : callers_)
             caller.stop();
         context.observer.on_drain(context.about({}));
+        recovery_.on_drain(context);
         follow_processes(context);
         drain_end_ = context.wake_after(cluster.scenario().application.drain);
         next_drain_check_ = context.wake_after(drain_check_interval);
@@ -172,9 +163,12 @@ void ProgramPhases::start_when_ready(ProgramContext const& context)
 
 void ProgramPhases::drain(ProgramContext const& context)
 {
-    bool is_over = context.now() >= drain_end_ || all_finished();
+    // A server that has exited with code 0 after a fault has not recovered either.
+    bool const awaits_calls = recovery_.is_active() && !callers_.empty();
+    bool is_over = context.now() >= drain_end_ || (all_finished() && !awaits_calls);
     if (!is_over && context.now() >= next_drain_check_) {
-        is_over = has_caught_up(context);
+        recovery_.advance(context, instances_, callers_);
+        is_over = !recovery_.is_active() && has_caught_up(context);
         next_drain_check_ = context.wake_after(drain_check_interval);
     }
     if (!is_over) {
@@ -183,6 +177,8 @@ void ProgramPhases::drain(ProgramContext const& context)
         return;
     }
     phase_ = Phase::stop;
+    for (HttpCaller& caller : callers_)
+        caller.stop();
     context.observer.on_drain_end(context.about({}));
     for (auto& [client, instance] : instances_)
         if (!instance.is_service())
@@ -195,9 +191,9 @@ bool ProgramPhases::has_caught_up(ProgramContext const& context) const
     for (auto const& [client, instance] : instances_)
         if (!instance.is_running() && !instance.has_finished())
             return false;
-    return are_services_ready() && std::ranges::none_of(callers_, &HttpCaller::has_open_calls) &&
+    return are_services_ready() && std::ranges::none_of(callers_, &HttpCaller::is_busy) &&
            !any_simulated_producer_runs(context.cluster.situation()) &&
-           context.observer.has_caught_up(context.cluster.state(), context.names, context.now());
+           context.observer.has_caught_up(context.cluster.state(), context.rules(), context.now());
 }
 
 void ProgramPhases::finish(ProgramContext const& context)
@@ -241,12 +237,43 @@ void ProgramPhases::apply(ProgramContext const& context, ExternalInput const& in
     instance.on_listening(context, input.port);
 }
 
+// Failing fast without a dependency is a correct design, which relies on being restarted.
+bool ProgramPhases::is_starting_during_outage(ProgramContext const& context,
+                                              ProgramInstance const& instance) const
+{
+    // A program may connect to its database only for its first input.
+    constexpr sim::Duration lazy_start_time{10'000'000'000};
+    if (context.rules() == ProgramRules::original)
+        return false;
+    std::vector<Deed> steps = context.cluster.deeds();
+    // Its own kill is no outage, but that of another program may be.
+    if (std::ranges::none_of(instances_, [&](auto const& other) {
+            return other.second.workload_name() != instance.workload_name() &&
+                   other.second.was_interrupted();
+        }))
+        std::erase_if(steps, [](Deed const& step) {
+            return step.action.verb == Verb::kill_client || step.action.verb == Verb::bounce;
+        });
+    FaultPeriods const outages(steps, context.cluster.heal_time());
+    sim::Instant const start = instance.started();
+    bool const has_worked = instance.has_worked(context) ||
+                            std::ranges::any_of(callers_, [&](HttpCaller const& caller) {
+                                return caller.was_served_by(instance.name(), start);
+                            });
+    return has_worked ? context.now() <= start + lazy_start_time && outages.overlaps(start, start)
+                      : outages.overlaps(start, context.now());
+}
+
 void ProgramPhases::on_exit(ProgramContext const& context, ProgramInstance& instance,
                             std::int32_t status)
 {
     if (!instance.is_service())
         findings_.verdicts.exercised(law("program-failed"));
-    std::optional<check::Violation> failure = instance.on_exit(context, status);
+    using ExitTime = ProgramInstance::ExitTime;
+    std::optional<check::Violation> failure = instance.on_exit(
+        context, status,
+        is_starting_during_outage(context, instance) ? ExitTime::start_during_outage
+                                                     : ExitTime::ordinary);
     if (!failure)
         return;
     if (instance.is_service()) {  // That says nothing about the programs.
@@ -314,6 +341,60 @@ void ProgramPhases::check_end(ClientObserver const& observer, check::ClusterEnd 
             verdicts.discard(invariant);
 }
 
+std::vector<check::Account> ProgramPhases::accounts(ClientObserver const& observer,
+                                                    FaultPeriods const& faults) const
+{
+    std::vector<InputHistory> histories = observer.flows().histories();
+    for (InputHistory& calls : call_histories(callers_))
+        histories.push_back(std::move(calls));
+    std::vector<check::Account> found;
+    assessments_.clear();
+    for (InputHistory& history : histories) {
+        if (failed_ || !incomplete_reason().empty())
+            history.discard_evidence();
+        assessments_.push_back(assess_inputs(history, faults, recovery_.start()));
+        found.push_back(assessments_.back().account);
+    }
+    return found;
+}
+
+// Beside a successful workload, one that gets 4xx responses may send invalid calls on purpose.
+std::string ProgramPhases::unsuccessful_caller() const
+{
+    bool const has_success = std::ranges::any_of(callers_, &HttpCaller::has_succeeded);
+    std::set<std::string> working;
+    for (HttpCaller const& caller : callers_)
+        if (caller.has_succeeded() || (has_success && caller.has_client_error()))
+            working.insert(caller.history().name);
+    for (HttpCaller const& caller : callers_)
+        if (!working.contains(caller.history().name) && (caller.has_called() || !has_success))
+            return caller.failure_text();
+    return {};
+}
+
+// Returns a reason if the run is inconclusive.
+std::string ProgramPhases::describe_recovery(std::vector<Notice>& notices) const
+{
+    constexpr char const* remedy = "that needs an HTTP workload or a producer without \"records\", "
+                                   "a running program, and time in application.drain";
+    std::string reason;
+    for (InputAssessment const& one : assessments_) {
+        if (!recovery_.is_required() || one.account.inputs.succeeded() == 0)
+            continue;
+        std::string const name = flow_id_text(one.account.name);
+        if (one.ends_in_doubt)
+            reason = fmt::format("the last inputs of \"{}\" failed, and too few followed the "
+                                 "faults to test its recovery; {}",
+                                 name, remedy);
+        else if (!one.has_recovery_inputs)
+            notices.push_back(
+                {"recovery-not-tested", name,
+                 fmt::format("no input tested whether \"{}\" works after the faults; {}", name,
+                             remedy)});
+    }
+    return reason;
+}
+
 void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& external,
                              std::vector<Notice>& notices) const
 {
@@ -339,11 +420,12 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
     for (auto const& [client, instance] : instances_)
         if (reason.empty())
             reason = instance.crash_loop();
-    if (reason.empty() && !callers_.empty() &&
-        std::ranges::none_of(callers_, &HttpCaller::has_succeeded))
-        reason = callers_.front().failure_text();
+    if (reason.empty())
+        reason = unsuccessful_caller();
     if (reason.empty())
         reason = observer.inconclusive_reason();
+    if (reason.empty())
+        reason = describe_recovery(notices);
     if (!reason.empty())
         notices.insert(notices.begin(), {"programs-not-tested", "", std::move(reason), true});
 }

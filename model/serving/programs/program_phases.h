@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "model/serving/programs/program_instance.h"
+#include "model/serving/programs/recovery_rounds.h"
 #include "model/serving/streams/http_caller.h"
 
 namespace odradek::kafka::wire {
@@ -35,6 +36,8 @@ public:
     // Includes the observer's final checks.
     void check_end(ClientObserver const& observer, check::ClusterEnd const& end, Names const& names,
                    check::Verdicts& verdicts) const;
+    std::vector<check::Account> accounts(ClientObserver const& observer,
+                                         FaultPeriods const& faults) const;
     void describe(ClientObserver const& observer, ExternalResult& external,
                   std::vector<Notice>& notices) const;
 
@@ -47,14 +50,19 @@ private:
     void advance_callers(ProgramContext const& context);
     bool all_finished() const;  // Except for the services.
     bool are_services_ready() const;
+    bool is_starting_during_outage(ProgramContext const& context,
+                                   ProgramInstance const& instance) const;
     void on_exit(ProgramContext const& context, ProgramInstance& instance, std::int32_t status);
     void end_if_decided(ProgramContext const& context, std::string_view invariant);
     void finish(ProgramContext const& context);
     void on_check_result(ProgramContext const& context, ExternalInput const& input);
     std::string incomplete_reason() const;
+    std::string unsuccessful_caller() const;
+    std::string describe_recovery(std::vector<Notice>& notices) const;
 
     std::map<std::uint32_t, ProgramInstance> instances_;  // By client.
     std::vector<HttpCaller> callers_;
+    RecoveryRounds recovery_;
     std::set<std::uint16_t> ports_;  // Of the programs.
     Phase phase_{Phase::faults};
     bool services_were_started_{false};
@@ -69,6 +77,7 @@ private:
     std::string interruption_;
     bool has_check_result_{false};
     Findings findings_;
+    mutable std::vector<InputAssessment> assessments_;  // Set by accounts().
     mutable bool end_was_checked_{false};
 };
 

@@ -39,6 +39,25 @@ std::string http_request_bytes(HttpSpec const& spec, HttpCall const& call, std::
     return bytes + "\r\n" + body;
 }
 
+InputResult result_of_call(ProgramContext const& context, HttpCall const& call, sim::Instant begin)
+{
+    using check::InputOutcome;
+    InputResult result{.outcome = InputOutcome::rejected,
+                       .begin = begin,
+                       .end = context.now(),
+                       .route = call.server ? context.names.client(*call.server) : ""};
+    if (call.has_succeeded())
+        result.outcome = InputOutcome::done;
+    else if (call.status != 0)
+        result.error = fmt::format("HTTP {}", call.status);
+    else if (call.server)
+        result.outcome = InputOutcome::unknown;
+    else
+        result.error = "a refused connection";
+    result.may_be_standby = call.status / 100 == 3 || call.status == 421 || call.status == 503;
+    return result;
+}
+
 }  // namespace
 
 HttpCaller::HttpCaller(Situation const& cluster, std::uint32_t client,
@@ -49,8 +68,16 @@ HttpCaller::HttpCaller(Situation const& cluster, std::uint32_t client,
       workload_(&cluster.workload(cluster.roster.plans()[client])),
       spec_(workload_->http()),
       ids_(cluster.scenario.template_ids(*workload_, index_in_workload)),
-      next_call_(sim::Instant{} + workload_->start)
+      next_call_(sim::Instant{} + workload_->start),
+      history_{check::Account::Kind::caller, workload_->name}
 {
+}
+
+void HttpCaller::resume(ProgramContext const& context, std::uint64_t calls, std::uint64_t rotation)
+{
+    call_limit_ = history_.inputs.size() + calls;
+    rotation_ = rotation;
+    next_call_ = context.wake_after({});
 }
 
 void HttpCaller::advance(ProgramContext const& context, std::vector<Server> const& servers)
@@ -59,9 +86,10 @@ void HttpCaller::advance(ProgramContext const& context, std::vector<Server> cons
     while (!calls_.empty() && calls_.begin()->second.deadline <= now)
         end_call(context, calls_.begin()->first,
                  "got no response within " + to_string(spec_->timeout));
-    if (workload_->stop && now >= sim::Instant{} + *workload_->stop)
+    if (call_limit_ ? history_.inputs.size() >= *call_limit_
+                    : workload_->stop && now >= sim::Instant{} + *workload_->stop)
         stop();
-    if (next_call_ == sim::Instant::never() || (call_count_ == 0 && servers.empty()))
+    if (next_call_ == sim::Instant::never() || (!has_called() && servers.empty()))
         return;
     if (now < next_call_) {
         if (!std::exchange(has_wakeup_, true))
@@ -73,15 +101,18 @@ void HttpCaller::advance(ProgramContext const& context, std::vector<Server> cons
     if (context.cluster.engine().state(node_) != sim::ProcessState::running)
         return;
     HttpCall call = next_call(context);
+    std::uint64_t const turn = call.number + rotation_;
     if (!servers.empty())
-        return send(context, std::move(call), servers[(call_count_ - 1) % servers.size()]);
+        return send(context, std::move(call), servers[turn % servers.size()]);
     call.outcome = "was refused, because no instance of " + target() + " listens";
     report(context, call);
 }
 
 HttpCall HttpCaller::next_call(ProgramContext const& context)
 {
-    std::uint64_t const number = call_count_++;
+    std::uint64_t const number = history_.inputs.size();
+    history_.inputs.push_back(
+        {.outcome = check::InputOutcome::unknown, .is_evidence = false, .begin = context.now()});
     std::uint64_t const id = ids_.first_id + number * ids_.id_step;
     TextTemplate::Facts const facts{
         .number = number,
@@ -98,7 +129,8 @@ HttpCall HttpCaller::next_call(ProgramContext const& context)
     HttpCall call{.workload = workload_->name,
                   .title = spec_->method + " " + *filled(spec_->path),
                   .request = {.key = std::to_string(id), .value = filled(spec_->body)},
-                  .at = {context.now(), context.cluster.engine().last().event.seq}};
+                  .at = {context.now(), context.cluster.engine().last().event.seq},
+                  .number = number};
     for (auto const& [name, value] : spec_->headers)
         call.request.headers.push_back({name, filled(value)});
     return call;
@@ -167,9 +199,11 @@ void HttpCaller::report(ProgramContext const& context, HttpCall const& call)
         text += fmt::format(" ({})", context.names.client(*call.server));
     if (!call.has_succeeded() && !call.response.empty())
         text += ": " + printable_line(call.response, shown_bytes);
-    if (call.has_succeeded()) {
-        ++successes_;
-    } else if (first_failure_.empty() || (call.status != 0 && !first_failure_has_response_)) {
+    InputResult& result = history_.inputs[call.number];
+    result = result_of_call(context, call, result.begin);
+    has_client_error_ |= call.status / 100 == 4;
+    if (!call.has_succeeded() &&
+        (first_failure_.empty() || (call.status != 0 && !first_failure_has_response_))) {
         first_failure_ = text;
         first_failure_has_response_ = call.status != 0;
     }
@@ -179,20 +213,42 @@ void HttpCaller::report(ProgramContext const& context, HttpCall const& call)
 
 void HttpCaller::add_notices(std::vector<Notice>& notices) const
 {
-    if (successes_ != 0 && successes_ != call_count_)
+    if (check::OutcomeCounts const counts = history_.counts(); counts.failed() != 0)
         notices.push_back(
             {"http-calls-failed", name_,
              fmt::format("{} of the {} calls of {} got no 2xx response; for example, {}",
-                         call_count_ - successes_, call_count_, name_, first_failure_)});
+                         counts.failed(), counts.total(), name_, first_failure_)});
 }
 
 std::string HttpCaller::failure_text() const
 {
-    if (call_count_ == 0)
+    if (!has_called())
         return fmt::format("{} made no call, because no instance of {} listened on its port "
                            "before the end of run.duration",
                            name_, target());
     return fmt::format("{} got no 2xx response: {}", name_, first_failure_);
+}
+
+bool HttpCaller::was_served_by(std::string const& instance, sim::Instant since) const
+{
+    return std::ranges::any_of(history_.inputs, [&](InputResult const& call) {
+        return call.begin >= since && call.has_succeeded() && call.route == instance;
+    });
+}
+
+std::vector<InputHistory> call_histories(std::vector<HttpCaller> const& callers)
+{
+    std::vector<InputHistory> histories;
+    for (HttpCaller const& caller : callers) {
+        InputHistory const& own = caller.history();
+        if (histories.empty() || histories.back().name != own.name)
+            histories.push_back({own.kind, own.name});
+        std::vector<InputResult>& calls = histories.back().inputs;
+        calls.insert(calls.end(), own.inputs.begin(), own.inputs.end());
+    }
+    for (InputHistory& history : histories)
+        std::ranges::stable_sort(history.inputs, {}, &InputResult::begin);
+    return histories;
 }
 
 }  // namespace odradek::kafka::wire

@@ -102,6 +102,7 @@ void review_flow(FlowReview& review)
     check_flow_inputs(review);
     check_missing_outputs(review);
     check_duplicated_outputs(review);
+    check_duplicated_dead_letters(review);
     check_outputs_without_input(review);
     if (std::string const hint = review.mismatch_hint(); !hint.empty())
         review.set_inconclusive("has no output for any input: " + hint);
@@ -191,6 +192,11 @@ void FlowChecker::on_query_result(Context const& context, std::uint32_t query, s
 
 void FlowChecker::on_drain(Context const& context) { programs_.drain_start = context.now; }
 
+void FlowChecker::on_recovery_inputs(sim::Instant now)
+{
+    programs_.recovery_start = std::min(programs_.recovery_start, now);
+}
+
 void FlowChecker::on_drain_end(Context const& context)
 {
     programs_.drain_end = context.now;
@@ -256,6 +262,13 @@ bool FlowChecker::has_caught_up(sim::Instant now) const
                        [&](TrackedFlow const& tracked) { return has_caught_up(tracked, now); });
 }
 
+bool FlowChecker::is_complete(sim::Instant now) const
+{
+    return expects_outputs() && std::ranges::all_of(flows_, [&](TrackedFlow const& tracked) {
+               return oldest_waiting_input(tracked) == nullptr || has_caught_up(tracked, now);
+           });
+}
+
 bool FlowChecker::has_stages() const
 {
     return std::any_of(flows_.begin(), flows_.end(), [&](TrackedFlow const& tracked) {
@@ -303,26 +316,54 @@ std::vector<ItemStream const*> FlowChecker::related_streams(TrackedFlow const& t
     return related;
 }
 
+FlowReview FlowChecker::new_review(TrackedFlow const& tracked, Names const& names,
+                                   Findings& findings) const
+{
+    FlowReview review{tracked.flow,
+                      streams_[tracked.input],
+                      streams_[tracked.output],
+                      {},
+                      tracked.dead_letters ? &streams_[*tracked.dead_letters] : nullptr,
+                      related_streams(tracked),
+                      programs_,
+                      names,
+                      findings};
+    for (TrackedFlow const& other : flows_) {
+        ItemStream const* const input = &streams_[other.input];
+        if (other.output == tracked.output && std::ranges::count(review.sources, input) == 0)
+            review.sources.push_back(input);
+        if (other.output != tracked.output && other.dead_letters == tracked.dead_letters)
+            review.dead_letter_sharers.emplace_back(input, &streams_[other.output]);
+    }
+    return review;
+}
+
+std::vector<InputHistory> FlowChecker::current_histories(Names const& names) const
+{
+    Findings unused;
+    std::vector<InputHistory> histories;
+    histories.reserve(flows_.size());
+    for (TrackedFlow const& tracked : flows_)
+        histories.push_back(new_review(tracked, names, unused).history(check::InputOutcome::lost));
+    return histories;
+}
+
 void FlowChecker::finish(Names const& names, Findings& findings) const
 {
     totals_.clear();
+    histories_.clear();
     inconclusive_reason_.clear();
     for (TrackedFlow const& tracked : flows_) {
-        std::vector<ItemStream const*> sources;
-        for (TrackedFlow const& other : flows_)
-            if (other.output == tracked.output &&
-                std::count(sources.begin(), sources.end(), &streams_[other.input]) == 0)
-                sources.push_back(&streams_[other.input]);
-        FlowReview review{tracked.flow,
-                          streams_[tracked.input],
-                          streams_[tracked.output],
-                          std::move(sources),
-                          tracked.dead_letters ? &streams_[*tracked.dead_letters] : nullptr,
-                          related_streams(tracked),
-                          programs_,
-                          names,
-                          findings};
+        FlowReview review = new_review(tracked, names, findings);
         review_flow(review);
+        InputHistory& history =
+            histories_.emplace_back(review.history(check::InputOutcome::unknown));
+        if (!review.inconclusive_reason.empty())
+            history.discard_evidence();
+        check::OutcomeCounts const counts = history.counts();
+        review.totals.inputs = counts.total();
+        review.totals.missing = counts[check::InputOutcome::lost];
+        review.totals.duplicated = counts[check::InputOutcome::repeated];
         totals_.push_back(review.totals);
         if (inconclusive_reason_.empty())
             inconclusive_reason_ = review.inconclusive_reason;

@@ -11,6 +11,7 @@
 #include "model/base/process/message.h"
 #include "model/base/record_bytes/client_batch.h"
 #include "model/scenario/application.h"
+#include "model/serving/application/flows/flow_review.h"
 #include "model/serving/application/flows/item_stream.h"
 #include "model/serving/application/flows/program_activity.h"
 #include "model/serving/observer/findings.h"
@@ -37,20 +38,26 @@ public:
     void on_query_result(Context const& context, std::uint32_t query, std::int32_t status,
                          std::string_view output);
     void on_drain(Context const& context);
+    void on_recovery_inputs(sim::Instant now);
     void on_drain_end(Context const& context);
 
     // False if every flow is at-most-once: then has_caught_up() says nothing about the programs.
     bool expects_outputs() const;
     // Every required output exists, except for the latest inputs of a source that keeps running.
     bool has_caught_up(sim::Instant now) const;
+    // Some outputs are required, and none is known to be overdue.
+    bool is_complete(sim::Instant now) const;
     bool has_stages() const;  // A flow has a ProgramActivity::third_topic().
     // The latest line or row for a record, or any output for a call or row. A consumer's requests
     // do not show this progress.
     sim::Instant last_output_line() const;
     std::set<std::string> input_topics() const;
+    bool is_consumer(std::uint32_t client) const { return programs_.consumers.contains(client); }
+    std::vector<InputHistory> current_histories(Names const& names) const;
 
     void finish(Names const& names, Findings& findings) const;
-    // These two follow finish().
+    // These three follow finish().
+    std::vector<InputHistory> const& histories() const { return histories_; }
     void describe(ExternalResult& external) const { external.flows = totals_; }
     std::string inconclusive_reason() const { return inconclusive_reason_; }
 
@@ -68,6 +75,7 @@ private:
 
     FlowItem const* oldest_waiting_input(TrackedFlow const& tracked) const;
     std::vector<ItemStream const*> related_streams(TrackedFlow const& tracked) const;
+    FlowReview new_review(TrackedFlow const& tracked, Names const& names, Findings& findings) const;
     bool has_caught_up(TrackedFlow const& tracked, sim::Instant now) const;
 
     sim::Duration drain_;
@@ -77,6 +85,7 @@ private:
     ProgramActivity programs_;
     std::set<std::uint32_t> running_;
     mutable std::vector<FlowTotals> totals_;
+    mutable std::vector<InputHistory> histories_;
     mutable std::string inconclusive_reason_;
 };
 

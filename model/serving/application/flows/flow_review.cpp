@@ -11,6 +11,44 @@ namespace odradek::kafka::wire {
 std::string flow_time_text(sim::Instant time) { return check::to_ms(time - sim::Instant{}); }
 std::string flow_id_text(std::string const& id) { return printable_line(id, 64); }
 
+InputHistory FlowReview::history(check::InputOutcome pending) const
+{
+    using check::InputOutcome;
+    InputHistory found{check::Account::Kind::flow, flow.name};
+    for (FlowItem const& item : input.items()) {
+        if (!item.is_committed() || item.id.empty())
+            continue;
+        FlowItem const* result = output.first_committed(item.id);
+        InputOutcome outcome = InputOutcome::done;
+        if (result == nullptr) {
+            result = dead_letters != nullptr ? dead_letters->first_committed(item.id) : nullptr;
+            outcome = result != nullptr ? InputOutcome::dead_lettered : pending;
+        }
+        if (input.first_committed(item.id) != &item)
+            outcome = InputOutcome::skipped;  // An ID needs only one output.
+        else if (auto const checked = outcomes.find(item.id); checked != outcomes.end())
+            outcome = checked->second;
+        found.inputs.push_back(
+            {.outcome = outcome,
+             .is_evidence = outcome == InputOutcome::lost
+                                ? flow.delivery == Flow::Delivery::at_most_once
+                                : result != nullptr && outcome != InputOutcome::skipped,
+             .begin = item.written.time,
+             .end = result != nullptr ? std::max(item.written.time, result->written.time)
+                                      : programs.drain_end,
+             .route = item.is_record() ? names.partition(item.partition)
+                      : item.is_call() ? names.client(item.client)
+                                       : "",
+             .sender = item.is_record() ? item.client : 0,
+             .key = item.key});
+    }
+    // A failed call requires no output, but counts as an input if it has too many.
+    for (auto const& [id, outcome] : outcomes)
+        if (input.first_committed(id) == nullptr)
+            found.inputs.push_back({.outcome = outcome, .is_evidence = false});
+    return found;
+}
+
 check::Moment FlowReview::moment(FlowItem const& item) const
 {
     std::vector<ItemStream const*> streams{&input, &output};

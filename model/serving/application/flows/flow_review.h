@@ -1,9 +1,12 @@
 // The evidence and the results of one flow at the end of a run, and the wording of its messages.
 #pragma once
 
+#include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "model/serving/application/flows/input_history.h"
 #include "model/serving/application/flows/item_stream.h"
 #include "model/serving/application/flows/program_activity.h"
 #include "model/serving/observer/findings.h"
@@ -22,9 +25,17 @@ struct FlowReview {
     ProgramActivity const& programs;
     Names const& names;
     Findings& findings;
+    // The input and output of each other flow that has the same dead letters.
+    std::vector<std::pair<ItemStream const*, ItemStream const*>> dead_letter_sharers{};
+    // By ID, for the inputs that the checks have found to be repeated, skipped or lost.
+    std::map<std::string, check::InputOutcome> outcomes{};
     FlowTotals totals{};
     std::uint64_t unreadable_outputs{0};  // Committed, but without an ID.
     std::string inconclusive_reason{};
+
+    // `pending` is the outcome of an input that has no output, no dead letter and none in
+    // `outcomes`.
+    InputHistory history(check::InputOutcome pending) const;
 
     // A row is seen late, so this prefers that of another item with its ID.
     check::Moment moment(FlowItem const& item) const;

@@ -15,6 +15,7 @@ struct HttpCall {
     std::string title;                      // "POST /orders"
     RecordInFile request;                   // The key is the call's {id}, and the value its body.
     check::Moment at;                       // Of its outcome, or of its start if it timed out.
+    std::uint64_t number{0};                // Among the calls of its caller.
     std::optional<std::uint32_t> server{};  // An index into Cluster::clients().
     unsigned status{0};                     // 0 without a response.
     std::string response{};

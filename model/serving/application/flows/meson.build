@@ -2,6 +2,7 @@ sources += files(
   'flow_checker.cpp',
   'flow_review.cpp',
   'id_location.cpp',
+  'input_history.cpp',
   'item_stream.cpp',
   'line_pattern.cpp',
   'missing_outputs.cpp',

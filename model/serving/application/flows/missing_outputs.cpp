@@ -39,6 +39,7 @@ public:
             FlowItem const* const output = review.output.first_committed(id);
             if (input == nullptr || output == nullptr)
                 continue;
+            has_resumed_ |= input->written.time >= programs.recovery_start;
             crosses_instances_ |= indexes.size() == 1 && input->client != output->client;
             if (auto const* const commit = programs.commits.passing(*input).commit)
                 has_queue |= std::max(commit->at.time, programs.drain_start) + flow_in_flight_time <
@@ -74,6 +75,8 @@ public:
             return InputFate::late;
         if (input.readable > late_after_)
             return InputFate::unreadable;
+        if (needs_time_ && has_resumed_ && input.written.time >= programs.recovery_start)
+            return InputFate::late;
         return needs_time_ ? InputFate::behind : InputFate::missing;
     }
 
@@ -82,6 +85,7 @@ private:
     sim::Instant late_after_;
     bool may_follow_commit_{false};  // An output may still come after its input was committed.
     bool crosses_instances_{false};
+    bool has_resumed_{false};  // A recovery input has its output.
     bool needs_time_{false};
 };
 
@@ -230,7 +234,10 @@ void check_missing_outputs(FlowReview& review)
     // Any of these may be the output of any input. The flow is inconclusive already.
     if (inputs[InputFate::missing].size() <= review.unreadable_outputs)
         inputs[InputFate::missing].clear();
-    review.totals.missing = inputs[InputFate::missing].size();
+    for (FlowItem const* const input : inputs[InputFate::compacted])
+        review.outcomes[input->id] = check::InputOutcome::skipped;
+    for (FlowItem const* const input : inputs[InputFate::missing])
+        review.outcomes[input->id] = check::InputOutcome::lost;
     review.notice("flow-dead-letters", "inputs have a dead letter instead of an output",
                   inputs[InputFate::dead_letter]);
     if (review.flow.delivery == Flow::Delivery::at_most_once)
@@ -238,7 +245,7 @@ void check_missing_outputs(FlowReview& review)
                              "inputs have no output, which at-most-once allows",
                              inputs[InputFate::missing]);
     review.findings.verdicts.exercised(law("output-missing"), review.totals.inputs);
-    if (review.totals.missing != 0)
+    if (!inputs[InputFate::missing].empty())
         report_missing_outputs(review, inputs[InputFate::missing]);
     review.notice("flow-inputs-late",
                   "inputs that appeared around the final shutdown need no output",

@@ -47,8 +47,9 @@ struct ProgramActivity {
     std::set<std::uint32_t> consumers;  // The instances that have sent a Fetch request.
     std::map<std::string, std::set<std::uint32_t>> writers;  // The instances, by topic.
     sim::Instant drain_start{sim::Instant::never()};
-    sim::Instant drain_end{sim::Instant::never()};  // Never, if the run was cut short.
-    bool were_stopped{false};                       // Otherwise they had all exited by then.
+    sim::Instant drain_end{sim::Instant::never()};       // Never, if the run was cut short.
+    sim::Instant recovery_start{sim::Instant::never()};  // Of the recovery inputs.
+    bool were_stopped{false};                            // Otherwise they had all exited by then.
     bool has_services{false};  // They may keep an input beyond the life of an instance.
 
     // A topic outside the flow that this instance (or any) writes, or an empty string. An item may

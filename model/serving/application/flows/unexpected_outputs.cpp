@@ -31,6 +31,25 @@ FlowReview::Items committed_outputs(FlowReview const& review, std::string const&
     return outputs;
 }
 
+// Omits the dead letters that are the outcome of this ID in another flow, and those that are
+// outputs themselves, because only a filter tells them apart.
+FlowReview::Items own_dead_letters(FlowReview const& review, std::string const& id)
+{
+    FlowReview::Items letters = review.dead_letters->with_id(id);
+    std::erase_if(letters, [&](FlowItem const* letter) {
+        return !letter->is_committed() ||
+               std::ranges::any_of(review.output.with_id(id), [&](FlowItem const* output) {
+                   return letter->is_record() && output->partition == letter->partition &&
+                          output->offset == letter->offset;
+               });
+    });
+    for (auto const& [input, output] : review.dead_letter_sharers)
+        for (std::size_t i = output->first_committed(id) != nullptr ? 1 : 0;
+             i < input->with_id(id).size() && !letters.empty(); ++i)
+            letters.pop_back();
+    return letters;
+}
+
 // Empty unless a program has fetched an uncommitted input with this ID.
 std::string dirty_read_clause(FlowReview const& review, std::string const& id)
 {
@@ -61,7 +80,8 @@ void check_duplicated_outputs(FlowReview& review)
             is_own && outputs.size() > limit)
             excess.push_back(outputs[limit]);
     }
-    review.totals.duplicated = excess.size();
+    for (FlowItem const* const output : excess)
+        review.outcomes[output->id] = check::InputOutcome::repeated;
     if (review.flow.delivery == Flow::Delivery::at_least_once)
         return;
     review.findings.verdicts.exercised(law("output-duplicated"), review.totals.outputs);
@@ -87,6 +107,33 @@ void check_duplicated_outputs(FlowReview& review)
     review.report(
         law("output-duplicated"),
         review.violation(excess, review.moment(first), what + dirty_read_clause(review, first.id)));
+}
+
+void check_duplicated_dead_letters(FlowReview& review)
+{
+    if (review.dead_letters == nullptr || review.flow.delivery != Flow::Delivery::exactly_once)
+        return;
+    FlowReview::Items excess;
+    for (auto const& [id, indexes] : review.dead_letters->by_id()) {
+        FlowReview::Items const letters = own_dead_letters(review, id);
+        if (!letters.empty() && review.input.by_id().contains(id) &&
+            letters.size() + committed_outputs(review, id).size() >
+                std::max<std::size_t>(permitted_outputs(review, id), 1) &&
+            review.outcomes.emplace(id, check::InputOutcome::repeated).second)
+            excess.push_back(letters.back());
+    }
+    if (excess.empty())
+        return;
+    sort_as_written(excess);
+    FlowItem const& letter = *excess.front();
+    FlowItem const* const output = review.output.first_committed(letter.id);
+    std::string const what = fmt::format(
+        "{} has {}, but exactly-once allows one outcome: {}, and {}", review.name(letter),
+        output != nullptr ? "both an output and a dead letter" : "several dead letters",
+        review.origin(output != nullptr ? *output
+                                        : *review.dead_letters->first_committed(letter.id)),
+        review.origin(letter));
+    review.report(law("output-duplicated"), review.violation(excess, review.moment(letter), what));
 }
 
 void check_output_order(FlowReview& review)

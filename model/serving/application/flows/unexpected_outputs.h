@@ -9,6 +9,7 @@ namespace odradek::kafka::wire {
 void check_duplicated_outputs(FlowReview& review);
 // Only the first output of each ID counts, so redelivery is allowed. Inputs are ordered only within
 // a partition, or among the lines of one instance.
+void check_duplicated_dead_letters(FlowReview& review);
 void check_output_order(FlowReview& review);
 void check_undecodable_outputs(FlowReview& review);
 void check_outputs_without_input(FlowReview& review);

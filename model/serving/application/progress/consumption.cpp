@@ -43,6 +43,13 @@ std::int64_t Consumption::records_moved(std::uint32_t client) const
 
 // A retry topic is also written by its reader, but is not compacted. ZooKeeper mode reports no
 // configuration, so the usual name counts too.
+bool Consumption::is_written_by(ConsumingGroup const& group, TopicId topic) const
+{
+    return std::ranges::any_of(group.workloads, [&](std::string const& name) {
+        return written_.contains({name, topic});
+    });
+}
+
 bool Consumption::is_changelog(ConsumingGroup const& group, TopicId topic) const
 {
     auto const topic_name = topic_names_.find(topic);
@@ -53,9 +60,8 @@ bool Consumption::is_changelog(ConsumingGroup const& group, TopicId topic) const
     auto const is_committed = [&](auto const& entry) {
         return entry.first.topic == topic && !entry.second.requested.empty();
     };
-    auto const writes = [&](std::string const& name) { return written_.contains({name, topic}); };
     return group.commits && std::ranges::none_of(group.partitions, is_committed) &&
-           std::ranges::any_of(group.workloads, writes);
+           is_written_by(group, topic);
 }
 
 void Consumption::see(Observation const& observation, sim::Instant now)

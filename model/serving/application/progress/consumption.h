@@ -116,6 +116,7 @@ public:
                                    check::OffsetRanges offsets) const;
     // The records that an instance has fetched for the first time, written or committed.
     std::int64_t records_moved(std::uint32_t client) const;
+    bool is_written_by(ConsumingGroup const& group, TopicId topic) const;  // By its workloads.
     // A member reads its changelog only to restore its state, and never commits it.
     bool is_changelog(ConsumingGroup const& group, TopicId topic) const;
     sim::Instant last_activity() const { return last_activity_; }  // Of fetches and commits.

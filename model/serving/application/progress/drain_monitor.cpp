@@ -123,8 +123,8 @@ bool DrainMonitor::has_caught_up(Context const& context) const
         return false;
     RemainingWork const work(context);
     State const outputs = context.outputs.state;
-    if (work.may_be_stuck ||
-        (outputs == State::missing && (!work.inputs_are_committed || context.outputs.has_stages)))
+    if (work.may_be_stuck || (outputs == State::missing &&
+                              (!work.inputs_are_committed || context.outputs.may_come_late)))
         return false;
 
     // A source is an instance that only writes. It need not ever stop.

@@ -18,7 +18,9 @@ struct ExpectedOutputs {
     enum class State : std::uint8_t { undeclared, complete, missing } state{};
     sim::Instant last_line{};  // See FlowChecker::last_output_line().
     std::set<std::string> input_topics{};
-    bool has_stages{false};  // A committed input may be waiting in another topic.
+    // A committed input may be waiting for a lease, a timer or a later stage. This is false only
+    // under ProgramRules::original, which gave up on such an input before the drain phase was over.
+    bool may_come_late{true};
 };
 
 class DrainMonitor {

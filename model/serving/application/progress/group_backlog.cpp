@@ -99,6 +99,7 @@ void measure_backlog(GroupBacklog& backlog, PartitionConsumers const& consumers,
 struct StallSymptom {
     std::string text{};       // Empty if the backlog is consistent with a correct consumer.
     bool may_be_slow{false};  // The consumer may still be processing its last fetch.
+    bool may_be_paused{false};
 };
 
 StallSymptom symptom_of_stall(GroupBacklog const& backlog, sim::Instant stalled,
@@ -124,7 +125,7 @@ StallSymptom symptom_of_stall(GroupBacklog const& backlog, sim::Instant stalled,
                     : fmt::format("no running instance has fetched offset {}; it may have paused "
                                   "the partition",
                                   backlog.unfetched.first.value),
-                backlog.last_write + limit / 2 > now};
+                backlog.last_write + limit / 2 > now, !backlog.group->is_rebalancing};
     if (backlog.commits_have_stopped && stalled + limit <= until)
         return {fmt::format("its commits stopped at {}, although it went on fetching",
                             to_string(state.advanced))};
@@ -172,13 +173,13 @@ std::vector<GroupBacklog> group_backlogs(Consumption const& consumption)
 }
 
 std::string check_stuck_groups(Consumption const& consumption, sim::Instant drain_start,
-                               sim::Instant last_output_line, ObserverContext const& context,
+                               FlowProgress flows, ObserverContext const& context,
                                Findings& findings)
 {
     std::string unexplained;
     sim::Instant const now = context.now;
     for (GroupBacklog& backlog : group_backlogs(consumption)) {
-        backlog.last_write = std::max(backlog.last_write, last_output_line);
+        backlog.last_write = std::max(backlog.last_write, flows.last_output_line);
         bool const commits = backlog.group->commits;
         findings.verdicts.exercised(law("group-stuck"), commits ? 1 : 0);
         if (backlog.uncommitted.count == 0)
@@ -194,6 +195,10 @@ std::string check_stuck_groups(Consumption const& consumption, sim::Instant drai
         sim::Instant const stalled =
             std::max({drain_start, backlog.last_progress, backlog.uncommitted.first_appended});
         StallSymptom symptom = symptom_of_stall(backlog, stalled, limit, now);
+        // A program may keep its state, or its delayed work, in a topic that it has paused.
+        if (symptom.may_be_paused && flows.is_complete &&
+            consumption.is_written_by(*backlog.group, backlog.partition.topic))
+            symptom = {};
         if (symptom.text.empty() && stalled + consumer_grace_period <= now)
             symptom = symptom_of_hang(backlog, now);
         std::string const stall =

@@ -36,10 +36,15 @@ struct GroupBacklog {
 
 std::vector<GroupBacklog> group_backlogs(Consumption const& consumption);
 
+struct FlowProgress {
+    sim::Instant last_output_line{};
+    bool is_complete{false};
+};
+
 // At the end of the drain phase. If a stall has no provable cause, returns why that leaves the run
 // inconclusive.
 std::string check_stuck_groups(Consumption const& consumption, sim::Instant drain_start,
-                               sim::Instant last_output_line, ObserverContext const& context,
+                               FlowProgress flows, ObserverContext const& context,
                                Findings& findings);
 
 }  // namespace odradek::kafka::wire

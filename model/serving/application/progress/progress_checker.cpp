@@ -68,11 +68,9 @@ void ProgressChecker::see(Observation const& observation, sim::Instant now)
     usage_.see(observation);
 }
 
-void ProgressChecker::on_drain_end(Context const& context, sim::Instant last_output_line,
-                                   Findings& findings)
+void ProgressChecker::on_drain_end(Context const& context, FlowProgress flows, Findings& findings)
 {
-    unexplained_stall_ =
-        check_stuck_groups(consumption_, drain_start_, last_output_line, context, findings);
+    unexplained_stall_ = check_stuck_groups(consumption_, drain_start_, flows, context, findings);
     has_drained_ = true;
 }
 
@@ -81,7 +79,8 @@ bool ProgressChecker::has_caught_up(check::ClusterEnd const& cluster,
 {
     // A burst of requests delays the end until it has stopped or become a violation.
     return drain_.has_caught_up(
-        {consumption_, outputs, cluster, std::max(drain_start_, storms_.last_excess()), now});
+        {consumption_, outputs, cluster,
+         std::max({drain_start_, last_recovery_input_, storms_.last_excess()}), now});
 }
 
 void ProgressChecker::finish(Names const& names, Findings& findings) const

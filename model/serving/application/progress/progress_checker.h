@@ -32,10 +32,15 @@ public:
     void on_closed(Context const& context) { drain_.on_closed(context); }
     void see(Observation const& observation, sim::Instant now);
     void on_drain(Context const& context) { drain_start_ = context.now; }
-    void on_drain_end(Context const& context, sim::Instant last_output_line, Findings& findings);
+    void on_recovery_inputs(sim::Instant now) { last_recovery_input_ = now; }
+    void on_drain_end(Context const& context, FlowProgress flows, Findings& findings);
 
     bool has_caught_up(check::ClusterEnd const& cluster, ExpectedOutputs const& outputs,
                        sim::Instant now) const;
+    std::int64_t records_moved(std::uint32_t client) const
+    {
+        return consumption_.records_moved(client);
+    }
     void finish(Names const& names, Findings& findings) const;
     void add_notices(std::vector<Notice>& notices) const;
     std::string inconclusive_reason() const;
@@ -46,6 +51,7 @@ private:
     UsageNotices usage_;
     DrainMonitor drain_;
     sim::Instant drain_start_{};
+    sim::Instant last_recovery_input_{};
     bool has_requests_{false};
     bool has_drained_{false};
     std::string unexplained_stall_;

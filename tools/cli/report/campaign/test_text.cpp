@@ -134,6 +134,9 @@ std::string test_evidence_lines(RunRecord const& run, bool verbose)
     if (!details.rerun_outcome.empty())
         text += fmt::format("  rerun:   {}\n", sim::one_line(details.rerun_outcome));
     text += wrapped_message("  differs: ", details.first_difference);
+    if (first.name == "program-failed")
+        text +=
+            "  note:    if it is meant to exit and be restarted, set \"onFailure\": \"restart\"\n";
     if (first.name == "program-failed" && !details.real_time)
         text += "  note:    programs inherit few environment variables; add one with --env NAME\n";
     return text;

@@ -1,0 +1,185 @@
+#include "model/serving/application/flows/input_history.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string_view>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+// A correct program that rejects some inputs rarely rejects this many in a row.
+constexpr std::uint64_t conclusive_failures = 10;
+constexpr std::uint64_t suspicious_failures = 5;
+// A partition with no more keys than this may receive only invalid ones.
+constexpr std::size_t few_route_keys = 3;
+
+struct InputSample {
+    check::OutcomeCounts counts;
+    std::map<std::string_view, std::uint64_t> errors;
+
+    void add(InputResult const& input)
+    {
+        // At-most-once delivery allows a loss, but the input has not succeeded.
+        using check::InputOutcome;
+        ++counts[input.outcome == InputOutcome::lost ? InputOutcome::unknown : input.outcome];
+        if (!input.error.empty())
+            ++errors[input.error];
+    }
+    bool has_only_failures() const { return counts.failed() != 0 && counts.succeeded() == 0; }
+    std::string main_error() const
+    {
+        auto const most =
+            std::ranges::max_element(errors, {}, [](auto const& one) { return one.second; });
+        return most != errors.end() ? std::string{most->first} : "";
+    }
+};
+
+struct RouteEvidence {
+    InputSample recovery;
+    std::set<std::string_view> keys;
+    bool has_succeeded{false};
+    bool began_as_standby{false};
+    bool is_recovering{false};  // It has had no success since the last fault.
+    std::uint64_t last_failures{0};
+    std::optional<sim::Instant> last_begin;
+
+    void add(InputResult const& input, FaultPeriods const& faults, sim::Instant recovery_start)
+    {
+        if (input.begin >= recovery_start)
+            recovery.add(input);
+        if (!last_begin)
+            began_as_standby = input.may_be_standby;
+        else if (input.has_succeeded() && !faults.overlaps({}, input.end))
+            began_as_standby = false;  // It was only starting.
+        if (input.key && keys.size() <= few_route_keys)
+            keys.insert(*input.key);
+        if (!last_begin)
+            is_recovering = !faults.empty();  // Or else its start would dominate a small sample.
+        else if (*last_begin < recovery_start)
+            is_recovering |= faults.overlaps(*last_begin, input.end);
+        last_begin = input.begin;
+        if (input.has_succeeded()) {
+            has_succeeded = true;
+            is_recovering = false;
+            last_failures = 0;
+        } else if (input.outcome != check::InputOutcome::lost) {
+            ++last_failures;
+        }
+    }
+    bool may_get_only_invalid_keys() const
+    {
+        return !has_succeeded && !keys.empty() && keys.size() <= few_route_keys;
+    }
+};
+
+struct InputEvidence {
+    RouteEvidence all;
+    std::map<std::string_view, RouteEvidence> routes;
+    InputSample without_faults;
+
+    InputEvidence(InputHistory const& history, FaultPeriods const& faults,
+                  sim::Instant recovery_start)
+    {
+        // The other senders may exist to send invalid inputs.
+        std::set<std::uint32_t> senders;
+        for (InputResult const& input : history.inputs)
+            if (input.has_succeeded())
+                senders.insert(input.sender);
+        for (InputResult const& input : history.inputs) {
+            if (!input.is_evidence || senders.empty())
+                continue;
+            bool is_disturbed =
+                input.begin < recovery_start && faults.overlaps(input.begin, input.end);
+            if (senders.contains(input.sender)) {
+                all.add(input, faults, recovery_start);
+                routes[input.route].add(input, faults, recovery_start);
+                is_disturbed |= routes[input.route].is_recovering;
+            } else {
+                // A round has equal numbers from all senders, whatever their rates.
+                is_disturbed |= input.begin >= recovery_start;
+            }
+            if (!is_disturbed)
+                without_faults.add(input);
+        }
+        std::erase_if(routes, [](auto const& route) {
+            return route.first.empty() || route.second.may_get_only_invalid_keys();
+        });
+    }
+
+    // A failover changes which instances are standbys, but not their number.
+    std::ptrdiff_t standbys() const
+    {
+        return std::ranges::count_if(
+            routes, [](auto const& route) { return route.second.began_as_standby; });
+    }
+};
+
+}  // namespace
+
+check::OutcomeCounts InputHistory::counts() const
+{
+    check::OutcomeCounts sum;
+    for (InputResult const& input : inputs)
+        ++sum[input.outcome];
+    return sum;
+}
+
+void InputHistory::discard_evidence()
+{
+    for (InputResult& input : inputs)
+        input.is_evidence = false;
+}
+
+InputAssessment assess_inputs(InputHistory const& history, FaultPeriods const& faults,
+                              sim::Instant recovery_start)
+{
+    InputEvidence const evidence(history, faults, recovery_start);
+    InputSample const& recovery = evidence.all.recovery;
+    check::OutcomeCounts const& healthy = evidence.without_faults.counts;
+    InputAssessment result{{history.kind, history.name, history.counts(), healthy}};
+    check::Account& account = result.account;
+    account.main_failure = evidence.without_faults.main_error();
+    result.has_recovery_inputs = recovery.counts.total() != 0;
+    result.needs_more_inputs =
+        !result.has_recovery_inputs || healthy.failed() > healthy.succeeded();
+
+    std::ptrdiff_t failing = 0;
+    std::ptrdiff_t doubtful = 0;
+    std::vector<std::string_view> broken;
+    for (auto const& [name, route] : evidence.routes) {
+        result.needs_more_inputs |= route.recovery.counts.total() == 0;
+        if (route.recovery.counts.succeeded() != 0)
+            continue;
+        failing += route.recovery.has_only_failures() ? 1 : 0;
+        doubtful += route.last_failures >= conclusive_failures ? 1 : 0;
+        if (route.recovery.counts.failed() >= conclusive_failures)
+            broken.push_back(name);
+    }
+    std::ptrdiff_t const standbys = evidence.standbys();
+    result.is_failing = recovery.has_only_failures() || failing > standbys;
+    if (recovery.has_only_failures() && recovery.counts.failed() >= conclusive_failures) {
+        account.after_healing = recovery.counts;
+        account.main_failure = recovery.main_error();
+    } else if (std::ssize(broken) > standbys) {
+        for (std::string_view const name : broken)
+            account.after_healing += evidence.routes.at(name).recovery.counts;
+        std::string const error = evidence.routes.at(broken.front()).recovery.main_error();
+        account.main_failure =
+            fmt::format("{} at {}, while others work", error.empty() ? "a failure" : error,
+                        fmt::join(broken, " and "));
+    } else if (recovery.counts.succeeded() != 0) {
+        account.after_healing = recovery.counts;
+        result.ends_in_doubt = doubtful > standbys;
+    } else {
+        result.ends_in_doubt =
+            doubtful > standbys || evidence.all.last_failures >= suspicious_failures;
+    }
+    return result;
+}
+
+}  // namespace odradek::kafka::wire

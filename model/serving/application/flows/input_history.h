@@ -1,0 +1,60 @@
+// The outcome of each input of a flow or an HTTP workload. It yields their account, and shows
+// whether they work again after the faults.
+//
+// A route is the partition of a record, or the instance that received a call. Each route must
+// recover, because a healthy instance would otherwise hide a broken one.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/check/records/account.h"
+#include "model/cluster/faults/fault_periods.h"
+
+namespace odradek::kafka::wire {
+
+struct InputResult {
+    check::InputOutcome outcome{};
+    // False if the input may still be pending, or if another invariant reports it.
+    bool is_evidence{true};
+    sim::Instant begin{};
+    sim::Instant end{};
+    std::string route{};  // "orders-1" or "app[0]"; empty if it has none.
+    std::uint32_t sender{0};
+    std::optional<std::string> key{};
+    std::string error{};         // "HTTP 500"
+    bool may_be_standby{false};  // The error tells the caller to try another instance.
+
+    bool has_succeeded() const
+    {
+        return outcome == check::InputOutcome::done || outcome == check::InputOutcome::repeated;
+    }
+};
+
+struct InputHistory {
+    check::Account::Kind kind{};
+    std::string name;
+    std::vector<InputResult> inputs{};  // In the order of their beginning.
+
+    check::OutcomeCounts counts() const;
+    void discard_evidence();
+};
+
+struct InputAssessment {
+    check::Account account;
+    bool has_recovery_inputs{false};
+    // All recovery inputs have failed, or all those of a route.
+    bool is_failing{false};
+    // A route has had no recovery input, or a majority of failures may be due to chance.
+    bool needs_more_inputs{false};
+    // The last inputs failed, but too few of them were recovery inputs for a violation.
+    bool ends_in_doubt{false};
+};
+
+// The inputs from `recovery_start` on are recovery inputs.
+InputAssessment assess_inputs(InputHistory const& history, FaultPeriods const& faults,
+                              sim::Instant recovery_start);
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,169 @@
+#include "model/serving/programs/recovery_rounds.h"
+
+#include <algorithm>
+
+#include "model/cluster/situation.h"
+#include "sim/random/words.h"
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+constexpr sim::Duration recovery_round_pause{2'000'000'000};
+// The limit while no input fails. Keys and filters may keep all inputs from a route.
+constexpr std::uint64_t max_sampling_rounds = 8;
+
+// All senders send the same number, so that a program can still join their inputs.
+std::uint64_t recovery_round_size(Scenario const& scenario)
+{
+    constexpr std::int64_t min_inputs = 5;
+    constexpr std::int64_t max_inputs = 32;
+    std::int64_t routes = 0;
+    for (Workload const& workload : scenario.workloads)
+        if (workload.is_program())
+            routes = std::max<std::int64_t>(routes, workload.count + workload.later);
+    for (Flow const& flow : scenario.application.flows)
+        for (Topic const& topic : scenario.topics)
+            if (topic.name == flow.input.topic)
+                routes = std::max<std::int64_t>(routes, topic.partitions);
+    return static_cast<std::uint64_t>(std::clamp(2 * routes, min_inputs, max_inputs));
+}
+
+// True if a program that may have processed the producer's last records has finished for good.
+bool has_lost_consumer(ProgramContext const& context, RecoveryRounds::Instances const& instances,
+                       Workload const& producer)
+{
+    Scenario const& scenario = context.cluster.scenario();
+    return std::ranges::any_of(scenario.workloads, [&](Workload const& program) {
+        if (program.stop && *program.stop < producer.stop.value_or(scenario.run.duration))
+            return false;
+        bool has_consumed = false;
+        for (auto const& [client, instance] : instances) {
+            if (instance.workload_name() != program.name)
+                continue;
+            if (!program.stop && !instance.is_retired())
+                return false;
+            has_consumed |= context.observer.flows().is_consumer(client);
+        }
+        return has_consumed;
+    });
+}
+
+bool resume_producers(ProgramContext const& context, RecoveryRounds::Instances const& instances,
+                      std::uint64_t round_size)
+{
+    Situation const cluster = context.cluster.situation();
+    Engine& engine = context.cluster.engine();
+    bool has_resumed = false;
+    for (Roster::Client const& client : cluster.roster.plans()) {
+        auto const* const spec = std::get_if<ProducerWorkload>(&cluster.workload(client).is);
+        if (spec == nullptr || engine.incarnation(client.node) == 0 ||
+            has_lost_consumer(context, instances, cluster.workload(client)))
+            continue;
+        Producer& producer = *engine.process(client.node).as<Producer>();
+        // A check may rely on the number of records, and samples would repeat their IDs.
+        auto const limit = static_cast<std::uint64_t>(spec->records.value_or(INT64_MAX));
+        if (producer.next_number() >= limit)
+            continue;
+        producer.resume(std::min(round_size, limit - producer.next_number()),
+                        spec->rate.value_or(Rate{1, sim::Duration{10'000'000}}));
+        engine.start(client.node);
+        has_resumed = true;
+    }
+    return has_resumed;
+}
+
+void stop_resumed_producers(Cluster& cluster)
+{
+    for (NodeId const node : cluster.clients())
+        if (auto const* const producer = cluster.engine().process(node).as<Producer>();
+            producer != nullptr && cluster.running(node) && producer->is_resuming())
+            cluster.engine().shut_down(node);
+}
+
+}  // namespace
+
+bool any_simulated_producer_runs(Situation const& cluster)
+{
+    return std::ranges::any_of(cluster.roster.plans(), [&](Roster::Client const& client) {
+        return cluster.engine.running(client.node) &&
+               std::holds_alternative<ProducerWorkload>(cluster.workload(client).is);
+    });
+}
+
+void RecoveryRounds::on_drain(ProgramContext const& context)
+{
+    constexpr std::int64_t drain_parts = 8;
+    Scenario const& scenario = context.cluster.scenario();
+    FaultPeriods const faults = context.faults();
+    bool const has_permanent_fault = faults.overlaps(sim::Instant::never(), sim::Instant::never());
+    is_active_ = is_required_ = context.rules() != ProgramRules::original && !faults.empty() &&
+                                !has_permanent_fault &&
+                                is_checked(scenario.expect, "work-not-resumed");
+    last_sent_ = context.now();
+    drain_end_ = context.now() + scenario.application.drain;
+    reserve_ = scenario.application.drain / drain_parts;
+}
+
+void RecoveryRounds::advance(ProgramContext const& context, Instances const& instances,
+                             std::vector<HttpCaller>& callers)
+{
+    if (!is_active_)
+        return;
+    sim::Instant const now = context.now();
+    bool const is_sending = std::ranges::any_of(callers, &HttpCaller::is_busy) ||
+                            any_simulated_producer_runs(context.cluster.situation());
+    if (is_sending) {
+        last_sent_ = now;
+        if (rounds_ != 0)
+            context.observer.on_recovery_inputs(now);
+    }
+    // The first wait includes the recovery from the faults, so later ones should be shorter.
+    reserve_ = std::max(reserve_, (now - last_sent_) * (rounds_ == 0 ? 1 : 2));
+    if (now + reserve_ >= drain_end_) {
+        is_active_ = false;
+        for (HttpCaller& caller : callers)
+            caller.stop();
+        return stop_resumed_producers(context.cluster);
+    }
+    if (now < last_sent_ + recovery_round_pause || !context.observer.flows().has_caught_up(now))
+        return;
+    is_active_ = needs_round(context, callers);
+    if (is_active_)
+        begin_round(context, instances, callers);
+}
+
+bool RecoveryRounds::needs_round(ProgramContext const& context,
+                                 std::vector<HttpCaller> const& callers) const
+{
+    FaultPeriods const faults = context.faults();
+    auto const is_open = [&](InputHistory const& history) {
+        InputAssessment const found = assess_inputs(history, faults, start_);
+        return found.is_failing || (found.needs_more_inputs && rounds_ < max_sampling_rounds);
+    };
+    return std::ranges::any_of(call_histories(callers), is_open) ||
+           std::ranges::any_of(context.observer.flows().current_histories(context.names), is_open);
+}
+
+void RecoveryRounds::begin_round(ProgramContext const& context, Instances const& instances,
+                                 std::vector<HttpCaller>& callers)
+{
+    Scenario const& scenario = context.cluster.scenario();
+    std::uint64_t const size = recovery_round_size(scenario);
+    // Only a flow shows what becomes of a record.
+    is_active_ = !scenario.application.flows.empty() && resume_producers(context, instances, size);
+    for (HttpCaller& caller : callers)
+        if (caller.has_called() &&
+            !std::ranges::find(scenario.workloads, caller.target(), &Workload::name)->stop) {
+            caller.resume(context, size, sim::Words::at(context.cluster.seed(), rounds_));
+            is_active_ = true;
+        }
+    if (!is_active_)
+        return;
+    ++rounds_;
+    last_sent_ = context.now();
+    start_ = std::min(start_, last_sent_);
+    context.observer.on_recovery_inputs(last_sent_);
+}
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,47 @@
+// Tests whether the programs work again after the faults. In the drain phase, HTTP callers and
+// simulated producers send rounds of a few more inputs, until they succeed or the time is up.
+//
+// A round waits for the outputs of all earlier inputs. It thus neither overloads a slow program,
+// nor wakes one that would have left an input unfinished.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "model/serving/programs/program_instance.h"
+#include "model/serving/streams/http_caller.h"
+
+namespace odradek::kafka::wire {
+
+class RecoveryRounds {
+public:
+    using Instances = std::map<std::uint32_t, ProgramInstance>;  // By client.
+
+    void on_drain(ProgramContext const& context);
+    // Call regularly in the drain phase.
+    void advance(ProgramContext const& context, Instances const& instances,
+                 std::vector<HttpCaller>& callers);
+
+    bool is_required() const { return is_required_; }
+    bool is_active() const { return is_active_; }
+    sim::Instant start() const { return start_; }  // Of the first round, or never.
+
+private:
+    bool needs_round(ProgramContext const& context, std::vector<HttpCaller> const& callers) const;
+    void begin_round(ProgramContext const& context, Instances const& instances,
+                     std::vector<HttpCaller>& callers);
+
+    bool is_required_{false};
+    bool is_active_{false};
+    std::uint64_t rounds_{0};
+    sim::Instant start_{sim::Instant::never()};
+    sim::Instant last_sent_;
+    sim::Instant drain_end_;
+    sim::Duration reserve_{};  // The end of the drain phase, which is left for the last outputs.
+};
+
+bool any_simulated_producer_runs(Situation const& cluster);
+
+}  // namespace odradek::kafka::wire
