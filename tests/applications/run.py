@@ -10,15 +10,17 @@ import connect_workers
 import databases
 import determinism
 import examples
+import rows
+import schema_types
 from client_bugs import releases
 from launch import PROGRAM, ROOT, TOOLCHAINS, Launcher
 
 PARTS = {"examples": examples.CASES, "determinism": determinism.CASES,
-         "schemas": avro_example.CASES,
-         "databases": databases.CASES, "connect": connect_workers.CASES,
+         "schemas": avro_example.CASES | schema_types.CASES,
+         "databases": databases.CASES | rows.CASES, "connect": connect_workers.CASES,
          "client-bugs": releases.CASES}
 CASES = {name: case for part in PARTS.values() for name, case in part.items()}
-SHORT = ["orders", "redis", "confluent-kafka", "franz-go", "java"]
+SHORT = ["orders", "redis", "confluent-kafka", "franz-go", "java", "postgresql-rows", "redis-rows"]
 # Option: its default, its default with --short, and its purpose.
 SEED_COUNTS = {"seeds": (20, 20, "to find an example's bug"),
                "fixed_seeds": (100, 3, "for a fixed example"),

@@ -33,6 +33,14 @@ class Templates(SchemaCase):
                     self.assertEqual(str(first["decodedValue"][field]),
                                      "1" if field == "order" else str(given))
 
+    def test_an_avro_fixed_value_has_no_length(self):
+        field = {"name": "tag", "type": {"type": "fixed", "name": "Tag", "size": 4}}
+        schema = self.file("tag.avsc", {"type": "record", "name": "Order", "fields": [field]})
+        self.use({"file": schema}, {"value": {"tag": "abcd"}})
+        first = self.topic_after("inputs()", "orders")[0]
+        self.assertEqual(bytes_of(first["value"])[5:], b"abcd")
+        self.assertEqual(first["decodedValue"], {"tag": "abcd"})
+
     def test_samples_replace_the_template_and_are_sent_once(self):
         lines: list = [
             {"key": {"city": "A"}, "value": {"order": 7, "customer": "{name} {id"}},
