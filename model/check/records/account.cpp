@@ -43,6 +43,17 @@ Violation failure_of(Account const& account, OutcomeCounts const& counts, char c
     return violation;
 }
 
+// A program may reject invalid inputs, which can be the majority of a sample by chance. The limit
+// is about 2.5 standard deviations for a program that rejects half of them.
+bool may_be_chance(Account const& account)
+{
+    constexpr std::uint64_t squared_deviations = 6;
+    OutcomeCounts const& counts = account.without_faults;
+    std::uint64_t const excess = counts.failed() - counts.succeeded();
+    return (account.kind == Account::Kind::flow || account.kind == Account::Kind::caller) &&
+           excess * excess < squared_deviations * counts.total();
+}
+
 }  // namespace
 
 OutcomeCounts& OutcomeCounts::operator+=(OutcomeCounts const& other)
@@ -79,7 +90,8 @@ void check_account(Account const& account, sim::Instant end, Verdicts& verdicts)
         return;
     OutcomeCounts const& healthy = account.without_faults;
     verdicts.exercised(law("work-mostly-fails"), healthy.total());
-    if (healthy.failed() > healthy.succeeded() && healthy.failed() >= min_failures_without_faults)
+    if (healthy.failed() > healthy.succeeded() && healthy.failed() >= min_failures_without_faults &&
+        !may_be_chance(account))
         verdicts.violated(law("work-mostly-fails"),
                           failure_of(account, healthy, "while no fault was active", end));
     OutcomeCounts const& healed = account.after_healing;
