@@ -51,6 +51,13 @@ void FailureExcerpt::add(std::string_view line, bool is_stderr, sim::Instant now
         stderr_tail_.pop_front();
 }
 
+std::string FailureExcerpt::exception_type() const
+{
+    std::string const line = stderr_tail_.empty() ? "" : stderr_tail_.back();
+    std::string const word = line.substr(0, line.find_first_of(" :"));
+    return word.ends_with("Error") || word.ends_with("Exception") ? word : "";
+}
+
 std::string FailureExcerpt::text(sim::Instant now) const
 {
     std::string text;

@@ -15,6 +15,7 @@ public:
     void add(std::string_view line, bool is_stderr, sim::Instant now);
     // Clauses that each begin with "; ". Empty if the program printed nothing of the kind.
     std::string text(sim::Instant now) const;
+    std::string exception_type() const;  // Empty unless the last line of stderr begins with one.
 
 private:
     std::deque<std::string> stderr_tail_;

@@ -274,9 +274,13 @@ std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& c
     report(context, ProgramEvent::Kind::exited, exit_status_text(status));
     if (failed && !workload_->restarts_on_failure && (retired_ || time == ExitTime::ordinary)) {
         retire(context);
-        return check::violation_of({metadata_topic, 0},
-                                   {exited_, context.cluster.engine().last().event.seq}, 1,
-                                   name_ + " " + failure);
+        check::Violation violation = check::violation_of(
+            {metadata_topic, 0}, {exited_, context.cluster.engine().last().event.seq}, 1,
+            name_ + " " + failure);
+        violation.subject.client = origin_.client;
+        violation.signature =
+            fmt::format("{} {} {}", workload_name(), status, excerpt_.exception_type());
+        return violation;
     }
     if (failed && tolerated_failures_++ == 0)
         first_failure_ = failure;

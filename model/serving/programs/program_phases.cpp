@@ -312,8 +312,10 @@ void ProgramPhases::on_check_result(ProgramContext const& context, ExternalInput
     if (!output.empty())
         text += "; its output ends with: " + printable_line(output, SIZE_MAX);
     check::Moment const moment{context.now(), context.cluster.engine().last().event.seq};
-    findings_.verdicts.violated(
-        law("check-failed"), check::violation_of({metadata_topic, 0}, moment, 1, std::move(text)));
+    check::Violation violation =
+        check::violation_of({metadata_topic, 0}, moment, 1, std::move(text));
+    violation.signature = std::to_string(input.status);
+    findings_.verdicts.violated(law("check-failed"), std::move(violation));
 }
 
 // -- The result

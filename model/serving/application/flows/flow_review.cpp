@@ -128,6 +128,7 @@ check::Violation FlowReview::violation(Items const& items, check::Moment at, std
 // Verdicts keeps one violation per invariant and partition, which must name every failed flow.
 void FlowReview::report(LawId invariant, check::Violation found) const
 {
+    found.signature = flow.name;
     if (check::Violation* const earlier = findings.verdicts.find(invariant, found.partition)) {
         earlier->what += "; in another flow, " + found.what;
         earlier->missing.insert(earlier->missing.end(), found.missing.begin(), found.missing.end());

@@ -216,10 +216,12 @@ std::string check_stuck_groups(Consumption const& consumption, sim::Instant drai
         } else if (symptom.may_be_slow) {
             unexplained = stall + "; it still writes outputs, so try a longer application.drain";
         } else {
-            findings.verdicts.violated(law("group-stuck"),
-                                       check::violation_of(backlog.partition, {now, 0}, 1, stall,
-                                                           {{{backlog.last_progress, 0},
-                                                             "the group last makes progress"}}));
+            findings.verdicts.violated(
+                law("group-stuck"),
+                concerning({.group = *backlog.name},
+                           check::violation_of(
+                               backlog.partition, {now, 0}, 1, stall,
+                               {{{backlog.last_progress, 0}, "the group last makes progress"}})));
         }
     }
     return unexplained;

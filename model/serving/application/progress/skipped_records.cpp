@@ -26,12 +26,15 @@ static void report_skipped_records(std::string const& group, TopicPartition part
                         group, names.partition(partition), range));
     findings.verdicts.violated(
         law("commit-past-unfetched"),
-        check::violation_of(
-            partition, {skip.time, 0}, static_cast<std::uint64_t>(skip.offsets.count(0, INT64_MAX)),
-            fmt::format("group {}: {} committed offset {} for {} at {}, but no instance ever "
-                        "fetched {}",
-                        group, names.client(skip.client), skip.committed.value,
-                        names.partition(partition), to_string(skip.time), range)));
+        concerning(
+            {.group = group},
+            check::violation_of(
+                partition, {skip.time, 0},
+                static_cast<std::uint64_t>(skip.offsets.count(0, INT64_MAX)),
+                fmt::format("group {}: {} committed offset {} for {} at {}, but no instance ever "
+                            "fetched {}",
+                            group, names.client(skip.client), skip.committed.value,
+                            names.partition(partition), to_string(skip.time), range))));
 }
 
 void check_skipped_records(Consumption const& consumption, Names const& names, Findings& findings)

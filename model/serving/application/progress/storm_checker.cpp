@@ -95,13 +95,14 @@ void StormChecker::close(ObserverContext const& context, std::string_view api, W
     storm.is_reported =
         healthy + storm_healthy_seconds * storm_window <= window.start + storm_window ||
         (api != "Fetch" && api != "ShareFetch" && storm.seconds >= storm_degraded_seconds);
-    if (storm.is_reported)
-        findings.verdicts.violated(
-            law("request-storm"),
-            check::violation_of(
-                {}, {context.now, 0}, 1,
-                fmt::format("{}; application.maxRepeatedRequests is {}", what, max_per_second_),
-                {{{storm.start, 0}, "the storm begins"}}));
+    if (!storm.is_reported)
+        return;
+    check::Violation violation = check::violation_of(
+        {}, {context.now, 0}, 1,
+        fmt::format("{}; application.maxRepeatedRequests is {}", what, max_per_second_),
+        {{{storm.start, 0}, "the storm begins"}});
+    violation.signature = api;
+    findings.verdicts.violated(law("request-storm"), std::move(violation));
 }
 
 }  // namespace odradek::kafka::wire
