@@ -31,6 +31,10 @@ struct InputSample {
             ++errors[input.error];
     }
     bool has_only_failures() const { return counts.failed() != 0 && counts.succeeded() == 0; }
+    std::uint64_t excess_failures() const
+    {
+        return counts.failed() - std::min(counts.failed(), counts.succeeded());
+    }
     std::string main_error() const
     {
         auto const most =
@@ -81,6 +85,7 @@ struct InputEvidence {
     RouteEvidence all;
     std::map<std::string_view, RouteEvidence> routes;
     InputSample without_faults;
+    InputSample resumed;  // The recovery inputs among them.
 
     InputEvidence(InputHistory const& history, FaultPeriods const& faults,
                   sim::Instant recovery_start)
@@ -105,6 +110,8 @@ struct InputEvidence {
             }
             if (!is_disturbed)
                 without_faults.add(input);
+            if (!is_disturbed && input.begin >= recovery_start)
+                resumed.add(input);
         }
         std::erase_if(routes, [](auto const& route) {
             return route.first.empty() || route.second.may_get_only_invalid_keys();
@@ -140,13 +147,18 @@ InputAssessment assess_inputs(InputHistory const& history, FaultPeriods const& f
 {
     InputEvidence const evidence(history, faults, recovery_start);
     InputSample const& recovery = evidence.all.recovery;
-    check::OutcomeCounts const& healthy = evidence.without_faults.counts;
-    InputAssessment result{{history.kind, history.name, history.counts(), healthy}};
+    // Successes before a fault must not outweigh the failures after it.
+    InputSample const& resumed = evidence.resumed;
+    InputSample const& healthy =
+        resumed.excess_failures() > evidence.without_faults.excess_failures()
+            ? resumed
+            : evidence.without_faults;
+    InputAssessment result{{history.kind, history.name, history.counts(), healthy.counts}};
     check::Account& account = result.account;
-    account.main_failure = evidence.without_faults.main_error();
+    account.main_failure = healthy.main_error();
     result.has_recovery_inputs = recovery.counts.total() != 0;
-    result.needs_more_inputs =
-        !result.has_recovery_inputs || healthy.failed() > healthy.succeeded();
+    result.needs_more_inputs = resumed.counts.total() < suspicious_failures ||
+                               resumed.counts.failed() != 0 || healthy.excess_failures() != 0;
 
     std::ptrdiff_t failing = 0;
     std::ptrdiff_t doubtful = 0;

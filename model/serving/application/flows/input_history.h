@@ -47,7 +47,7 @@ struct InputAssessment {
     bool has_recovery_inputs{false};
     // All recovery inputs have failed, or all those of a route.
     bool is_failing{false};
-    // A route has had no recovery input, or a majority of failures may be due to chance.
+    // A route has had no recovery input, or the share of failures is not clear yet.
     bool needs_more_inputs{false};
     // The last inputs failed, but too few of them were recovery inputs for a violation.
     bool ends_in_doubt{false};
