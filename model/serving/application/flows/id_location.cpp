@@ -1,5 +1,7 @@
 #include "model/serving/application/flows/id_location.h"
 
+#include <charconv>
+
 #include <fmt/format.h>
 
 #include "model/analysis/history/json_cursor.h"
@@ -17,6 +19,12 @@ std::string read_json_string(history::JsonCursor& json)
     std::string_view const escaped = json.text("a string");
     std::string text;
     for (std::size_t i = 0; i < escaped.size(); ++i) {
+        if (unsigned code = 0; escaped.substr(i, 4) == "\\u00" && i + 6 <= escaped.size()) {
+            std::from_chars(escaped.data() + i + 4, escaped.data() + i + 6, code, 16);
+            text += static_cast<char>(code);
+            i += 5;
+            continue;
+        }
         if (escaped.substr(i, 2) == "\\\\" || escaped.substr(i, 2) == "\\\"")
             ++i;
         text += escaped[i];
