@@ -169,9 +169,9 @@ class DrainTest(ProgressCase):
         self.assert_passes_without_records("dead-member", timeline=[KILL])
         self.assertGreater(self.virtual_seconds, 70)
 
-    def test_a_missing_output_does_not_cost_the_whole_drain_phase(self):
+    def test_a_missing_output_gets_the_whole_drain_phase(self):
         self.assert_violates("correct", "output-missing", "order", flows=FLOWS, drain="6m")
-        self.assertLess(self.virtual_seconds, 120)
+        self.assertGreater(self.virtual_seconds, 360)
 
 
 class NoticeTest(ProgressCase):

@@ -42,10 +42,6 @@ public:
     bool is_ready() const;  // Of a service.
     std::string readiness_problem() const;
     bool was_started() const { return incarnation_ != 0; }
-    bool was_interrupted() const
-    {
-        return incarnation_ > 1 || (was_started() && !is_running() && !retired_);
-    }
     sim::Instant started() const { return started_; }
     // Since its last start, a program has fetched, written or committed, or a service has been
     // ready.

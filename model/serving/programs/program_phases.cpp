@@ -8,6 +8,7 @@
 #include "model/base/catalog/law_table.h"
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/situation.h"
+#include "model/scenario/verbs.h"
 #include "model/serving/programs/program_text.h"
 
 namespace odradek::kafka::wire {
@@ -36,6 +37,13 @@ bool all_brokers_serve_topics(Cluster const& cluster)
         Broker const& broker = cluster.broker(cluster.broker_id(node));
         return broker.accepts_clients() && has_topics(topics, cluster.scenario(), broker.image());
     });
+}
+
+bool affects_only_processes_of(Action const& action, std::string const& workload)
+{
+    return verb_row(action.verb).has(VerbRow::needs_process) && !action.target.empty() &&
+           std::ranges::all_of(action.target.terms,
+                               [&](SelectorTerm const& term) { return term.name == workload; });
 }
 
 }  // namespace
@@ -246,16 +254,14 @@ bool ProgramPhases::is_starting_during_outage(ProgramContext const& context,
     if (context.rules() == ProgramRules::original)
         return false;
     std::vector<Deed> steps = context.cluster.deeds();
-    // Its own kill is no outage, but that of another program may be.
-    if (std::ranges::none_of(instances_, [&](auto const& other) {
-            return other.second.workload_name() != instance.workload_name() &&
-                   other.second.was_interrupted();
-        }))
-        std::erase_if(steps, [](Deed const& step) {
-            return step.action.verb == Verb::kill_client || step.action.verb == Verb::bounce;
-        });
-    FaultPeriods const outages(steps, context.cluster.heal_time());
     sim::Instant const start = instance.started();
+    // A fault of its own processes takes nothing away that it needs, but a pause can cause
+    // timeouts.
+    std::erase_if(steps, [&](Deed const& step) {
+        return affects_only_processes_of(step.action, instance.workload_name()) &&
+               (step.action.verb != Verb::pause || step.at < start);
+    });
+    FaultPeriods const outages(steps, context.cluster.heal_time());
     bool const has_worked = instance.has_worked(context) ||
                             std::ranges::any_of(callers_, [&](HttpCaller const& caller) {
                                 return caller.was_served_by(instance.name(), start);
@@ -388,7 +394,8 @@ std::string ProgramPhases::describe_recovery(std::vector<Notice>& notices) const
             reason = fmt::format("the last inputs of \"{}\" failed, and too few followed the "
                                  "faults to test its recovery; {}",
                                  name, remedy);
-        else if (!one.has_recovery_inputs)
+        else if (!one.has_recovery_inputs &&
+                 std::ranges::none_of(assessments_, &InputAssessment::is_failing))
             notices.push_back(
                 {"recovery-not-tested", name,
                  fmt::format("no input tested whether \"{}\" works after the faults; {}", name,

@@ -213,7 +213,8 @@ void HttpCaller::report(ProgramContext const& context, HttpCall const& call)
 
 void HttpCaller::add_notices(std::vector<Notice>& notices) const
 {
-    if (check::OutcomeCounts const counts = history_.counts(); counts.failed() != 0)
+    if (check::OutcomeCounts const counts = history_.counts();
+        counts.failed() != 0 && (counts.succeeded() != 0 || has_client_error_))
         notices.push_back(
             {"http-calls-failed", name_,
              fmt::format("{} of the {} calls of {} got no 2xx response; for example, {}",
