@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from launch import HERE, require_passes
 from schema_registry import python_with_serializers
 
-DECIMAL = {"logicalType": "decimal", "precision": 9, "scale": 2}
+DECIMAL: dict = {"logicalType": "decimal", "precision": 9, "scale": 2}
 # Each row has a type, and a value in Odradek's JSON.
 AVRO: list = [
     ("null", None), ("boolean", True), ("int", -2**31), ("long", 2**63 - 1), ("float", 1.5),

@@ -133,7 +133,8 @@ class Records(ServiceCase):
 
     def test_a_hang_after_the_last_ordinary_input_is_found(self):
         self.scenario["timeline"] = [{**OUTAGE, "at": "9.9s"}]
-        self.assertEqual(self.run_script(worker("time.sleep(999) if order > 20 else 'invoices'")), 1)
+        program = worker("time.sleep(999) if order > 20 else 'invoices'")
+        self.assertEqual(self.run_script(program), 1)
         self.assertIn("output-missing", self.violations)
 
     def test_at_most_once_does_not_allow_dropping_everything(self):

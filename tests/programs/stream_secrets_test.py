@@ -36,8 +36,9 @@ class StreamSecrets(ServiceCase):
         texts = {str(path): path.read_text("latin-1")
                  for path in self.directory.rglob("*") if path.is_file()}
         texts["output"] = json.dumps(document) + stderr
+        parts = ("correct-", "horse", "Om90aGVy")
         self.assertEqual([name for name, content in texts.items()
-                          if any(part in content for part in ("correct-", "horse", "Om90aGVy"))], [])
+                          if any(part in content for part in parts)], [])
         return texts[result["folder"] + "/story.txt"]
 
     def test_a_service_gets_the_original_bytes(self):
