@@ -47,8 +47,8 @@ RunRecord survey_cluster(Exploration& all)
 {
     RunRecord record;
     record.seed = *all.baseline.scenario.run.seed;
-    kafka::Cluster cluster{std::make_shared<kafka::Scenario const>(all.baseline.scenario),
-                           record.seed};
+    auto const scenario = std::make_shared<kafka::Scenario const>(all.baseline.scenario);
+    kafka::Cluster cluster{scenario, record.seed};
     all.context.space.servers = servers_of(cluster);
     std::map<kafka::TopicPartition, Placement::Partition> observed;
     cluster.listen_to_facts([&](kafka::check::Fact const& fact) {
@@ -59,7 +59,7 @@ RunRecord survey_cluster(Exploration& all)
         }
     });
     for (unsigned events = 0; cluster.step(); ++events)
-        if (events % 4096 == 0) {
+        if (events % 256 == 0) {
             all.context.check_budget();
             report_virtual_time(cluster.now());
             all.context.progress("running the scenario without faults" + virtual_time_text());
@@ -77,9 +77,7 @@ RunRecord survey_cluster(Exploration& all)
             internal.min_isr = replica->min_insync_replicas;
     });
     all.placement.controller = active_controller(cluster);
-    conclude(cluster, {}, record);
-    name_causes(record,
-                {std::make_shared<kafka::Scenario const>(all.baseline.scenario), record.seed});
+    all.context.conclude(cluster, scenario, record);
     return record;
 }
 
@@ -366,7 +364,7 @@ void run_exploration(Exploration& all)
     if (!finished)
         all.gaps.emplace_back(interrupted_flag()
                                   ? "the search was interrupted"
-                                  : "the budget ended first; raise --budget or lower --faults");
+                                  : "the budget ended first; raise --time-budget or lower --faults");
     for (Coverage const& coverage : all.coverage)
         add_accepted(all.accepted, coverage.accepted);
     add_other_failures(all);

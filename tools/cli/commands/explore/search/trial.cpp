@@ -27,6 +27,17 @@ void Context::check_budget() const
         throw SearchStopped{};
 }
 
+void Context::conclude(kafka::Cluster& cluster, std::shared_ptr<kafka::Scenario const> scenario,
+                       RunRecord& record) const
+{
+    record.result = cluster.run();
+    name_outcome(*scenario, cluster.names(), record);
+    accept_causes(record, {std::move(scenario), record.seed},
+                  [this] { return runner->must_stop(); });
+    // An incomplete search for causes can neither accept nor reject a violation.
+    check_budget();
+}
+
 Trial::Trial(Subject const& subject, kafka::Scenario scenario, Context const& context)
     : subject_(subject),
       context_(context),
@@ -41,7 +52,7 @@ void Trial::run_while(std::function<bool()> const& condition)
 {
     cluster_.listen_to_facts([this](kafka::check::Fact const& fact) { observe(fact); });
     for (unsigned events = 0; condition() && cluster_.step(); ++events)
-        if (events % 4096 == 0)
+        if (events % 256 == 0)
             context_.check_budget();
 }
 
@@ -100,8 +111,7 @@ RunRecord Trial::finish()
     record.seed = *subject_.scenario.run.seed;
     keep_failure(record, [&] {
         run_while([] { return true; });
-        conclude(cluster_, {}, record);
-        accept_causes(record, {scenario_, record.seed});
+        context_.conclude(cluster_, scenario_, record);
     });
     return record;
 }

@@ -32,6 +32,9 @@ struct Context {
     // For runs of the full scenario: finding a cause can take minutes, and reports no progress.
     PhaseProgress begin_phase(std::string phase) const;
     void check_budget() const;
+    // Records the verdict and the causes of a cluster that has run `scenario` to its end.
+    void conclude(kafka::Cluster& cluster, std::shared_ptr<kafka::Scenario const> scenario,
+                  RunRecord& record) const;
 };
 
 // Copies share reference counts, so they must stay on one thread.
