@@ -60,8 +60,17 @@ protected:
     void look_at_log(Entry& entry) { coordinator_.look_at_log(at_, entry); }
     void plan(Instant when, DueKind kind, std::string const& group, std::string const& member = {})
     {
-        auto const in = internal_partition_in(at_.image, coordinator_.kind().topic, group);
-        coordinator_.plan(at_, {when, in ? in->partition : 0, kind, group, member});
+        coordinator_.plan(at_, {when, partition_of(group), kind, group, member});
+    }
+    std::int32_t partition_of(std::string const& group)
+    {
+        if (auto const in = internal_partition_in(at_.image, coordinator_.kind().topic, group))
+            return in->partition;
+        // In ZooKeeper mode, a broker can load its groups before UpdateMetadata names their topic.
+        for (Entry& entry : entries())
+            if (entry.shard.find(group) != nullptr)
+                return entry.partition;
+        return 0;
     }
 
     GroupCoordinator& coordinator_;
