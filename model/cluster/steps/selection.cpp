@@ -7,6 +7,7 @@
 #include "model/base/protocol/transaction_state.h"
 #include "model/cluster/process.h"
 #include "model/kafka/coordinator/internal_topic.h"
+#include "model/kafka/metadata/zk_data.h"
 
 namespace odradek::kafka {
 
@@ -27,13 +28,33 @@ void add_unless_there(std::vector<NodeId>& nodes, NodeId node)
         nodes.push_back(node);
 }
 
+// An assignment exists even while no broker has read it, for example just after a restart.
+std::vector<NodeId> preferred_in_zookeeper(SelectorTerm const& term, Situation const& cluster)
+{
+    zookeeper::DataTree const* newest = nullptr;
+    for (NodeId const node : cluster.roster.zookeepers())
+        if (auto const& tree = cluster.engine.process(node).as<zookeeper::Server>()->tree();
+            newest == nullptr || tree.last() > newest->last())
+            newest = &tree;
+    auto const* const topic =
+        newest == nullptr ? nullptr : newest->find(TopicZNode::path(term.name));
+    if (topic == nullptr || cluster.controllers().is_migrated())
+        return {};
+    std::vector<NodeId> nodes;
+    for (std::int32_t i = 0; auto const& partition : read<TopicZNode>(topic->data).partitions)
+        if (auto const node = cluster.roster.broker_node(partition.replicas.front());
+            in_range(term, i++) && node)
+            add_unless_there(nodes, *node);
+    return nodes;
+}
+
 // Who has the partitions that a term names, as it says: their leaders, followers and so on.
 std::vector<NodeId> partition_nodes(SelectorTerm const& term, Situation const& cluster)
 {
     std::vector<NodeId> nodes;
     auto const topic = cluster.image().topic(std::string_view(term.name));
     if (!topic)
-        return nodes;
+        return term.kind == SelectorKind::preferred ? preferred_in_zookeeper(term, cluster) : nodes;
     for (std::int32_t i = 0; i < topic->partition_count(); ++i) {
         if (!in_range(term, i))
             continue;
@@ -69,6 +90,8 @@ std::vector<NodeId> partition_nodes(SelectorTerm const& term, Situation const& c
             }
             break;
         default:
+            if (partition.replicas.empty())
+                return preferred_in_zookeeper(term, cluster);
             add(partition.replicas.front());
             break;
         }
