@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "model/scenario/feature_faults.h"
+#include "model/scenario/units.h"
 
 namespace odradek::kafka {
 
@@ -235,6 +236,20 @@ constexpr std::string_view application_profile = R"json({
   ]
 })json";
 
+// The budget admits further faults of a broker that is already down. At a profile's usual rate, a
+// single broker would never recover, and the run would test nothing.
+void thin_out_broker_faults(Node& faults)
+{
+    constexpr sim::Duration shortest_mean{50'000'000'000};
+    for (Node& fault : faults.items) {
+        Node const* const target = value_at(fault, "/target");
+        std::string& mean = fault.member("every")->value.member("mean")->value.text;
+        if (target != nullptr && target->text == "broker:*(1)" &&
+            parse_duration(mean).value < shortest_mean)
+            mean = duration_text(shortest_mean);
+    }
+}
+
 }  // namespace
 
 std::vector<ChaosProfile> const& chaos_profiles()
@@ -281,6 +296,9 @@ void put_profile(Node& scenario, Diagnostics& diagnostics)
     int const text =
         diagnostics.add_text(fmt::format("chaos profile {}", profile->name), profile->chaos);
     Node is = parse_json(profile->chaos, text, diagnostics).value();
+    if (Node const* const brokers = value_at(scenario, "/cluster/brokers/count");
+        brokers != nullptr && brokers->text == "1")
+        thin_out_broker_faults(is.member("faults")->value);
     Node given = std::move(chaos->value);
     std::erase_if(given.members, [](Member const& member) { return member.name == "profile"; });
     Member* const own = given.member("faults");
