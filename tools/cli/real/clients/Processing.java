@@ -1,6 +1,7 @@
 package odradek;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 
 // The time an application takes to process a poll or a record.
@@ -24,25 +25,37 @@ final class Processing {
     }
 
     void work(List<PolledBatch> all, Reading reading) throws InterruptedException {
-        if (!takes.path("perRecord").asBoolean()) {
-            one();
-            for (PolledBatch given : all)
-                reading.processed(given, given.from(), given.to());
-            return;
-        }
+        for (List<PolledBatch> unit : units(all))
+            workOn(unit, reading);
+    }
+
+    // Splits a poll into the units that are processed in turn: single records, or the whole poll.
+    List<List<PolledBatch>> units(List<PolledBatch> all) {
+        if (!takes.path("perRecord").asBoolean())
+            return List.of(all);
+        var units = new ArrayList<List<PolledBatch>>();
         for (PolledBatch given : all) {
             long from = given.from();
             for (var record : given.records()) {
-                one();
                 // What is left out behind the last record counts with it.
                 long to = record.offset() + 1 == given.behindRecord() ? given.to()
                                                                       : record.offset() + 1;
-                reading.processed(given, from, to);
+                units.add(List.of(
+                    new PolledBatch(given.partition(), given.tenure(), from, to, List.of(record))));
                 from = to;
             }
             if (given.records().isEmpty())
-                reading.processed(given, given.from(), given.to());
+                units.add(List.of(given));
         }
+        return units;
+    }
+
+    void workOn(List<PolledBatch> unit, Reading reading) throws InterruptedException {
+        if (!takes.path("perRecord").asBoolean()
+            || unit.stream().anyMatch(given -> !given.records().isEmpty()))
+            one();
+        for (PolledBatch given : unit)
+            reading.processed(given, given.from(), given.to());
     }
 
     // Waits for the processing time, if it is configured for this unit: a record or a poll.

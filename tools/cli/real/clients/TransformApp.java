@@ -88,11 +88,12 @@ final class TransformApp extends Application {
         }
         if (pattern.equals("at-most-once") && !commit(consumer))
             return true;
-        processing.work(given, consumer);
+        var units = processing.units(given);
+        processing.workOn(units.get(0), consumer);
         long failures = producer.failures();
         if (transactional)
-            return transact(given, consumer, producer);
-        boolean fine = send(given, consumer, producer);
+            return transact(units, consumer, producer);
+        boolean fine = transform(units, consumer, producer);
         producer.kafka.flush();
         if (pattern.equals("at-least-once")) {
             if (producer.failures() == failures)
@@ -115,16 +116,18 @@ final class TransformApp extends Application {
         }
     }
 
-    private boolean transact(List<PolledBatch> given, Reading consumer, Producing producer) {
+    private boolean transact(List<List<PolledBatch>> units, Reading consumer, Producing producer)
+        throws InterruptedException {
         long number = kept.nextTransaction++;
         if (!producer.begin(number))
             return false;
-        boolean commit = send(given, consumer, producer);
+        boolean commit = transform(units, consumer, producer);
         if (commit)
             try {
                 var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
-                for (PolledBatch one : given)
-                    offsets.put(one.partition(), new OffsetAndMetadata(one.to()));
+                for (List<PolledBatch> unit : units)
+                    for (PolledBatch one : unit)
+                        offsets.put(one.partition(), new OffsetAndMetadata(one.to()));
                 producer.kafka.sendOffsetsToTransaction(offsets, consumer.kafka.groupMetadata());
                 say(fact("OffsetsInTransaction").with("number", number)
                         .with("group", order.path("group").asText())
@@ -141,6 +144,18 @@ final class TransformApp extends Application {
         if (outcome == Producing.Outcome.ABORTED && order.path("rewinds").asBoolean(true))
             consumer.rewind(earliest);
         return outcome != Producing.Outcome.FATAL;
+    }
+
+    // Sends each unit as soon as it is processed. The caller has processed the first one.
+    private boolean transform(List<List<PolledBatch>> units, Reading consumer, Producing producer)
+        throws InterruptedException {
+        for (int i = 0; i < units.size(); ++i) {
+            if (i > 0)
+                processing.workOn(units.get(i), consumer);
+            if (!send(units.get(i), consumer, producer))
+                return false;
+        }
+        return true;
     }
 
     // A record for each record.
