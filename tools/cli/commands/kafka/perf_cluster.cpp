@@ -112,6 +112,8 @@ PerfCluster perf_cluster(std::string const& tool, PerfArguments const& arguments
             if (auto const& servers = before.cluster.brokers.machine;
                 servers && !servers->host.empty())
                 workload["machine"]["host"] = servers->host;
+        } else {
+            workload.erase("processingPerRecord");
         }
         options.set.push_back(fmt::format("/workloads/{}={}", name, workload.dump()));
     }
