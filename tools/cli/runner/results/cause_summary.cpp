@@ -183,7 +183,7 @@ bool is_essential_notice(std::string_view name)
         "tiering-unfinished", "remote-reads-timed-out", "delivery-limit-reached", "probe-failed",
         "idle-connection-dropped", "address-unreachable", "records-rejected", "disk-too-small",
         "consumer-too-slow", "records-deleted", "retention-pending", "retention-not-applied",
-        "records-compacted", "compaction-pending",
+        "records-compacted", "compaction-pending", "replication-factor-lowered",
         // For external clients:
         "not-checked", "transactions-not-checked", "retry-not-checked", "sequence-reused",
         "probable-duplicates", "acks-0-dropped", "batch-replaced", "stale-committed-offset",

@@ -92,6 +92,7 @@ std::string exploration_json(Exploration const& all)
                                    {"topics", all.classes[i].topics},
                                    {"partitions", all.classes[i].partitions},
                                    {"replicas", all.classes[i].full.replicas},
+                                   {"afterOperations", all.classes[i].is_after_operations},
                                    {"faultsCovered", all.coverage[i].faults},
                                    {"runs", all.coverage[i].runs},
                                    {"pruned", all.coverage[i].pruned}});

@@ -49,6 +49,11 @@ bool ignores_partial_cut_outages(Context const& context)
     return !context.outage.stated && std::ranges::any_of(context.space.kinds, is_partial_cut);
 }
 
+bool has_searched_after_operations(Exploration const& all)
+{
+    return std::ranges::any_of(all.classes, &PartitionClass::is_after_operations);
+}
+
 // Unreported topics must not look safe.
 std::vector<std::string> unfinished_topics(Exploration const& all)
 {
@@ -238,7 +243,7 @@ std::vector<std::string> covered(Exploration const& all)
     for (std::size_t i = 0; i < all.classes.size(); ++i) {
         total.runs += all.coverage[i].runs;
         total.pruned += all.coverage[i].pruned;
-        partitions += all.classes[i].partitions;
+        partitions += all.classes[i].is_after_operations ? 0 : all.classes[i].partitions;
     }
     std::vector<std::string> kinds;
     for (FaultKind const kind : space.kinds)
@@ -262,6 +267,8 @@ std::vector<std::string> covered(Exploration const& all)
     if (std::int32_t const brokers = all.baseline.scenario.cluster.brokers.initial_count();
         searched_brokers != 0 && searched_brokers < brokers)
         items.front() += fmt::format(", on {} of the {} brokers", searched_brokers, brokers);
+    if (has_searched_after_operations(all))
+        items.emplace_back("the cluster before and after the timeline's operations");
     if (space.duration > brief_fault && std::ranges::any_of(space.kinds, destroys_data))
         items.push_back(
             fmt::format("brokers that restart {} after losing data", to_string(brief_fault)));
@@ -292,6 +299,9 @@ std::vector<std::string> not_covered(Exploration const& all)
         fmt::format("other seeds, timings and loads; faults of {}clients; "
                     "faults aimed at {}coordinators and well-replicated internal topics",
                     kafka::uses_share_groups(scenario) ? "other " : "", has_roles ? "other " : ""));
+    if (!operation_steps(all.baseline.original).empty())
+        items.push_back(fmt::format("faults during or {} the timeline's operations",
+                                    has_searched_after_operations(all) ? "between" : "after"));
     if (all.context.max_faults > 1 && all.context.space.prune)
         items.emplace_back("combinations that begin while clients start, or at a segment roll");
     if (std::ranges::count(all.context.space.kinds, FaultKind::power_loss) != 0 &&

@@ -12,6 +12,7 @@
 #include "model/base/config/server_config.h"
 #include "model/base/observations/any.h"
 #include "tools/cli/commands/explore/search/internal_topics.h"
+#include "tools/cli/commands/explore/search/operations.h"
 #include "tools/cli/commands/explore/search/own_timeline.h"
 #include "tools/cli/commands/explore/search/portable.h"
 #include "tools/cli/commands/explore/search/remedies.h"
@@ -227,6 +228,13 @@ void add_other_failures(Exploration& all)
             all.add_failures(other->first, other->second);
 }
 
+void sort_findings(Exploration& all)
+{
+    std::ranges::stable_sort(all.findings, {}, [](Finding const& finding) {
+        return std::tuple{finding.symptom.category, finding.faults.size(), !finding.is_searched()};
+    });
+}
+
 void remove_repeated_findings(Exploration& all)
 {
     // Faults in a row can outlast any delivery timeout by a moment.
@@ -234,9 +242,7 @@ void remove_repeated_findings(Exploration& all)
         return finding.symptom.category == Category::failed_sends && !finding.symptom.fails &&
                !finding.confirmed && finding.faults.size() > 1;
     });
-    std::ranges::stable_sort(all.findings, {}, [](Finding const& finding) {
-        return std::tuple{finding.symptom.category, finding.faults.size(), !finding.is_searched()};
-    });
+    sort_findings(all);
     for (std::size_t i = all.findings.size(); i-- > 0;)
         if (std::ranges::any_of(all.findings, [&](Finding const& other) {
                 return is_covered_by(all.findings[i], other, all);
@@ -279,6 +285,45 @@ bool within_budget(std::function<void()> const& work)
     } catch (SearchStopped const&) {
         return false;
     }
+}
+
+// Returns the cluster that the timeline's operations leave, if that remains to be searched.
+std::optional<kafka::Scenario> search_cluster(Exploration& all)
+{
+    std::optional<kafka::Scenario> changed;
+    all.gaps = all.baseline.gaps;
+    bool const finished = within_budget([&] {
+        RunRecord const run = survey_cluster(all);
+        all.classes = classify(all.baseline, all.placement, all.context.space);
+        add_internal_topics(all);
+        all.coverage.resize(all.classes.size());
+        check_without_faults(all, run);
+        check_quorum_placement(all);
+        changed = run_operations(all);
+        run_own_timeline(all);
+        search_classes(all);
+    });
+    if (!finished)
+        all.gaps.emplace_back(interrupted_flag()
+                                  ? "the search was interrupted"
+                                  : "the budget ended first; raise --time-budget or lower --faults");
+    for (Coverage const& coverage : all.coverage)
+        add_accepted(all.accepted, coverage.accepted);
+    add_other_failures(all);
+    remove_repeated_findings(all);
+    collect_gaps(all);
+    return finished ? changed : std::nullopt;
+}
+
+void find_remedies(Exploration& all)
+{
+    within_budget([&] {
+        for (Finding& finding : all.findings)
+            if (finding.confirmed && finding.is_searched()) {
+                make_portable(finding, all);
+                find_remedy(finding, all);
+            }
+    });
 }
 
 }  // namespace
@@ -350,33 +395,17 @@ ExitCode Exploration::exit_code() const
 
 void run_exploration(Exploration& all)
 {
-    all.gaps = all.baseline.gaps;
-    bool const finished = within_budget([&] {
-        RunRecord const run = survey_cluster(all);
-        all.classes = classify(all.baseline, all.placement, all.context.space);
-        add_internal_topics(all);
-        all.coverage.resize(all.classes.size());
-        check_without_faults(all, run);
-        check_quorum_placement(all);
-        run_own_timeline(all);
-        search_classes(all);
-    });
-    if (!finished)
-        all.gaps.emplace_back(interrupted_flag()
-                                  ? "the search was interrupted"
-                                  : "the budget ended first; raise --time-budget or lower --faults");
-    for (Coverage const& coverage : all.coverage)
-        add_accepted(all.accepted, coverage.accepted);
-    add_other_failures(all);
-    remove_repeated_findings(all);
-    collect_gaps(all);
-    within_budget([&] {
-        for (Finding& finding : all.findings)
-            if (finding.confirmed && finding.is_searched()) {
-                make_portable(finding, all);
-                find_remedy(finding, all);
-            }
-    });
+    std::optional<kafka::Scenario> changed = search_cluster(all);
+    if (!changed || (all.exit_code() == ExitCode::violated && !all.context.keep_going))
+        return find_remedies(all);
+    Exploration after;
+    after.context = all.context;
+    after.baseline = make_baseline(std::move(*changed));
+    search_cluster(after);
+    find_remedies(after);
+    find_remedies(all);
+    merge_search_after_operations(all, std::move(after));
+    sort_findings(all);
 }
 
 }  // namespace odradek::cli::explore

@@ -2,6 +2,7 @@ sources += files(
   'class_search.cpp',
   'exploration.cpp',
   'internal_topics.cpp',
+  'operations.cpp',
   'own_timeline.cpp',
   'portable.cpp',
   'remedies.cpp',

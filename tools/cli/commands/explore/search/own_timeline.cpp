@@ -102,11 +102,25 @@ Faults scripted_faults(std::vector<kafka::Deed> const& deeds, kafka::Scenario co
 
 }  // namespace
 
+kafka::Scenario with_own_steps(Baseline const& baseline, std::set<std::uint32_t> const& steps)
+{
+    kafka::Scenario scenario = kafka::explain::with_only(baseline.original, steps);
+    scenario.chaos.reset();
+    scenario.exhibits.clear();
+    scenario.variant.clear();
+    scenario.run.seeds = 1;
+    scenario.run.settle = baseline.scenario.run.settle;
+    scenario.expect = baseline.scenario.expect;
+    scenario.expect.metrics.clear();
+    return scenario;
+}
+
 void run_own_timeline(Exploration& all)
 {
     Baseline& baseline = all.baseline;
     std::vector<kafka::Step> const& timeline = baseline.original.timeline;
-    if (timeline.empty() || all.classes.empty())
+    std::set<std::uint32_t> const operations = operation_steps(baseline.original);
+    if (timeline.size() == operations.size() || all.classes.empty())
         return;
     baseline.changes.push_back(fmt::format("its timeline ({}) is beyond --faults or --kinds",
                                            counted(timeline.size(), "step")));
@@ -121,18 +135,12 @@ void run_own_timeline(Exploration& all)
         if (std::ranges::count(std::array{restart, resume, heal, set_workload, note},
                                timeline[i].action.verb) != 0)
             steps.insert(i);
-    kafka::Scenario scenario = kafka::explain::with_only(baseline.original, steps);
-    scenario.chaos.reset();
-    scenario.exhibits.clear();
-    scenario.variant.clear();
-    scenario.run.seeds = 1;
-    scenario.run.settle = baseline.scenario.run.settle;
-    scenario.expect = baseline.scenario.expect;
-    scenario.expect.metrics.clear();
+    steps.insert(operations.begin(), operations.end());
+    kafka::Scenario scenario = with_own_steps(baseline, steps);
     PhaseProgress const phase = all.context.begin_phase("running the scenario's timeline");
     Trial trial{all.classes.front().full, scenario, all.context};
     RunRecord const run = trial.finish();
-    Faults const faults = scripted_faults(trial.deeds(), scenario, all.context.space);
+    Faults const faults = scripted_faults(trial.cluster().deeds(), scenario, all.context.space);
     if (faults.size() > all.context.max_faults)
         return;
     baseline.changes.pop_back();

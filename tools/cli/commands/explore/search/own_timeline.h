@@ -8,4 +8,7 @@ namespace odradek::cli::explore {
 // Adds its failures as findings if the faults are within --faults and --kinds.
 void run_own_timeline(Exploration& all);
 
+// The file's scenario and traffic, without chaos and with only these steps.
+kafka::Scenario with_own_steps(Baseline const& baseline, std::set<std::uint32_t> const& steps);
+
 }  // namespace odradek::cli::explore

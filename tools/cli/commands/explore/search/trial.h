@@ -53,7 +53,7 @@ public:
     RunRecord finish();
 
     std::vector<State> const& moments() const { return moments_; }
-    std::vector<kafka::Deed> const& deeds() const { return cluster_.deeds(); }
+    kafka::Cluster const& cluster() const { return cluster_; }
 
 private:
     void run_while(std::function<bool()> const& condition);

@@ -20,6 +20,12 @@ using namespace sim::literals;
 
 namespace {
 
+bool changes_placement(kafka::Action const& action)
+{
+    using enum kafka::Verb;
+    return action.verb == add_broker || action.verb == decommission || action.verb == reassign;
+}
+
 bool reconfigures_cluster(kafka::Action const& action)
 {
     auto const* const upgrade = std::get_if<kafka::CleanRestartDetails>(&action.with);
@@ -32,11 +38,11 @@ void remove_own_faults(Baseline& baseline)
     kafka::Scenario& scenario = baseline.scenario;
     std::set<std::string_view> verbs;
     for (kafka::Step const& step : scenario.timeline)
-        if (reconfigures_cluster(step.action))
+        if (reconfigures_cluster(step.action) && !changes_placement(step.action))
             verbs.insert(to_string(step.action.verb));
     if (!verbs.empty())
         baseline.gaps.push_back(
-            fmt::format("the timeline changes the cluster ({}), but only the initial cluster was "
+            fmt::format("the timeline changes the cluster ({}), but that change was not "
                         "searched; to accept that, add --set '/timeline=[]'",
                         fmt::join(verbs, ", ")));
     if (scenario.chaos)
@@ -151,6 +157,15 @@ void select_bounds(Baseline& baseline)
 }
 
 }  // namespace
+
+std::set<std::uint32_t> operation_steps(kafka::Scenario const& scenario)
+{
+    std::set<std::uint32_t> steps;
+    for (std::uint32_t i = 0; i < scenario.timeline.size(); ++i)
+        if (changes_placement(scenario.timeline[i].action))
+            steps.insert(i);
+    return steps;
+}
 
 bool is_loss_invariant(std::string const& name) { return name == "lost-write" || name == "unseen"; }
 

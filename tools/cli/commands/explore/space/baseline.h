@@ -1,6 +1,8 @@
 // The user's scenario without its own faults, and a record of everything that was removed.
 #pragma once
 
+#include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,6 +19,9 @@ struct Baseline {
 };
 
 Baseline make_baseline(kafka::Scenario scenario);
+
+// The indices of the steps that change only the set of brokers and the placement of replicas.
+std::set<std::uint32_t> operation_steps(kafka::Scenario const& scenario);
 
 bool is_loss_invariant(std::string const& name);
 

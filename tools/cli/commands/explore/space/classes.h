@@ -42,11 +42,13 @@ struct PartitionClass {
     Subject full;  // Its partition represents the class.
     Subject reduced;
     bool assumes_producer{false};
+    bool is_after_operations{false};  // It belongs to the cluster that the timeline leaves.
 
     bool is_internal() const { return !full.client_topic.empty(); }
     std::string description() const
     {
-        return settings + (assumes_producer ? ", assumed default producer" : "");
+        return settings + (assumes_producer ? ", assumed default producer" : "") +
+               (is_after_operations ? ", after the operations" : "");
     }
 };
 
