@@ -4,6 +4,7 @@
 #include "model/analysis/guided/moves.h"
 #include "model/analysis/guided/targets.h"
 #include "model/cluster/actions/sequencer.h"
+#include "model/cluster/figures/metrics.h"
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/process.h"
 #include "model/cluster/steps/selection.h"
@@ -99,8 +100,11 @@ bool Branch::has_nothing_left() const
 bool Branch::end_early()
 {
     constexpr sim::Duration least_gain = 10_s;
+    auto const is_decided_by_recovery = [](MetricBound const& bound) {
+        return is_outage(bound) && !bound.window;
+    };
     next_recovery_check_ = cluster_.now() + 1_s;
-    if (!context_.searched.expect.metrics.empty() ||
+    if (!std::ranges::all_of(context_.searched.expect.metrics, is_decided_by_recovery) ||
         cluster_.now() + least_gain > cluster_.heal_time() || !has_nothing_left() ||
         !has_recovered(cluster_.situation()))
         return false;
@@ -173,9 +177,9 @@ void Branch::add_random_move(sim::Instant at)
             random.percent(plan_.is_rapid ? 50 : 15)
                 ? random.between(50_ms, 2_s)
                 : random.between(plan_.longest_fault / 4, plan_.longest_fault);
-        std::optional<Move> move =
-            draw_move({random.weighted(plan_.weights), at, length, focus_},
-                      {context_.searched, now.engine, now.roster, now.names}, random);
+        std::optional<Move> move = draw_move(
+            {random.weighted(plan_.weights), at, length, focus_},
+            {context_.searched, now.engine, now.roster, now.names, now.processes}, random);
         if (!move || !is_admitted(*move, moves_, cluster_, context_.searched, context_.limit))
             continue;
         episode_end_ = std::max({episode_end_, move->end(), at + length / 2});
