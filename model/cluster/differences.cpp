@@ -70,7 +70,10 @@ public:
         for (auto const& [name, history] : topics_)
             review_topic(name, history);
         review_features();
-        if (scenario_.cluster.has_machines() && !scenario_.expect.metrics.empty())
+        if (scenario_.cluster.has_machines() &&
+            std::ranges::any_of(scenario_.expect.metrics, [](MetricBound const& bound) {
+                return bound.metric != "partition.single-failure.time";
+            }))
             review_performance();
         return std::move(notices_);
     }

@@ -1,12 +1,14 @@
 #include "tools/cli/importer/output/scenario.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "model/base/config/check_storage.h"
 #include "model/base/config/values.h"
+#include "model/scenario/selector.h"
 #include "model/scenario/terms.h"
 #include "model/scenario/units.h"
 #include "tools/cli/importer/output/faults.h"
@@ -243,16 +245,68 @@ Element quotas_section(ClusterPlan const& plan)
     return quotas;
 }
 
-Element expect_section()
+// With fewer replicas, a topic must choose between durability and availability.
+constexpr std::int64_t fault_tolerant_replicas = 3;
+
+std::int64_t planned_replica_count(PlannedTopic const& topic)
+{
+    return topic.assignment.value.empty() ? topic.replication_factor.value
+                                          : std::ssize(topic.assignment.value.front());
+}
+
+bool has_weak_internal_topic(Config const& config)
+{
+    return std::ranges::any_of(config, [](auto const& setting) {
+        return setting.first.ends_with(".replication.factor") &&
+               setting.first != "default.replication.factor" &&
+               kafka::to_number(setting.second.value) < fault_tolerant_replicas;
+    });
+}
+
+// For all topics if `topic` is empty.
+Element single_failure_bound(std::string const& topic)
+{
+    Element bound = Element::object("", {Element::text("metric", "partition.single-failure.time")});
+    if (!topic.empty())
+        bound.add(Element::object("labels", {Element::text("topic", topic)}));
+    bound.add(Element::object("max", {Element::text("max", "0s")}));
+    return bound;
+}
+
+// If some topics have too few replicas, one topic represents each combination of the replication
+// factor and the minimum ISR, because `explore` searches every topic with its own bound separately.
+Element availability_bounds(ClusterPlan const& plan)
+{
+    Element bounds = Element::array("metrics");
+    bounds.comment = "One broker's failure must not stop writes for as long as it is down.";
+    bool covers_all =
+        !has_weak_internal_topic(plan.config) &&
+        std::ranges::none_of(plan.brokers, has_weak_internal_topic, &PlannedServer::config);
+    std::set<std::pair<std::int64_t, std::string>> represented;
+    for (PlannedTopic const& topic : plan.topics) {
+        std::int64_t const replicas = planned_replica_count(topic);
+        auto const own = topic.config.find("min.insync.replicas");
+        std::string const min_isr = own == topic.config.end() ? "" : own->second.value;
+        if (replicas < fault_tolerant_replicas)
+            covers_all = false;
+        else if (auto const names = kafka::expand_range(topic.name).value;
+                 names && represented.emplace(replicas, min_isr).second)
+            bounds.add(single_failure_bound(names->front()));
+    }
+    if (covers_all)
+        bounds.children = {single_failure_bound("")};
+    return bounds;
+}
+
+Element expect_section(ClusterPlan const& plan)
 {
     Element expect = Element::object("expect");
-    expect.comment = "Pass criteria. Kafka's guarantees are checked by default. Uncomment "
-                     "\"metrics\" to also fail the run if a partition is unwritable for too long.";
+    expect.comment = "Pass criteria. Kafka's guarantees are checked by default.";
+    expect.add_unless_empty(availability_bounds(plan));
     Element const allowed = Element::object(
         "", {Element::text("cause", "known-kafka-bugs"),
              Element::text("because", "these bugs are in Kafka, not in this configuration")});
-    expect.add(Element::array("allow", {allowed})).comment =
-        R"("metrics": [ { "metric": "partition.unwritable.time", "max": { "max": "15s" } } ],)";
+    expect.add(Element::array("allow", {allowed}));
     expect.add(Element::texts("final", {"all-partitions-online", "isr-full"}));
     return expect;
 }
@@ -276,7 +330,7 @@ Element make_scenario(Facts const& facts, ClusterPlan const& plan, Ledger& ledge
     root.add_unless_empty(quotas_section(plan));
     root.add(std::move(workloads.section));
     root.add(std::move(faults.section));
-    root.add(expect_section());
+    root.add(expect_section(plan));
     return root;
 }
 
