@@ -4,6 +4,7 @@
 
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/produce.h"
+#include "model/base/messages/share_fetch.h"
 #include "model/kafka/machine/batch_load.h"
 #include "model/kafka/machine/costs.h"
 
@@ -33,11 +34,12 @@ Duration time_to_send(ProduceRequest const& request)
     return costs::send_batches.of(load);
 }
 
-Duration time_to_unpack(FetchResponse const& response)
+template <class Response>
+Duration time_to_unpack(Response const& response)
 {
     Load load;
     std::int64_t decompresses = 0;
-    for (FetchPartitionResponse const& one : response.partitions)
+    for (auto const& one : response.partitions)
         for (BatchRef const& batch : one.batches) {
             add(load, *batch);
             decompresses += raw_bytes(*batch) * costs::cost_of(batch->codec).decompress / 1'000;
@@ -63,9 +65,14 @@ Instant ClientMachine::takes(Instant now, sim::Arriving<Message> const& input)
         return processor_.collector().awake(now);
     use_.bytes_in += input.bytes;
     allocate(now, input.bytes);
-    if (auto const* const fetched = get_if<FetchResponse>(input.message))
-        return work(poll_, now, time_to_unpack(*fetched)) +
+    auto const unpack = [&](auto const& response) {
+        return work(poll_, now, time_to_unpack(response)) +
                processor_.in_pieces(input.bytes, receives_at_once_);
+    };
+    if (auto const* const fetched = get_if<FetchResponse>(input.message))
+        return unpack(*fetched);
+    if (auto const* const acquired = get_if<ShareFetchResponse>(input.message))
+        return unpack(*acquired);
     if (holds_alternative<ProduceResponse>(*input.message))
         return work(sender_, now, costs::take_answer.of({}));
     return processor_.collector().awake(now);
@@ -81,7 +88,8 @@ Instant ClientMachine::sends(Instant now, sim::Sending<Message> const& message)
         return work(sender_, now, time_to_send(*produce)) +
                processor_.in_pieces(message.bytes, sends_at_once_);
     }
-    if (holds_alternative<FetchRequest>(message.message))
+    if (holds_alternative<FetchRequest>(message.message) ||
+        holds_alternative<ShareFetchRequest>(message.message))
         return work(poll_, now, costs::ask_records.of({}));
     return processor_.collector().awake(now);
 }
