@@ -10,6 +10,7 @@
 #include "model/base/text/spelling.h"
 #include "model/scenario/check_labels.h"
 #include "model/scenario/check_scaling.h"
+#include "model/scenario/check_unused_fields.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/selector.h"
@@ -36,6 +37,7 @@ void Decoder::check_all()
     check_sizes();
     check_expectation_labels(*this);
     check_scaling(*this, root_);
+    check_unused_fields(*this);
 }
 
 Topic const* Decoder::topic_named(std::string_view name) const

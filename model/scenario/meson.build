@@ -6,6 +6,7 @@ sources += files(
   'check_scaling.cpp',
   'check_setup.cpp',
   'check_sizes.cpp',
+  'check_unused_fields.cpp',
   'compatibility.cpp',
   'concise.cpp',
   'decoder.cpp',
