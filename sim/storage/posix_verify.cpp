@@ -331,6 +331,7 @@ private:
 
     void find_foreign()
     {
+        constexpr char const* registry_state = "schemas.json";  // A server keeps it here too.
         std::error_code error;
         fs::path const root(directory_.path());
         for (fs::recursive_directory_iterator at(root, error), end; !error && at != end;
@@ -344,6 +345,7 @@ private:
             std::string const path = at->path().lexically_relative(root).generic_string();
             bool const ours = path == data_marker || path == data_lock || path == data_journal ||
                               path == data_replacement || path.starts_with(data_state) ||
+                              path.starts_with(registry_state) ||
                               path == std::string(data_marker) + ".tmp";
             if (!ours && !known_.contains(path))
                 damaged(path, "is not in the journal");
