@@ -1,13 +1,18 @@
-"""The stored formats of release 81bdc96f open whole; see tests/released/README.md."""
+"""The stored formats of earlier releases open whole; see tests/released/README.md."""
 import json
 import shutil
 import tempfile
 import unittest
+from contextlib import closing
 from pathlib import Path
 
+from registry_client import call, register
 from restart_test import Orders
+from sasl_client import SHA256, SHA512, log_in
+from security_test import TOPIC_DENIED, produce
 from served_orders import only_run
 from server import ROOT, Server, odradek
+from wire_client import Connection
 
 
 def key_paths(value, path=""):
@@ -22,12 +27,14 @@ def violations(run):
     return {(one["name"], one["count"]) for one in run["violations"]}
 
 
-class ReleasedTest(unittest.TestCase):
+class ReleaseCase(unittest.TestCase):
+    release: str
+
     def setUp(self):
         temporary = tempfile.TemporaryDirectory()
         self.addCleanup(temporary.cleanup)
         self.root = Path(temporary.name)
-        shutil.unpack_archive(ROOT / "tests/released/81bdc96f.tar.xz", self.root)
+        shutil.unpack_archive(ROOT / f"tests/released/{self.release}.tar.xz", self.root)
 
     def stored(self, path):
         return json.loads((self.root / path).read_text())
@@ -40,6 +47,22 @@ class ReleasedTest(unittest.TestCase):
 
     def document(self, codes, *words):
         return json.loads(self.call(codes, *words, "--format", "json"))
+
+    def check_replays(self, *folders):
+        for folder in folders:
+            with self.subTest(folder):
+                stored = only_run(self.stored(f"{folder}/result.json"))
+                # Digests may change. With --until, replay does not compare them.
+                replayed = only_run(self.document([0, 1], "replay", folder, "--until", "1h"))
+                self.assertEqual(violations(replayed), violations(stored))
+                self.assertEqual(replayed["records"]["inLog"], stored["records"]["inLog"])
+                self.assertEqual(key_paths(stored) - key_paths(replayed), set())
+                self.call([0], "explain", folder)
+                self.assertIn("orders", self.call([0], "kafka-topics", "--list", "--run", folder))
+
+
+class ReleasedTest(ReleaseCase):
+    release = "81bdc96f"
 
     def test_a_data_folder_keeps_its_topics_records_transactions_and_offsets(self):
         self.call([0], "storage", "verify", "serve-data")
@@ -61,16 +84,7 @@ class ReleasedTest(unittest.TestCase):
             self.assertEqual(server.stop()[0], 0)
 
     def test_runs_and_recordings_replay_with_their_records_and_violations(self):
-        for folder in ("run", "served", "served-restored", "tested"):
-            with self.subTest(folder):
-                stored = only_run(self.stored(f"{folder}/result.json"))
-                # Digests may change. With --until, replay does not compare them.
-                replayed = only_run(self.document([0, 1], "replay", folder, "--until", "1h"))
-                self.assertEqual(violations(replayed), violations(stored))
-                self.assertEqual(replayed["records"]["inLog"], stored["records"]["inLog"])
-                self.assertEqual(key_paths(stored) - key_paths(replayed), set())
-                self.call([0], "explain", folder)
-                self.assertIn("orders", self.call([0], "kafka-topics", "--list", "--run", folder))
+        self.check_replays("run", "served", "served-restored", "tested")
 
     def test_the_command_of_a_tested_program_is_read(self):
         done = odradek("shrink", "tested", cwd=self.root)
@@ -108,6 +122,44 @@ class ReleasedTest(unittest.TestCase):
 
     def test_a_lesson_page_opens(self):
         self.assertIn("acks=all", self.call([0], "course", "lessons/03-acks.md", "--terminal"))
+
+
+class SecurityAndServicesTest(ReleaseCase):
+    release = "17fc97fe"
+
+    def serve(self):
+        return Server(self.stored("serve.json"), "--schema-registry", "--backend", "posix",
+                      "--data", str(self.root / "serve-data"))
+
+    def test_a_data_folder_keeps_its_users_and_acls(self):
+        self.call([0], "storage", "verify", "serve-data")
+        with self.serve() as server:
+            for user, mechanism, error in (("carol", SHA256, 0), ("dave", SHA512, TOPIC_DENIED)):
+                with closing(Connection(server.brokers[1])) as connection:
+                    login = log_in(connection, user, f"{user}-secret", mechanism)
+                    self.assertEqual((login["error_code"], produce(connection)), (0, error))
+            code, result = server.stop()
+        self.assertEqual((code, only_run(result)["records"]["inLog"]), (0, 2))
+
+    def test_a_data_folder_keeps_its_schemas(self):
+        with self.serve() as server:
+            url = server.ready["schemaRegistry"]
+            self.assertEqual(call(url, "GET", "/subjects")[1],
+                             ["address", "note", "order", "point"])
+            self.assertEqual(call(url, "GET", "/subjects/note/versions")[1], [1, 2])
+            order, point, note = (call(url, "GET", f"/schemas/ids/{i}")[1] for i in (2, 3, 4))
+            self.assertEqual([one["subject"] for one in order["references"]], ["address"])
+            self.assertEqual((point["schemaType"], note["schemaType"]), ("PROTOBUF", "JSON"))
+            self.assertEqual(json.loads(note["schema"]), {"type": "string"})
+            # A deleted subject had ID 6.
+            self.assertEqual(register(url, "new", '"int"')[1]["id"], 7)
+
+    def test_recordings_with_logins_and_services_replay(self):
+        self.check_replays("served", "tested-passed", "tested-failed")
+
+    def test_a_recording_decodes_records_without_the_schema_files(self):
+        self.assertIn('"customer":"alice"',
+                      self.call([0], "explain", "tested-passed", "--record", "feed[0]#0"))
 
 
 if __name__ == "__main__":
