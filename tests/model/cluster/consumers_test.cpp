@@ -37,7 +37,7 @@ TEST_CASE(
                 R"({ "type": "consumer-group", "group": "billing", "topics": ["orders"],
                      "config": { "auto.offset.reset": "earliest", "group.protocol": ")" +
                     protocol + "\" } }",
-                {"/cluster/config/auto.create.topics.enable=false",
+                {"/cluster/config/auto.create.topics.enable=false", R"(/expect/final=["lag-zero"])",
                  R"(/timeline=[{ "at": "20s", "do": "delete-topic", "with": { "topic": "orders" } },
                                { "at": ")" +
                      again + R"(", "do": "create-topic", "with": { "topic": "orders" } }])"}));
@@ -50,7 +50,10 @@ TEST_CASE(
                 CHECK(cluster.reader("billing[0]").statistics().fetches < fetches + 200);
             cluster.run_until(59);
             CHECK(read_by(cluster) > before + 3'000);
-            CHECK(find_expectation(cluster.finish(), "lag-zero") == nullptr);
+            RunResult const result = cluster.finish();
+            ExpectationResult const* const lag = find_expectation(result, "lag-zero");
+            REQUIRE(lag != nullptr);
+            CHECK(lag->held);
         }
 }
 

@@ -112,11 +112,11 @@ TEST_CASE("whatever the members are, every partition has one owner who subscribe
                 for (TopicPartition const kept : input.members[m].owned)
                     CHECK(std::find(second.members[m].begin(), second.members[m].end(), kept) !=
                           second.members[m].end());
-        // The rounds of a cooperative group come to rest.
+        // The rounds of a cooperative group come to rest. Racks can cause a second revocation.
         AssignorInput next = input;
         Assignment now = round;
         bool settled = false;
-        for (int rounds = 0; rounds < 3 && !settled; ++rounds) {
+        for (int rounds = 0; rounds < 4 && !settled; ++rounds) {
             for (std::size_t m = 0; m < next.members.size(); ++m) {
                 next.members[m].owned = now[m];
                 next.members[m].generation = rounds + 2;
@@ -128,6 +128,7 @@ TEST_CASE("whatever the members are, every partition has one owner who subscribe
                            std::set<TopicPartition>(now[m].begin(), now[m].end());
             now = then;
         }
+        CHECK(settled);
         check_valid(next, now, true);
     }
 }
