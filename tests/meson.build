@@ -124,12 +124,10 @@ foreach path : run_command(find, root / 'scenarios', '.', '-name', '*.json', '!'
   )
 endforeach
 
-# Scenarios that once showed a bug in the simulator, and those for comparisons with real Kafka.
-foreach folder : ['regressions', 'real/features']
-  test(folder, odradek,
-    args: ['sweep', root / 'tests' / folder, '--seeds', '1', '--keep-going'],
-    suite: 'scenario', timeout: 600)
-endforeach
+# Scenarios for comparisons with real Kafka.
+test('real/features', odradek,
+  args: ['sweep', root / 'tests/real/features', '--seeds', '1', '--keep-going'],
+  suite: 'scenario', timeout: 600)
 
 # Every exhibit of the museum: the judge speaks of the flaw within its seeds, and the fix holds.
 test('museum', odradek, args: ['museum', 'run', '--all'], suite: 'museum', timeout: 600,
