@@ -304,15 +304,28 @@ std::optional<kafka::Scenario> search_cluster(Exploration& all)
         search_classes(all);
     });
     if (!finished)
-        all.gaps.emplace_back(interrupted_flag()
-                                  ? "the search was interrupted"
-                                  : "the budget ended first; raise --time-budget or lower --faults");
+        all.gaps.emplace_back(
+            interrupted_flag() ? "the search was interrupted"
+                               : "the budget ended first; raise --time-budget or lower --faults");
     for (Coverage const& coverage : all.coverage)
         add_accepted(all.accepted, coverage.accepted);
     add_other_failures(all);
     remove_repeated_findings(all);
     collect_gaps(all);
     return finished ? changed : std::nullopt;
+}
+
+// This takes many reruns, so only a confirmed failure without another cause gets it.
+void find_setting_cause(Finding& finding, Exploration const& all)
+{
+    PhaseProgress const phase = all.context.begin_phase("searching the settings for a cause");
+    RunRecord& run = finding.full.run;
+    name_causes(run, {std::make_shared<kafka::Scenario const>(finding.full.scenario), run.seed},
+                [&] { return all.context.runner->must_stop(); });
+    all.context.check_budget();
+    if (auto const symptom =
+            find_symptom(run, finding.symptom, all.topics_of(finding), all.context.outage))
+        finding.symptom.cause = symptom->cause;
 }
 
 void find_remedies(Exploration& all)
@@ -323,6 +336,9 @@ void find_remedies(Exploration& all)
                 make_portable(finding, all);
                 find_remedy(finding, all);
             }
+        for (Finding& finding : all.findings)
+            if (finding.is_failure() && !finding.symptom.cause)
+                find_setting_cause(finding, all);
     });
 }
 
