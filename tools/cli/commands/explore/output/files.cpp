@@ -48,7 +48,10 @@ void save_findings(Exploration& all, std::string const& folder)
             scenario.description = fmt::format("{}, {}.", finding_title(finding), note);
             std::filesystem::create_directories(folder);
             std::string path = std::filesystem::path{folder} / (scenario.name + ".json");
-            write_file(path, finding_file_text(scenario, finding));
+            // The concise form takes time to find.
+            write_file(path, all.context.runner->must_stop()
+                                 ? kafka::resolved_json(scenario)
+                                 : finding_file_text(scenario, finding));
             return path;
         };
         if (finding.confirmed)
