@@ -26,14 +26,12 @@ from feature_oracles import (
 from formats import check_formats, longest_ns
 from loss import check_loss, expected_ranges, read_sends
 from mixed_cases import mixed_case
+from pinned_seeds import FEATURE_REGRESSIONS, REGRESSIONS
 from probe import check_outage, probe_case
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from launcher import IS_SANITIZED, VERDICTS, odradek
 
-# These seeds once showed a wrong account, a false alarm or a missing cause. Every run adds them.
-REGRESSIONS = (314, 759, 1015, 20861)
-FEATURE_REGRESSIONS = (334, 630, 21215, 21293, 21938)
 SCRATCH = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
 
 
@@ -115,13 +113,21 @@ def check_case(program, case, seed, counts):
     yield from check_formats(program, run, seed)
 
 
-def run_seed(generator, seed):
-    case, counts, failures = generator(seed), Counter(), []
+def make_case(generator, regressions, seed):
+    case = generator(seed)
+    if seed in regressions:
+        case.scenario.update(regressions[seed].sections)
+    return case
+
+
+def run_seed(generator, regressions, seed):
+    case, counts, failures = make_case(generator, regressions, seed), Counter(), []
     with tempfile.TemporaryDirectory(prefix="odradek-generated-", dir=SCRATCH) as directory:
         try:
-            failures.extend(
-                check_case(Program(case.scenario, Path(directory)), case, seed, counts)
-            )
+            program = Program(case.scenario, Path(directory))
+            failures.extend(check_case(program, case, seed, counts))
+            if seed in regressions:
+                failures.extend(regressions[seed].check(program))
         except (ProgramError, subprocess.TimeoutExpired) as error:
             failures.append(str(error))
         except (LookupError, OSError, RuntimeError, TypeError, ValueError):
@@ -149,14 +155,14 @@ def main():
     )
     arguments = parser.parse_args()
     generator = feature_case if arguments.features else generate
-    if arguments.print is not None:
-        print(json.dumps(generator(arguments.print).scenario, indent=2))
-        return 0
     regressions = FEATURE_REGRESSIONS if arguments.features else REGRESSIONS
+    if arguments.print is not None:
+        print(json.dumps(make_case(generator, regressions, arguments.print).scenario, indent=2))
+        return 0
     seeds = sorted({*arguments.seeds, *regressions})
     failed, totals = 0, Counter()
     with ProcessPoolExecutor(arguments.jobs) as pool:
-        check = partial(run_seed, generator)
+        check = partial(run_seed, generator, regressions)
         for has_failed, counts in pool.map(check, seeds):
             failed += has_failed
             totals.update(counts)
