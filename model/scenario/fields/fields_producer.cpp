@@ -27,7 +27,8 @@ constexpr std::array transactions_fields{
     field<&TransactionsSpec::shared_id>(
         "sharedId",
         "If true, all producers of the workload use the same transactional.id and fence each "
-        "other. If false, all but the first append a suffix: \"-1\", \"-2\" and so on."),
+        "other, and a fenced producer stops. If false, all but the first append a suffix: \"-1\", "
+        "\"-2\" and so on."),
 };
 
 bool check_transactions(Decoder& decoder, Fields& fields, TransactionsSpec& transactions)
