@@ -30,6 +30,8 @@ std::vector<Complaint> complaints_of(RunRecord const& record)
                        i < result.expected.size() && result.expected[i]});
         all.back().facts = violation.facts;
         all.back().records = violation.records;
+        all.back().subject = violation.subject;
+        all.back().signature = violation.signature;
     }
     for (ExpectationResult const& one : result.expectations)
         if (!one.held && (one.kind == ExpectationResult::Kind::final_state ||

@@ -30,6 +30,8 @@ struct Complaint {
     std::string lacking_in{};                // The partition in which an end state is not reached.
     std::vector<std::string> facts{};        // `because` without the moments.
     std::vector<kafka::RecordId> records{};  // That `what` names.
+    kafka::check::Subject subject{};
+    std::string signature{};
 
     // Does each fact that proves it have its event?
     bool has_life() const { return !facts.empty() && facts.size() == events.size(); }

@@ -16,53 +16,16 @@ namespace odradek::cli {
 
 namespace {
 
-std::string text_between(std::string const& text, std::string_view start, std::string_view end)
+// Compares the parts that do not depend on timing. Partitions, instances and IDs do.
+bool is_same_violation(Complaint const& found, Complaint const& wanted)
 {
-    std::size_t const from = text.find(start);
-    return from == std::string::npos ? "" : text.substr(from, text.find(end, from) - from);
-}
-
-// The first word of the last printed line, usually the type of an exception.
-std::string last_error_word(std::string const& message)
-{
-    std::string tail = text_between(message, "ends with: ", "\n");
-    std::size_t const line = tail.rfind(" | ");
-    tail.erase(0, line != std::string::npos ? line + 3 : tail.find(':') + 2);
-    tail = tail.substr(0, tail.find_first_of(" :"));
-    return tail.ends_with("Error") || tail.ends_with("Exception") ? tail : "";
-}
-
-// The parts of a violation that do not depend on timing. Partitions, instances and IDs do.
-std::vector<std::string> violation_identity(Complaint const& violation,
-                                            kafka::Scenario const& scenario)
-{
-    std::string const& message = violation.what;
-    std::vector<std::string> identity{
-        violation.name, violation.partition.substr(0, violation.partition.rfind('-'))};
-    if (violation.name == "program-failed") {
-        identity.push_back(text_between(message, "", "["));      // The workload.
-        identity.push_back(text_between(message, "]", " at "));  // The status or signal.
-        identity.push_back(last_error_word(message));
-    } else if (violation.name == "check-failed") {
-        identity.push_back(text_between(message, "", ";"));
-    } else if (violation.name == "request-storm") {
-        identity.push_back(text_between(message, " repeated ", " requests"));
-    } else if (message.starts_with("group ")) {
-        identity.push_back(message.substr(0, message.find_first_of(" :", message.find(' ') + 1)));
-    }
-    for (kafka::Flow const& flow : scenario.application.flows)
-        if (violation.name.starts_with("output-") && message.starts_with(flow.name + " "))
-            identity.push_back(flow.name);
-    return identity;
-}
-
-bool is_same_violation(Complaint const& found, Complaint const& wanted,
-                       kafka::Scenario const& scenario)
-{
+    auto const topic_of = [](Complaint const& one) {
+        return one.partition.substr(0, one.partition.rfind('-'));
+    };
     Breach unexpected{wanted};
     unexpected.expected = false;
-    return Breach{found}.is_like(unexpected) &&
-           violation_identity(found, scenario) == violation_identity(wanted, scenario);
+    return Breach{found}.is_like(unexpected) && topic_of(found) == topic_of(wanted) &&
+           found.subject.has_owner_of(wanted.subject) && found.signature == wanted.signature;
 }
 
 }  // namespace
@@ -95,7 +58,7 @@ ProgramTrial ProgramTrials::attempt(kafka::Scenario const& scenario,
         }
         trial.recorded = done.recorded;
         for (Complaint& found : complaints_of(done.record))
-            if (!trial.violation && is_same_violation(found, wanted_, scenario))
+            if (!trial.violation && is_same_violation(found, wanted_))
                 trial.violation = std::move(found);
         if (!trial.violation)
             break;
