@@ -259,7 +259,7 @@ void explain_programs(NamedRun const& run, bool full, ExplainReport& report)
     Complaint const& complaint = report.complaints[report.chosen];
     report.shrink_command = fmt::format("odradek shrink {} --violation {} --allow-programs",
                                         shell_word(run.given), shell_word(complaint.name));
-    if (!kafka::is_application_invariant(complaint.name))
+    if (!kafka::is_application_invariant(complaint.name) && complaint.subject.workload.empty())
         return;
     Cluster cluster(run.scenario, run.seed);
     report.program_trace = trace_programs(cluster, complaint, full);
