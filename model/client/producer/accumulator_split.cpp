@@ -50,6 +50,9 @@ std::vector<BatchId> Accumulator::split(BatchId big, Arrivals const& arrivals, b
         part.add(arrivals, record, bytes_in(part, record, timestamp), timestamp);
         part.arrivals = source.arrivals;
     }
+    // Before 4.2, a batch can be split thousands of times, and each time leaves an entry behind.
+    std::erase_if(by_age_,
+                  [&](Expiry const& one) { return pool_.generation(one.id) != one.generation; });
     for (BatchId const id : parts) {
         ProducerBatch& part = pool_[id];
         part.closed = true;
