@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -66,6 +67,10 @@ std::map<std::pair<bool, std::string>, NoticeCount> count_notices(std::span<Repo
             std::string const variant =
                 has_one_variant ? "" : title_of(report.sweep->variants[run.variant]) + ", ";
             std::vector<kafka::Notice> notices = run.result.notices;
+            if (std::ranges::count(run.result.violations, "lost-processing",
+                                   &kafka::check::Violation::name) != 0)
+                std::erase_if(notices,
+                              [](kafka::Notice const& one) { return one.name == "lost-work"; });
             if (!run.result.inconclusive_because.empty())
                 notices.push_back({"stopped early", "", run.result.inconclusive_because, true});
             for (kafka::Notice const& notice : notices) {
@@ -124,6 +129,7 @@ ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const
         for (std::size_t variant = 0; variant < report.sweep->variants.size(); ++variant) {
             Sweep const& sweep = *report.sweep;
             std::vector<RunRecord const*> const runs = report.of_variant(variant);
+            bool is_first = true;
             for (CauseCount const& count : count_causes(runs)) {
                 std::vector<FailureKind> const kinds = failures_by_harm(first_run_of(count, runs));
                 auto const kind = std::ranges::find_if(kinds, [&](FailureKind const& each) {
@@ -136,7 +142,7 @@ ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const
                 std::string footer =
                     fmt::format("    in {} of {}; repeat: {}\n", count.runs,
                                 counted(runs.size(), "run"), sweep.command(number));
-                if (sweep.options.empty())
+                if (std::exchange(is_first, false) && sweep.options.empty())
                     footer += real_kafka_line("    on real Kafka: ", sweep.command(number),
                                               *sweep.variants[variant].scenario);
                 add_failure_entry(
