@@ -83,12 +83,13 @@ constexpr bool lists_name(std::string_view text, std::string_view name)
     return false;
 }
 
-// `state` can also be a notice about the recovery.
+// `state` can also be a notice about work that was not done.
 constexpr bool can_block(std::string_view invariant, std::string_view state)
 {
     return std::ranges::any_of(blocked_states, [&](BlockedStates const& row) {
         return lists_name(row.invariants, invariant) &&
-               (lists_name("not-recovered step-unfinished", state) ||
+               (lists_name("not-recovered step-unfinished nothing-received nothing-acknowledged",
+                           state) ||
                 lists_name(row.states, state));
     });
 }

@@ -110,7 +110,7 @@ constexpr CauseRow replication_cause_rows[] = {
                 "fails with NODEEXISTS, and the partition has no leader until the controller "
                 "changes. Simulated only; not confirmed on real brokers.",
      .breaks = "led-when-possible replicas-identical-after-settle metadata-cache-agrees "
-               "group-owns-all nothing-received nothing-acknowledged work-mostly-fails",
+               "group-owns-all work-mostly-fails",
      .companion = "written-isr-recognized"},
     {.name = "copy-found-in-log",
      .title = "the migration stalls after the copy",
