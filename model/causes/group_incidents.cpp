@@ -1,5 +1,7 @@
 #include "model/causes/group_incidents.h"
 
+#include <utility>
+
 #include <fmt/format.h>
 
 #include "model/base/catalog/causes/invariant_sets.h"
@@ -64,19 +66,23 @@ void GroupIncidents::on_commit(sim::Instant time, OffsetCommitted const& commit)
             evidence_.incidents[late.incident].until = time;
         return is_repaired;
     });
+    OffsetCommitted const previous =
+        std::exchange(last_commits_[{commit.group, commit.partition}], commit);
     auto const client = client_of_member_.find(commit.member);
     if (commit.member.empty() || client == client_of_member_.end())
         return;
     if (commit.generation >= 0)
         return find_late_commit(time, commit, client->second);
+    if (commit.offset >= previous.offset)
+        return;
+    late_commits_.push_back({previous, evidence_.incidents.size()});
     evidence_.incidents.push_back(
         {.cause = named_cause("former-member-commits"),
          .evidence = fmt::format("{} was no longer a member when its commit was applied at {}",
                                  names_.client(client->second), to_string(time)),
          .time = time,
          .invariants = "committed-offset-monotonic",
-         .group = commit.group,
-         .until = time});
+         .group = commit.group});
 }
 
 void GroupIncidents::on_error(sim::Instant time, ClientError const& error)

@@ -46,6 +46,7 @@ private:
     std::map<std::string, std::uint32_t> client_of_member_;
     std::map<std::pair<std::uint32_t, TopicPartition>, CommitSeries> commits_;  // By client.
     std::map<std::pair<std::uint32_t, TopicPartition>, sim::Instant> position_set_;
+    std::map<std::pair<std::string, TopicPartition>, OffsetCommitted> last_commits_;  // By group.
     std::vector<LateCommit> late_commits_;
     // By group: a member's fatal error, unless a member has received an assignment since.
     std::map<std::string, Incident> fatal_errors_;

@@ -118,8 +118,9 @@ constexpr CauseRow setting_cause_rows[] = {
     {.name = "no-idempotence",
      .category = CauseCategory::setting,
      .title = "the producer is not idempotent",
-     .summary = "Without enable.idempotence, a broker cannot detect a batch that is retried or "
-                "arrives out of order.",
+     .summary =
+         "Without enable.idempotence, a broker cannot detect a batch that is retried or "
+         "arrives out of order. A producer disables it by itself with acks=0, acks=1 or retries=0.",
      .pattern = "the duplicated or reordered records have no producer id",
      .settings = "enable.idempotence acks retries max.in.flight.requests.per.connection"},
     {.name = "offset-reset",
