@@ -65,6 +65,12 @@ class Accounts(unittest.TestCase):
         self.assertEqual({each["name"] for each in run["violations"]}, {"early-commit"})
         self.assertEqual(account(run, "billing")["lost"], 0)
 
+    def test_an_early_commit_is_a_loss_if_no_member_returns(self):
+        given = auto_committing([{"at": "35s", "do": "kill-client", "target": "client:billing"}])
+        given["workloads"]["billing"]["onCrash"] = "stay-dead"
+        run = first_run(given, code=1)
+        self.assertEqual(count(run, "lost-processing"), account(run, "billing")["lost"])
+
     def test_an_avoidable_loss_needs_its_own_entry(self):
         given = auto_committing([KILL | {"at": "35s", "for": "1s"}])
         run = first_run(given, code=1)

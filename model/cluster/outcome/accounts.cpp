@@ -4,6 +4,11 @@
 #include <numeric>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "model/base/catalog/law_table.h"
+#include "model/check/verdicts.h"
+
 namespace odradek::kafka {
 
 namespace {
@@ -96,6 +101,29 @@ void add_group_accounts(Scenario const& scenario, check::SendOutcomes const& sen
     }
 }
 
+// The checker sees a skip when a member resumes after it, which may never happen.
+void report_abandoned_records(check::Account const& group, sim::Instant end,
+                              check::Verdicts& verdicts)
+{
+    auto const find = [&](std::string_view invariant) {
+        return std::ranges::find_if(verdicts.violations(), [&](check::Violation const& one) {
+            return one.name == invariant && one.subject.group == group.name;
+        });
+    };
+    std::uint64_t const lost = group.inputs[InputOutcome::lost];
+    auto const commit = find("early-commit");
+    if (lost == 0 || commit == verdicts.violations().end() ||
+        find("lost-processing") != verdicts.violations().end())
+        return;
+    verdicts.violated(
+        law("lost-processing"),
+        concerning({.group = group.name},
+                   check::violation_of(commit->partition, {end, 0}, lost,
+                                       fmt::format("group {}: its members stopped before they had "
+                                                   "processed the records that they had committed",
+                                                   group.name))));
+}
+
 }  // namespace
 
 void close_accounts(Scenario const& scenario, check::ClusterEnd const& end, check::Judges& checkers,
@@ -114,8 +142,11 @@ void close_accounts(Scenario const& scenario, check::ClusterEnd const& end, chec
                                                        checkers.send_outcomes(), scenario.expect,
                                                        result));
     add_group_accounts(scenario, checkers.send_outcomes(), result);
-    for (check::Account const& account : result.accounts)
+    for (check::Account const& account : result.accounts) {
         check_account(account, end.time, checkers.verdicts());
+        if (account.kind == check::Account::Kind::group)
+            report_abandoned_records(account, end.time, checkers.verdicts());
+    }
     result.violations = checkers.violations();
     result.properties = checkers.properties();
 }
