@@ -298,6 +298,13 @@ std::vector<Break> breaks()
          }},
         {"lost-processing",
          [](Facts& facts) {
+             int left = 3;
+             std::erase_if(facts, [&](auto const& fact) {
+                 return fact["is"] == "RecordsProcessed" && left-- > 0;
+             });
+         }},
+        {"early-commit",
+         [](Facts& facts) {
              std::erase_if(facts,
                            [](auto const& fact) { return fact["is"] == "RecordsProcessed"; });
          }},

@@ -41,7 +41,8 @@ class ShareLeaderTest(unittest.TestCase):
     def test_smaller_redeliveries_isolate_a_poison_record(self):
         poison = {WORKER + "rules": [{"offsets": 7, "do": "crash"}]}
         self.expect(run(poison), accepted=19, exhausted=1)
-        self.expect(run({**poison, "/protocol/share-redeliveries-shrink": "off"}), exhausted=20)
+        self.expect(run({**poison, "/protocol/share-redeliveries-shrink": "off",
+                         "/expect/require": [{"violation": "work-mostly-fails"}]}), exhausted=20)
 
     def test_dead_letters_create_their_topic_and_span_batches(self):
         self.expect(run({BROKER + "errors.deadletterqueue.auto.create.topics.enable": True,

@@ -65,10 +65,9 @@ class Causes(Case):
         self.assertEqual(self.names(*pipeline), {"member-blocked-on-deleted-topic"})
 
     def test_a_violation_without_evidence_gets_no_cause(self):
-        lying_disk = scenario({"timeline": [
-            {"at": "8s", "do": "disk", "target": "controllers", "with": {"fsyncLies": 1}},
-            {"at": "14s", "do": "power-loss", "target": "controllers", "for": "1s"}]})
-        self.assertIn(None, self.names(*lying_disk))
+        too_large = scenario({"workloads/p/value": {
+            "size": {"dist": "uniform", "min": "500KiB", "max": "3MiB"}}})
+        self.assertEqual(self.names(*too_large), {None})
 
     def test_the_allow_entry_makes_the_run_pass(self):
         cause = self.violations(*scenario(DELETED_TOPIC))[0]["cause"]

@@ -113,6 +113,8 @@ class Red(unittest.TestCase):
         for cause, (name, changes) in UNSAFE.items():
             cluster = (CLUSTERS / f"{name}.json").read_text() if name else generated()
             arguments = [word for change in changes for word in ("--set", change)]
+            # The availability bound would stop a single replica before its loss is found.
+            arguments += ["--set", "/expect/metrics=[]"]
             with self.subTest(cause):
                 for command in (with_seeds(os.environ.get("GATE_SEEDS", "1..20")), EXPLORE):
                     code, result = gate(command, cluster, *arguments)

@@ -61,6 +61,8 @@ class SearchResults(unittest.TestCase):
         self.producer["start"] = "20s"
         self.assertIn("share-start-persisted", self.explore(1, 1, "crash")["causes"])
         self.allow("known-kafka-bugs")
+        self.explore(1, 1, "crash")  # A setting avoids this loss.
+        self.allow("share-start-persisted")
         (accepted,) = self.explore(0, 1, "crash")["accepted"]
         self.assertEqual(accepted["cause"]["category"], "known-bug")
 
