@@ -383,8 +383,9 @@ std::string ProgramPhases::unsuccessful_caller() const
 // Returns a reason if the run is inconclusive.
 std::string ProgramPhases::describe_recovery(std::vector<Notice>& notices) const
 {
-    constexpr char const* remedy = "that needs an HTTP workload or a producer without \"records\", "
-                                   "a running program, and time in application.drain";
+    constexpr char const* remedy =
+        "that needs an HTTP workload or a producer without \"records\", "
+        "a running program, the outputs of all earlier inputs, and time in application.drain";
     std::string reason;
     for (InputAssessment const& one : assessments_) {
         if (!recovery_.is_required() || one.account.inputs.succeeded() == 0)
