@@ -60,6 +60,14 @@ class Accounts(unittest.TestCase):
                                                 "request.timeout.ms": 1000}
         self.assertGreater(account(first_run(given, code=0), "shop")["rejected"], 100)
 
+    def test_declared_aborts_do_not_excuse_timeouts(self):
+        given = healthy()
+        shop = given["workloads"]["shop"]
+        shop |= {"config": {"transactional.id": "t"}, "transactions": {"records": 70, "abort": 0.1}}
+        first_run(given, code=0)
+        shop["config"]["transaction.timeout.ms"] = 2000
+        self.assertEqual(cause_names(first_run(given, code=1)), {"transaction.timeout.ms"})
+
     def test_an_early_commit_is_no_loss_and_passes_as_a_known_bug(self):
         run = first_run(auto_committing([]), code=0)
         self.assertEqual({each["name"] for each in run["violations"]}, {"early-commit"})

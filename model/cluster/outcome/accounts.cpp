@@ -41,9 +41,17 @@ check::Account account_of_sends(Workload const& workload, Probability intended_a
         }
     }
     account.inputs[InputOutcome::unknown] += sent - std::min(sent, account.inputs.total());
-    if (intended_aborts.ppb != 0)
-        account.without_faults[InputOutcome::done] +=
-            std::exchange(account.without_faults[InputOutcome::aborted], 0);
+    // If transactions have also failed, only the declared share of the aborts is intended.
+    std::uint64_t intended = account.without_faults[InputOutcome::aborted];
+    if (intended_aborts.ppb == 0 ||
+        std::ranges::any_of(result.client_errors, [&](ClientErrorResult const& error) {
+            return error.workload == workload.name && error.call == "transaction";
+        }))
+        intended =
+            std::min(intended, account.without_faults.total() *
+                                   static_cast<std::uint64_t>(intended_aborts.ppb) / 1'000'000'000);
+    account.without_faults[InputOutcome::aborted] -= intended;
+    account.without_faults[InputOutcome::done] += intended;
     if (bounds_failures(expect, workload.name))
         account.without_faults = {};
     std::uint64_t most = 0;
