@@ -28,9 +28,10 @@ bool blocks_state(check::Violation const& violation, std::string const& partitio
 
 bool entry_covers(Allow const& entry, Attribution const& found, Cause const& cause)
 {
-    bool const is_unavoidable =
-        cause.kind == Cause::Kind::known_bug && !cause.injected &&
-        (cause.workaround.empty() || !lists_name(record_losses, found.invariant));
+    bool const loses_work =
+        lists_name(record_losses, found.invariant) || found.invariant == "work-mostly-fails";
+    bool const is_unavoidable = cause.kind == Cause::Kind::known_bug && !cause.injected &&
+                                (cause.workaround.empty() || !loses_work);
     CauseRow const* const row = find_cause_row(cause.name);
     return (entry.cause == cause.name || (row != nullptr && entry.cause == row->companion) ||
             (entry.cause == all_known_bugs && is_unavoidable)) &&
