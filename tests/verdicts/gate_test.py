@@ -114,7 +114,9 @@ class Red(unittest.TestCase):
             cluster = (CLUSTERS / f"{name}.json").read_text() if name else generated()
             arguments = [word for change in changes for word in ("--set", change)]
             # The availability bound would stop a single replica before its loss is found.
-            arguments += ["--set", "/expect/metrics=[]"]
+            if name is None and cause.endswith("replication-factor-1"):
+                arguments += ["--set", "/expect=" + json.dumps(
+                    {"allow": [{"cause": "known-kafka-bugs", "because": "they are in Kafka"}]})]
             with self.subTest(cause):
                 for command in (with_seeds(os.environ.get("GATE_SEEDS", "1..20")), EXPLORE):
                     code, result = gate(command, cluster, *arguments)
