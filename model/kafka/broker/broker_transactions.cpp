@@ -25,7 +25,8 @@ void Broker::on_transaction_channel(Env const& env, ChannelEvent const& event, O
     switch (event.kind) {
     case ChannelEvent::Kind::connected:
         if (life_ == Life::unregistered)  // The coordinator connects only to send markers.
-            record_hit("leadership-awaits-registration");
+            for (std::string const& id : transactions_.markers().pending_ids())
+                record_hit("leadership-awaits-registration", {.transactional_id = id});
         return transactions_.on_connected(room.at, event.peer);
     case ChannelEvent::Kind::disconnected:
         return transactions_.on_disconnected(room.at, event.peer);

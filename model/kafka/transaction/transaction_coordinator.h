@@ -62,6 +62,7 @@ public:
     void on_response(CoordinatorContext const& at, Peer peer, std::int32_t correlation,
                      Message const& message);
     void on_timer(CoordinatorContext const& at, Timer timer) override;
+    TransactionMarkers const& markers() const { return markers_; }
 
 private:
     // -- What becomes of an append.

@@ -125,6 +125,14 @@ void TransactionMarkers::again(CoordinatorContext const& at, std::vector<Queued>
     send(at);
 }
 
+std::vector<std::string> TransactionMarkers::pending_ids() const
+{
+    std::vector<std::string> ids;
+    for (auto const& [id, pending] : pending_)
+        ids.push_back(id);
+    return ids;
+}
+
 void TransactionMarkers::on_connected(CoordinatorContext const& at, Peer peer)
 {
     sender_.on_connected(at.env, peer, at.out);

@@ -38,6 +38,8 @@ public:
     };
     std::vector<Completed> take_completed() { return std::exchange(completed_, {}); }  // New ones.
     bool any_completed() const { return !completed_.empty(); }
+    // The transactional IDs whose markers are not all written.
+    std::vector<std::string> pending_ids() const;
 
     void on_connected(CoordinatorContext const& at, Peer peer);
     void on_disconnected(CoordinatorContext const& at, Peer peer);
