@@ -135,6 +135,9 @@ void Partition::report_leadership(ReplicaContext const& at) const
     if (at.is_listening)
         at.out.observe(BecameLeader{at.self, id_, leader_epoch_, partition_epoch_, log_.end(),
                                     log_.high_watermark(), log_.start()});
+    else if (log_.end() == Offset{0})  // Only a role shows the checkers that a disk was replaced.
+        at.out.observe(BecameFollower{at.self, id_, no_broker, leader_epoch_, log_.end(),
+                                      log_.high_watermark()});
     tell_maximal_isr(at);
 }
 
