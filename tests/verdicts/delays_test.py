@@ -145,6 +145,12 @@ class Delays(unittest.TestCase):
                 account = next(one for one in result["accounts"] if one["name"] == row["name"])
                 self.assertEqual((row.get("setting"), row["records"]), (setting, account[outcome]))
 
+    def test_releases_of_dead_letters_do_not_explain_repeated_records(self):
+        result = first_run("share-work-queue")
+        reasons = {one["outcome"]: one["reason"] for one in result["outcomeReasons"]}
+        self.assertIn("released", reasons["deadLettered"])
+        self.assertIn("leader", reasons["repeated"])
+
     def test_a_large_imbalance_is_reported(self):
         for name, changes in IMBALANCES:
             with self.subTest(name):

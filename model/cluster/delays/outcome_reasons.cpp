@@ -1,6 +1,8 @@
 #include "model/cluster/delays/outcome_reasons.h"
 
 #include <algorithm>
+#include <optional>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -32,6 +34,18 @@ Reason abort_reason(Error error, std::string const& earlier_error, bool was_requ
                        (error != Error::none ? to_string(error) : earlier_error));
     return because(was_requested ? "the application aborted them"
                                  : "the producer stopped during the transaction");
+}
+
+Obstacle share_release_reason(SharePartitionChanged const& change)
+{
+    if (change.change == ShareChange::lock_expired)
+        return because("their lock expired",
+                       {"group.share.record.lock.duration.ms", change.lock_duration});
+    if (change.change == ShareChange::released)
+        return because("the application released them");
+    if (change.change == ShareChange::session_released)
+        return because("a member's session ended before it acknowledged them");
+    return std::nullopt;
 }
 
 }  // namespace
@@ -174,32 +188,48 @@ void OutcomeReasons::on_processed(RecordsProcessed const& done, Situation const&
                     {}};
 }
 
+// As in the account, a record counts as repeated only if it is accepted in the end.
+void OutcomeReasons::count_redeliveries(SharePartitionChanged const& change)
+{
+    Obstacle const release = share_release_reason(change);
+    bool const acquires = change.change == ShareChange::acquired;
+    if (!release && !acquires && change.change != ShareChange::accepted)
+        return;
+    auto& records = shared_[{change.group, change.partition}];
+    for (ShareStateBatch const& range : change.ranges)
+        for (Offset offset = range.first; offset <= range.last; offset = offset + 1) {
+            auto const [entry, is_new] = records.try_emplace(offset);
+            SharedRecord& record = entry->second;
+            if (release)
+                record.release = release;
+            else if (acquires && !is_new)
+                record.repetition =
+                    std::exchange(record.release, std::nullopt)
+                        .value_or(because(
+                            "a leader loaded the group's state without their acknowledgement"));
+            else if (record.repetition)
+                count({ClientRole::consumer, change.group, InputOutcome::repeated},
+                      *record.repetition, 1);
+        }
+    if (acquires)
+        records.erase(records.begin(), records.lower_bound(change.start_offset));
+}
+
 void OutcomeReasons::on_share_change(SharePartitionChanged const& change)
 {
-    Reason reason;
-    if (change.change == ShareChange::lock_expired)
-        reason = because("their lock expired",
-                         {"group.share.record.lock.duration.ms", change.lock_duration});
-    else if (change.change == ShareChange::released)
-        reason = because("the application released them");
-    else if (change.change == ShareChange::session_released)
-        reason = because("a member's session ended before it acknowledged them");
-    else if (change.change != ShareChange::rejected)
+    count_redeliveries(change);
+    Obstacle const release = share_release_reason(change);
+    if (!release && change.change != ShareChange::rejected)
         return;
-    for (ShareStateBatch const& range : change.ranges) {
-        std::int64_t const records = range.last - range.first + 1;
-        if (range.state == RecordState::available)
-            count({ClientRole::consumer, change.group, InputOutcome::repeated}, reason, records);
-        else
+    for (ShareStateBatch const& range : change.ranges)
+        if (range.state != RecordState::available)
             count({ClientRole::consumer, change.group,
                    change.has_dead_letter_topic ? InputOutcome::dead_lettered
                                                 : InputOutcome::rejected},
-                  change.change == ShareChange::rejected
-                      ? because("the application rejected them")
-                      : because(reason.detail + " on the last delivery",
-                                {"group.share.delivery.count.limit", change.delivery_limit}),
-                  records);
-    }
+                  release ? because(release->detail + " on the last delivery",
+                                    {"group.share.delivery.count.limit", change.delivery_limit})
+                          : because("the application rejected them"),
+                  range.last - range.first + 1);
 }
 
 void OutcomeReasons::see_consumer(Observation const& observation, Situation const& cluster)

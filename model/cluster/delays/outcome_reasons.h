@@ -42,6 +42,12 @@ private:
         Obstacle setback;  // Since then.
     };
 
+    // A record that a share group has acquired, and not yet finished.
+    struct SharedRecord {
+        Obstacle release;     // Of the last acquisition.
+        Obstacle repetition;  // The release before the last acquisition.
+    };
+
     void count(Key const& key, Reason reason, std::int64_t records);
     void see_producer(Observation const& observation, RecentEvents const& recent,
                       Situation const& cluster);
@@ -50,6 +56,7 @@ private:
     void on_aborted(std::uint32_t client, Reason reason, Situation const& cluster);
     void on_processed(RecordsProcessed const& done, Situation const& cluster);
     void on_share_change(SharePartitionChanged const& change);
+    void count_redeliveries(SharePartitionChanged const& change);
     Reason repetition_reason(Progress const& progress, std::uint32_t client,
                              Situation const& cluster);
     void check_poll_interval(std::uint32_t client, Situation const& cluster);
@@ -57,6 +64,7 @@ private:
     std::map<Key, std::vector<Tally>> tallies_;
     std::map<std::uint32_t, ClientState> clients_;
     std::map<std::pair<std::string, TopicPartition>, Progress> progress_;
+    std::map<std::pair<std::string, TopicPartition>, std::map<Offset, SharedRecord>> shared_;
 };
 
 }  // namespace odradek::kafka::delays
