@@ -108,8 +108,9 @@ class Installed(unittest.TestCase):
         source = gzip.decompress(page.read_bytes()) if page.suffix == ".gz" else page.read_bytes()
         done = call("groff", "-man", "-ww", "-Tascii", "-P-cbou", input=source.decode())
         self.assertEqual(done.stderr, "")
-        self.assertEqual(re.findall(r"(?m)^   odradek (\S+)$", done.stdout),
-                         re.findall(r"(?m)^  (\w\S*)", self.odradek("--help").stdout))
+        listed = self.odradek("--help").stdout + self.odradek("help", "kafka").stdout
+        self.assertCountEqual(re.findall(r"(?m)^   odradek (\S+)$", done.stdout),
+                              re.findall(r"(?m)^  (\w[\w-]*) ", listed))
         self.assertIn("--stop-on-stdin-close", done.stdout)
         self.assertNotIn("tools/odradek", done.stdout)
 

@@ -16,8 +16,13 @@ class Usage(Case):
     def test_no_arguments_give_a_short_help_with_two_examples(self):
         done = self.exits(0)
         self.assertEqual(done.stdout.count("  odradek run "), 2)
-        for verb in ("run", "validate", "schema", "configs", "switches", "kafka-topics"):
+        for verb in ("run", "validate", "schema", "configs", "switches", "kafka-*"):
             self.assertIn(f"\n  {verb} ", done.stdout)
+
+    def test_long_lists_of_options_are_grouped(self):
+        for verb in ("run", "test", "serve"):
+            ungrouped = self.exits(0, "help", verb).stdout.split("\nOther options:\n")[1]
+            self.assertEqual(ungrouped.split("\n\n")[0].count("  -"), 1, ungrouped)  # --help
 
     def test_help_fits_eighty_columns_and_names_every_option(self):
         for verb in ("run", "validate", "configs", "kafka-topics", "completions", "schema"):

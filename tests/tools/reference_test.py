@@ -36,7 +36,8 @@ def schema_names(node: object) -> Iterator[str]:
 
 class Lists(Case):
     def test_each_command_is_in_exactly_one_group(self) -> None:
-        listed = re.findall(r"(?m)^  ([a-z][\w-]*) ", self.exits(0, "--help").stdout)
+        text = self.exits(0, "--help").stdout + self.exits(0, "help", "kafka").stdout
+        listed = re.findall(r"(?m)^  ([a-z][\w-]*) ", text)
         self.assertIn("invariants", listed)
         self.assertCountEqual(listed, list(declared_options()))
 

@@ -79,8 +79,17 @@ def help_rows(block: str) -> list[tuple[str, str]]:
     return rows
 
 
+def help_blocks(program: str, name: str = "") -> list[str]:
+    """Return the paragraphs of a help text, with all commands and one list of options."""
+    if name:
+        return re.sub(r"\n\n.* options:(?=\n  -)", "",
+                      output(program, "help", name).strip()).split("\n\n")
+    tools = output(program, "help", "kafka").split("\n\n")[1]
+    return re.sub(r"  kafka-\*(?:.+\n)+", lambda _: tools, output(program, "--help")).split("\n\n")
+
+
 def command_section(program: str, name: str) -> list[str]:
-    summary, usage, options, *notes = output(program, "help", name).strip().split("\n\n")
+    summary, usage, options, *notes = help_blocks(program, name)
     rows = [(code(label), escape(text)) for label, text in help_rows(options)
             if label != "-h, --help"]
     blocks = [f"### {name}", prose(escape(summary)), "Usage: " + code(usage.split(": ", 1)[1]),
@@ -93,7 +102,7 @@ def command_section(program: str, name: str) -> list[str]:
 
 
 def commands_page(program: str) -> str:
-    _, _, *groups, options = output(program, "--help").split("\n\n")
+    _, _, *groups, options = help_blocks(program)
     index, sections = [], []
     for group in groups:
         title = group.splitlines()[0].rstrip(":")

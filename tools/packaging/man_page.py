@@ -6,7 +6,7 @@ import textwrap
 import time
 from collections.abc import Iterator
 
-from tools.manual.generate import help_rows, output
+from tools.manual.generate import help_blocks, help_rows, output
 
 ESCAPES = {"\\": r"\e", "-": r"\-", "'": r"\(aq", "`": r"\(ga", '"': r"\(dq", "~": r"\(ti",
            "^": r"\(ha"}
@@ -28,7 +28,7 @@ def definitions(block: str) -> Iterator[str]:
 
 
 def command_section(program: str, name: str) -> Iterator[str]:
-    summary, usage, options, *notes = output(program, "help", name).strip().split("\n\n")
+    summary, usage, options, *notes = help_blocks(program, name)
     yield f".SS odradek {escape(name)}\n{escape(summary)}\n.PP\n{breakable(usage)}"
     yield from definitions(options)
     for note in notes:
@@ -38,7 +38,7 @@ def command_section(program: str, name: str) -> Iterator[str]:
 
 
 def man_page(program: str) -> str:
-    summary, usage, *groups, options = output(program, "--help").split("\n\n")
+    summary, usage, *groups, options = help_blocks(program)
     date = time.strftime("%F", time.gmtime(int(os.environ.get("SOURCE_DATE_EPOCH", time.time()))))
     lines = [f'.TH ODRADEK 1 {date} "{escape(output(program, "--version").strip())}"',
              ".nr HY 0\n.nh\n.ad l",  # Hyphenation would split option names.

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/base/text/spelling.h"
+#include "tools/cli/app/option_groups.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/runner/options/command_line.h"
@@ -40,20 +41,31 @@ std::string label(OptionInfo const& option)
     return text;
 }
 
-std::string options_of(VerbInfo const& verb)
+std::string option_rows(std::vector<OptionInfo> const& options)
 {
     std::string text;
-    for (OptionInfo const& option : verb.options) {
+    for (OptionInfo const& option : options) {
         std::string doc = option.doc;
         for (std::string const& name : option.names)
             if (name.starts_with("--") && name != option.names.front())
                 doc += " Alias: " + name + ".";
         text += row(label(option), doc);
     }
-    if (verb.takes_program)
-        text += row("-- COMMAND...", "Program to test, with its arguments. {bootstrap}, "
-                                     "{instance}, {data}, {port}, {registry} and {tls} are "
-                                     "substituted; nothing else is interpreted.");
+    return text;
+}
+
+std::string options_of(VerbInfo const& verb)
+{
+    std::string text;
+    for (OptionGroup const& group : group_options(verb)) {
+        if (!group.title.empty())
+            text += fmt::format("\n{} options:\n", group.title);
+        text += option_rows(group.options);
+        if (group.title.empty() && verb.takes_program)
+            text += row("-- COMMAND...", "Program to test, with its arguments. {bootstrap}, "
+                                         "{instance}, {data}, {port}, {registry} and {tls} are "
+                                         "substituted; nothing else is interpreted.");
+    }
     return text;
 }
 
@@ -69,6 +81,12 @@ std::string usage_of(VerbInfo const& verb)
     return usage + " [OPTION]..." + (verb.takes_program ? " [-- COMMAND...]" : "");
 }
 
+// The list of commands has one entry for all of these.
+bool is_kafka_command(Verb const& verb)
+{
+    return std::string_view{verb.name}.starts_with("kafka-");
+}
+
 std::string verb_rows()
 {
     std::string text;
@@ -76,8 +94,13 @@ std::string verb_rows()
     for (Verb const& verb : verbs()) {
         if (group != verb.group)
             text += fmt::format("{}{}:\n", text.empty() ? "" : "\n", verb.group);
+        if (!is_kafka_command(verb))
+            text += row(verb.name, verb.doc);
+        else if (group != verb.group)
+            text += row(
+                "kafka-*",
+                "kafka-topics, kafka-consumer-groups and others. `odradek help kafka` lists them.");
         group = verb.group;
-        text += row(verb.name, verb.doc);
     }
     return text + "\n";
 }
@@ -94,6 +117,13 @@ std::string short_help()
 
 std::string help_of(std::string_view name)
 {
+    if (name == "kafka" || name == "kafka-*") {
+        std::string text = "Usage: odradek COMMAND [OPTION]...\n\n";
+        for (Verb const& verb : verbs())
+            if (is_kafka_command(verb))
+                text += row(verb.name, verb.doc);
+        return text;
+    }
     std::vector<VerbInfo> const commands = describe_commands(verbs());
     std::vector<std::string_view> names;
     for (VerbInfo const& verb : commands) {
