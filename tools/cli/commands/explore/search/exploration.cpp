@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <numeric>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -147,6 +148,13 @@ bool cover_by_wider_class(Exploration& all, std::size_t index, unsigned count)
     return false;
 }
 
+bool has_weak_settings(Subject const& subject)
+{
+    Durability const settings = durability_of(subject);
+    return settings.min_isr < 2 || settings.acks != "all" || settings.unclean_elections ||
+           subject.replicas.size() < 3;
+}
+
 // A class's search ends at its first loss, but single faults are cheap and are all run. The other
 // classes continue up to two faults, which distinguishes weak settings from safe ones.
 void search_classes(Exploration& all)
@@ -157,10 +165,12 @@ void search_classes(Exploration& all)
     // Faults that are aimed at an internal topic confirm its failures most reliably.
     std::vector<std::size_t> order(searches.size());
     std::iota(order.begin(), order.end(), 0);
-    // A class with more clients can cover those with fewer.
+    // Weak settings lose data within a few runs, so they are reported even if the budget ends. A
+    // class with more clients can cover those with fewer.
     std::ranges::stable_sort(order, std::greater{}, [&](std::size_t i) {
-        return std::pair{all.classes[i].is_internal(),
-                         all.classes[i].reduced.scenario.workloads.size()};
+        Subject const& reduced = all.classes[i].reduced;
+        return std::tuple{all.classes[i].is_internal(), has_weak_settings(reduced),
+                          reduced.scenario.workloads.size()};
     });
     std::set<std::size_t> ended;
     for (unsigned count = 1; count <= all.context.max_faults && (count <= 2 || ended.empty());
