@@ -372,8 +372,7 @@ compilers() {
   echo "$count"
 }
 
-# build_targets DIR TARGET...: builds ninja targets and shows progress on stderr. Without a terminal,
-# it prints one line for each 10 % of the steps, and the whole log if the build fails. Standard input
+# build_targets DIR TARGET...: builds ninja targets and shows progress on stderr. Standard input
 # is left for the program.
 build_targets() (
   dir=$1
@@ -382,24 +381,7 @@ build_targets() (
   export GLIBC_TUNABLES="${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}"
   # A new __pycache__ in tools/ would make the program look out of date as soon as it is built.
   export PYTHONDONTWRITEBYTECODE=1
-  set -- ninja -C "$dir" -j "$(compilers "$dir")" "$@"
-  if [ -t 2 ]; then
-    NINJA_STATUS='[%f/%t, %e s] ' "$@" >&2 </dev/null
-    exit
-  fi
-  shown=0
-  { NINJA_STATUS='step %f %t ' "$@" 2>&1 </dev/null && echo built; } | tee "$dir.log" |
-    while read -r word finished total _; do
-      if [ "$word" = step ] && [ "$total" -ge 5 ] && [ $((10 * finished / total)) -gt "$shown" ]; then
-        shown=$((10 * finished / total))
-        say "built $finished of $total"
-      fi
-    done
-  [ "$(tail -n 1 "$dir.log")" = built ] || {
-    cat "$dir.log" >&2
-    exit 1
-  }
-  rm -f "$dir.log"
+  python3 "$root/tools/scripts/build_progress.py" "$dir" "$(compilers "$dir")" "$@" </dev/null
 )
 
 # build_release_targets TARGET...: builds them in build/release, even beside an optimized build.
