@@ -23,7 +23,7 @@ DISCOVERIES = {
     "reading": "found by reading Kafka's code",
     "real run": "found by a run on real brokers",
     "report": "taken from a report",
-    "not recorded": "discovery not recorded",
+    "not recorded": "",  # It has no row.
 }
 HARMFUL = ("loses", "duplicates", "blocks")
 NOT_COUNTED = "not counted"
@@ -99,7 +99,8 @@ def bug_counts(index: list[Bug]) -> str:
         row("**bugs**", bool, True),
         row("lose / duplicate / block records", lambda bug: bug.effect, *HARMFUL),
         row("of those, confirmed", lambda bug: bug.effect in HARMFUL and bug.is_confirmed, True),
-        *(row(title, lambda bug: bug.found_by, way) for way, title in DISCOVERIES.items()),
+        *(row(title, lambda bug: bug.found_by, way) for way, title in DISCOVERIES.items()
+          if title),
     ]
     return "\n\n" + "\n".join(lines) + "\n\n"
 
