@@ -1,4 +1,4 @@
-// The JSON result; tools/manual/guides/explore.md describes its fields.
+// The JSON result; tools/manual/reference/explore.md describes its fields.
 #include <nlohmann/json.hpp>
 
 #include "tools/cli/commands/explore/output/formats.h"
