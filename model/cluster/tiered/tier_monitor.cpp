@@ -42,6 +42,15 @@ sim::Duration task_grace(Situation const& cluster)
     return std::min(interval, open_ended_duration) * 2 + second * (disrupted ? 40 : 10);
 }
 
+// A failed lookup of the metadata topic's end offsets takes a minute, and is retried after five.
+constexpr sim::Duration longest_metadata_load{360'000'000'000};
+
+bool is_loading_metadata(ReplicaView const& replica, TopicPartition id)
+{
+    return replica.manager != nullptr && replica.manager->metadata().started() &&
+           replica.manager->metadata().is_assigned(id) && !replica.manager->metadata().is_ready(id);
+}
+
 class TierMonitor final : public ExtensionMonitor {
 public:
     std::unique_ptr<ExtensionMonitor> clone() const override
@@ -100,15 +109,26 @@ public:
     {
         if (has_active_producer(cluster))
             return;
-        for (auto const& [id, partition] : partitions_)
-            if (std::string const task = pending_work(partition, view_leader(cluster, id));
-                !task.empty()) {
-                std::string const name = cluster.names.partition(id);
-                work.push_back(
-                    {PendingWork::Kind::background, "tiering " + name,
-                     fmt::format("{} has {}", name, task), task_grace(cluster),
-                     std::max({partition.tiers.changed_at, reconfigured_, last_deletion_}).ns});
+        for (auto const& [id, partition] : partitions_) {
+            std::string task = pending_work(partition, view_leader(cluster, id));
+            sim::Duration load;
+            for (auto const& [broker, state] : partition.tiers.replicas) {
+                auto const replica = view_replica(cluster, broker, id);
+                if (replica && is_loading_metadata(*replica, id)) {
+                    task = "a replica that is loading its remote log metadata";
+                    load = longest_metadata_load;
+                } else if (replica && task.empty() && state.failed_rebuilds > 0) {
+                    task = "a replica that is retrying its rebuild";
+                }
             }
+            if (task.empty())
+                continue;
+            std::string const name = cluster.names.partition(id);
+            work.push_back(
+                {PendingWork::Kind::background, "tiering " + name,
+                 fmt::format("{} has {}", name, task), task_grace(cluster) + load,
+                 std::max({partition.tiers.changed_at, reconfigured_, last_deletion_}).ns});
+        }
     }
 
     void complete(check::ClusterEnd& end, Situation const& cluster) const override
