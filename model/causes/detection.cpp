@@ -122,7 +122,8 @@ bool incident_explains(Incident const& incident, std::string const& invariant,
     if ((!is_loss && one.time < incident.time) || one.time > incident.until)
         return false;
     if ((incident.client && one.subject.client != incident.client) ||
-        (incident.reason && one.reason != incident.reason))
+        (incident.reason && one.reason != incident.reason) ||
+        (is_loss && one.subject.offset.value_or(incident.first_lost) < incident.first_lost))
         return false;
     return incident.group.empty() || one.subject.group == incident.group;
 }

@@ -32,6 +32,7 @@ struct Incident {
     std::string_view suspects{};  // Bugs that leave the same pattern; they are tried first.
     std::string lossy_topic{};    // The topic that lost committed records in this incident.
     std::optional<check::ViolationReason> reason{};  // It explains only cases with this one.
+    Offset first_lost{0};  // It explains no lost record below this offset.
 };
 
 struct Evidence {
@@ -121,7 +122,7 @@ private:
     void add_weak_acks(TopicPartition id, std::uint32_t client, std::string const& evidence);
     void reload_producers(TopicPartition id, BrokerId broker);
     void add_loss(TopicPartition id, std::optional<Cause> const& cause, std::string const& evidence,
-                  std::string_view suspects = {});
+                  std::string_view suspects = {}, Offset first_lost = Offset{0});
     std::string describe(TopicPartition id, BrokerId broker, DiskLoss const& loss) const;
     Cause durability_cause(TopicPartition id, std::string const& name) const;
     bool has_min_isr_1(TopicPartition id);

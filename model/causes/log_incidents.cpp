@@ -328,7 +328,7 @@ void LogIncidents::find_gap(LogRecovered const& recovery)
         {bug, evidence, now_, "offsets-contiguous move-preserves-log", id});
     // No other replica has the records that this one committed alone.
     bool const led_last = partitions_[id].leader == recovery.broker;
-    add_loss(id, led_last ? unsafe_setting(id).value_or(bug) : bug, evidence);
+    add_loss(id, led_last ? unsafe_setting(id).value_or(bug) : bug, evidence, {}, next);
 }
 
 // The records of that replica from `from` on do not survive.
@@ -396,7 +396,8 @@ void LogIncidents::on_refusal(BatchRefused const& refusal)
 
 // A loss in an internal topic also affects the groups or transactions that are stored there.
 void LogIncidents::add_loss(TopicPartition id, std::optional<Cause> const& cause,
-                            std::string const& evidence, std::string_view suspects)
+                            std::string const& evidence, std::string_view suspects,
+                            Offset first_lost)
 {
     Incident incident{.cause = cause,
                       .evidence = evidence,
@@ -405,14 +406,10 @@ void LogIncidents::add_loss(TopicPartition id, std::optional<Cause> const& cause
                       .partition = id,
                       .suspects = suspects,
                       .lossy_topic = names_.topic(id.topic)};
-    evidence_.incidents.push_back(incident);
+    evidence_.incidents.emplace_back(incident).first_lost = first_lost;
     // This violation has the time of the consumer's last poll, which can precede the loss.
-    evidence_.incidents.push_back({.cause = cause,
-                                   .evidence = evidence,
-                                   .time = {},
-                                   .invariants = "poll-skip",
-                                   .partition = id,
-                                   .suspects = suspects});
+    evidence_.incidents.push_back({cause, evidence, {}, "poll-skip", id});
+    evidence_.incidents.back().suspects = suspects;
     incident.partition.reset();
     if (names_.topic(id.topic) == transaction_state_topic_name)
         incident.invariants =

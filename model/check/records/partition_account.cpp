@@ -112,7 +112,8 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
                     obstacle.text);
     verdicts.violated(
         invariant,
-        concerning({.client = send.batch->client},
+        concerning({.client = send.batch->client,
+                    .offset = offset == no_offset ? std::nullopt : std::optional{offset}},
                    violation_with_life(end.partition, send.settled, missing.count, sentence,
                                        ledger.life_of(*send.batch, end.partition, send.offset,
                                                       send.settled, send.acks, names)),

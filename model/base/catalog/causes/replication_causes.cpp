@@ -86,7 +86,7 @@ constexpr CauseRow replication_cause_rows[] = {
      .summary = "A broker that restarts within its session runs its coordinators again in the old "
                 "leader epochs. They can reuse offsets that a power loss removed, so the replicas "
                 "diverge, or send markers for an outdated or unreplicated decision.",
-     .breaks = "offset-epoch-unique leader-epochs-recovered",
+     .breaks = "offset-epoch-unique leader-epochs-recovered tiered-replica-state",
      .also_breaks = broken_by_log_loss},
     {.name = "compaction-hides-divergence",
      .title = "compaction hides a divergent follower",
