@@ -137,7 +137,7 @@ inline constexpr auto law_table = std::to_array<Law>({
      .sentence = "in ZooKeeper mode, after a settle phase of at least 25 s, every topic that was "
                  "marked for deletion has been deleted",
      .kind = sim::PropertyKind::eventually},
-    // -- On the way from ZooKeeper to KRaft
+    // -- Migration from ZooKeeper to KRaft
     {.name = "log-before-zookeeper",
      .sentence =
          "during the dual-write phase of a KRaft migration, partition states are written to "
@@ -147,7 +147,7 @@ inline constexpr auto law_table = std::to_array<Law>({
                  "faults or partition changes, ZooKeeper and the metadata log have the same topics "
                  "and partition states",
      .kind = sim::PropertyKind::eventually},
-    // -- The ISR and what is committed
+    // -- The ISR and committed records
     {.name = "isr-has-committed",
      .sentence =
          "every replica in the controller's ISR has all records below the highest high watermark "
@@ -167,7 +167,7 @@ inline constexpr auto law_table = std::to_array<Law>({
      .sentence = "the current leader never reports a latest offset lower than one that clients "
                  "have already seen, unless its log has lost those records",
      .seen = Law::Seen::by_clients},
-    // -- What clients sent and read
+    // -- Records that clients sent and read
     {.name = "lost-write",
      .sentence =
          "every acknowledged record up to the highest offset read from its partition is readable "

@@ -12,13 +12,13 @@ namespace odradek::kafka {
 
 struct Law {
     enum class Seen : std::uint8_t {
-        inside,      // In what servers do and know.
-        by_clients,  // In what clients are told and given: an anomaly, and its name says which.
+        inside,      // In the servers' internal state.
+        by_clients,  // In the results that clients receive. The name is that of the anomaly.
     };
     enum class Judged : std::uint8_t {
         always,
-        on_request,     // An application may want it, and Kafka does not promise it.
-        in_histories,   // Of clients only (model/analysis/history/), not while a cluster runs.
+        on_request,     // An application may need it, but Kafka does not guarantee it.
+        in_histories,   // Only in client histories (model/analysis/history/), not during a run.
         with_programs,  // Only in runs with program workloads (model/serving/wire/).
         with_tiering,
         with_share_groups,
@@ -28,13 +28,13 @@ struct Law {
 
     std::string_view name;
     std::string_view sentence;
-    std::string_view counts{"time"};  // What there is one of, or many, when it is broken.
+    std::string_view counts{"time"};  // The unit in which violations are counted.
     Seen seen{Seen::inside};
     sim::PropertyKind kind{sim::PropertyKind::always};
     Judged judged{Judged::always};
-    // What is said of it where a history of clients has broken it.
+    // The description of a violation in a client history.
     std::string_view broken{};
-    // A violation is the risk of this other one, and an expectation about that covers both.
+    // The invariant that a violation puts at risk. An expectation about that one covers both.
     std::string_view precursor_of{};
 
     constexpr bool needs_feature() const
@@ -50,7 +50,7 @@ extern std::span<Law const> const laws;
 // Whether an entry of `expect` that names `entry` applies to `invariant`.
 bool covers_invariant(std::string_view entry, std::string_view invariant);
 
-// Its place in the table.
+// An index into `laws`.
 struct LawId {
     std::size_t value{0};
 };

@@ -1,4 +1,4 @@
-// What happens on a channel, for whoever has it.
+// A network or timer event that is dispatched to the owner of a channel.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,10 @@ struct ChannelEvent {
     enum class Kind : std::uint8_t { connected, disconnected, response, timer };
 
     Kind kind{};
-    Peer peer;                        // Of a timer: only the channel.
-    std::int32_t correlation{0};      // Of a response.
-    Message const* message{nullptr};  // Of a response.
-    sim::DisconnectReason reason{};   // Of a disconnection.
+    Peer peer;                        // For a timer, only the channel is set.
+    std::int32_t correlation{0};      // Only for a response.
+    Message const* message{nullptr};  // Only for a response.
+    sim::DisconnectReason reason{};   // Only for a disconnection.
 
     Channel channel() const { return static_cast<Channel>(peer.channel); }
 };
@@ -23,13 +23,13 @@ constexpr bool is_of_channel(Timer timer)
 {
     return timer.kind == static_cast<std::uint16_t>(TimerKind::network_client);
 }
-// It has the channel's number.
+// The timer's index is the channel number.
 inline ChannelEvent timer_of_channel(Timer timer)
 {
     return {ChannelEvent::Kind::timer, {{}, static_cast<std::uint8_t>(timer.index)}};
 }
 
-// For a role that has a handler for each.
+// Calls the role's handler for the event's kind.
 template <class Role>
 void hand_on(Role& role, Env const& env, ChannelEvent const& event, Out& out)
 {

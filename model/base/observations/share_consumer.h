@@ -33,7 +33,7 @@ struct ShareConsumerEvent {
     std::int32_t delivery_count{0};
     Type type{Type::accept};
     Error error{Error::none};
-    Epoch batch_epoch{no_epoch};  // Of delivered records: ConsumerRecord.leaderEpoch().
+    Epoch batch_epoch{no_epoch};  // For delivered records: ConsumerRecord.leaderEpoch().
 };
 DESCRIBE(ShareConsumerEvent, kind, client, group, partition, first, last, delivery_count, type,
          error, batch_epoch)

@@ -1,4 +1,4 @@
-// What a ZooKeeper ensemble and its clients do, as facts.
+// Observations of a ZooKeeper ensemble and its clients.
 #pragma once
 
 #include <cstdint>
@@ -12,11 +12,11 @@
 
 namespace odradek::kafka {
 
-// A majority has the history of a new leader, which answers clients from here on.
+// A majority has synchronized with a new leader, which now serves clients.
 struct EnsembleLeaderEstablished {
     sim::NodeId server;
     std::int32_t epoch{0};
-    std::int64_t after{0};                     // The zxid that `history` goes on from.
+    std::int64_t after{0};                     // The zxid that precedes `history`.
     std::vector<sim::Ref<sim::Blob>> history;  // zookeeper::Transaction
 };
 template <class Visit>
@@ -32,14 +32,14 @@ constexpr char const* describe_name(EnsembleLeaderEstablished const*)
     return "EnsembleLeaderEstablished";
 }
 
-// It leads no more, though it was not stopped: it has lost its majority.
+// A running leader has stepped down because it lost its majority.
 struct EnsembleLeaderLost {
     sim::NodeId server;
     std::int32_t epoch{0};
 };
 DESCRIBE(EnsembleLeaderLost, server, epoch)
 
-// A server's tree has taken a step that a majority has on disk.
+// A server has applied a transaction that a majority has on disk.
 struct ZnodesCommitted {
     sim::NodeId server;
     bool as_leader{false};
@@ -55,7 +55,7 @@ void describe_fields(ZnodesCommitted const& is, Visit&& visit)
 }
 constexpr char const* describe_name(ZnodesCommitted const*) { return "ZnodesCommitted"; }
 
-// A client has been answered by a server that had come so far.
+// A client has received a response from a server whose state was at `zxid`.
 struct ZnodesRead {
     sim::NodeId client;
     std::int64_t session{0};
@@ -70,7 +70,7 @@ struct ZooKeeperSessionBegan {
 };
 DESCRIBE(ZooKeeperSessionBegan, client, session, timeout)
 
-// As the client learns it, which may be long after.
+// Emitted when the client learns of the expiry, which may be much later.
 struct ZooKeeperSessionExpired {
     sim::NodeId client;
     std::int64_t session{0};

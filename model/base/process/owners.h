@@ -1,5 +1,5 @@
-// Who of a process has which timer and which channel: what happens there is given to its owner,
-// which need not look whether it is meant. And what timers are called in a story.
+// Maps each timer and channel to the component of a process that owns it, so that a component
+// receives only its own events. Also names the timers for the trace.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 namespace odradek::kafka {
 
 enum class Owner : std::uint8_t {
-    // Of a server
+    // In a server
     quorum,
     controller,
     lifecycle,
@@ -21,17 +21,17 @@ enum class Owner : std::uint8_t {
     add_partitions,
     transactions,
     groups,
-    // Of an application
-    client,  // The producer, reader or admin that the process is, or its consumer.
+    // In an application
+    client,  // The process's producer, consumer or admin client.
     group_member,
-    producer,  // Beside a consumer.
+    producer,  // In a process that also has a consumer.
     application,
-    // Of a cluster with ZooKeeper
+    // In ZooKeeper mode
     zookeeper_client,
     ensemble,
     admin_manager,
     migration,
-    // Of optional broker services
+    // Optional broker services
     tiered,
     share,
     share_coordinator,
@@ -39,7 +39,7 @@ enum class Owner : std::uint8_t {
 };
 Owner owner_of(Channel channel);
 inline Owner owner_of(Peer peer) { return owner_of(static_cast<Channel>(peer.channel)); }
-// Of a connection's timer: who has the channel.
+// A connection's timer belongs to the owner of its channel.
 Owner owner_of(Timer timer);
 char const* name_of(Timer timer);
 
