@@ -1,6 +1,6 @@
-// The second digest of a run: not of its events but of what came of them. It is over every fact
-// that a process states (what clients were told, appends and cuts of logs, elections, groups) with
-// its moment and who stated it, so it is the same whether rounds were reckoned or made.
+// A digest of a run's outcomes, as opposed to its events. It covers the observations (client
+// results, log appends and truncations, elections, group changes) with their times and processes,
+// so it is the same with and without fast-forwarding.
 #pragma once
 
 #include <cstdint>
@@ -13,10 +13,10 @@ namespace odradek::kafka::check {
 
 class OutcomeDigest {
 public:
-    // False of a fact about the exchange of messages itself, which a reckoned round does not state.
+    // False for observations of the message exchange itself, which fast-forwarding omits.
     static bool covers(Observation const& fact);
 
-    // Facts of one moment may come in any order.
+    // The order of simultaneous observations does not affect the digest.
     void see(Fact const& fact);
     std::uint64_t facts() const { return facts_; }
     // 32 hexadecimal digits.
@@ -25,13 +25,13 @@ public:
     bool operator==(OutcomeDigest const&) const = default;
 
 private:
-    // Sums of the digests of single facts.
+    // Sums of the hashes of the individual observations.
     std::uint64_t low_{0};
     std::uint64_t high_{0};
     std::uint64_t facts_{0};
 };
 
-// "12.5s broker-1 BecameLeader {partition ...}": all that the digest knows of it.
+// Formats the hashed fields: "12.5s broker-1 BecameLeader {partition ...}".
 std::string digested_text(Fact const& fact);
 
 }  // namespace odradek::kafka::check

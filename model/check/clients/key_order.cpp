@@ -73,7 +73,7 @@ std::optional<Moment> KeyOrderLaws::first_given(Polls const& polls, Record const
     return std::prev(behind)->at;
 }
 
-// Of what everybody can read in the end.
+// Covers the records that every consumer can read at the end of the run.
 KeyOrderLaws::ByKey KeyOrderLaws::keys_of(TopicId topic, ClusterEnd const& end) const
 {
     ByKey keys;
@@ -102,7 +102,7 @@ void KeyOrderLaws::judge(ReaderName const& reader, Polls const& polls, ByKey con
     std::string const who =
         reader.group.empty() ? names.client(reader.client) : "group " + reader.group;
     for (auto const& [key, records] : keys) {
-        // The one that was given out last, of those that were sent before.
+        // Among the records sent earlier, the one that was delivered last.
         Record const* latest = nullptr;
         Moment latest_at;
         for (Record const& record : records) {
@@ -138,8 +138,8 @@ void KeyOrderLaws::judge(ReaderName const& reader, Polls const& polls, ByKey con
     }
 }
 
-// Where a key stays in its partition, and its producer's batches lie there in order, nobody can be
-// given its records in another one.
+// A topic needs no full check if every key stays in one partition and each producer's batches are
+// in send order, because no consumer can then receive a key's records out of order.
 void KeyOrderLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts)
 {
     polls_.for_each([](ReaderName const&, Polls& polls) {

@@ -1,7 +1,7 @@
-// The order of each key: what one producer sends with a key is given to readers in the order in
-// which it was sent. Kafka keeps it within a partition; it breaks where a retry overtakes what was
-// behind it, and where a key has moved to another partition because there are more of them now.
-// Judged when a scenario asks for it; else it is only told.
+// Checks that consumers receive one producer's records with the same key in send order. Kafka
+// preserves that order within a partition. It breaks when a later batch overtakes a retried one, or
+// when added partitions move a key to another partition. This is a violation only if the scenario
+// enables the invariant; otherwise it is a notice.
 #pragma once
 
 #include <array>
@@ -33,7 +33,7 @@ private:
         std::int64_t to{0};
         Moment at;
     };
-    // What was given out of a partition for the first time.
+    // The first delivery of each offset of a partition.
     struct Given {
         OffsetRanges all;
         std::vector<Poll> polls;
@@ -44,7 +44,7 @@ private:
         TopicPartition partition;
         Offset offset;
     };
-    // Of a producer and a key, in the order sent.
+    // Records by producer and key, in send order.
     using ByKey = std::map<std::pair<std::uint32_t, std::uint64_t>, std::vector<Record>>;
 
     static std::optional<Moment> first_given(Polls const& polls, Record const& record);
@@ -52,10 +52,10 @@ private:
     void judge(ReaderName const& reader, Polls const& polls, ByKey const& keys, Names const& names,
                Verdicts& verdicts) const;
 
-    // Where the first keys went that were sent to a topic.
+    // The partitions of the first keys that were sent to a topic.
     class FirstKeys {
     public:
-        // False: that producer has sent it to another partition before.
+        // Returns false if the producer has sent the key to another partition before.
         bool stays(std::uint32_t client, std::uint64_t key, std::int32_t partition);
 
     private:
@@ -63,15 +63,15 @@ private:
             std::uint64_t key{0};
             std::uint32_t client{0};
             std::int32_t partition{0};
-            std::uint16_t before{0};  // The one before it with the same hash, counted from 1.
+            std::uint16_t before{0};  // One-based index of the previous entry with this hash.
         };
         std::vector<SentTo> sent_;
-        std::array<std::uint16_t, 512> last_{};  // By hash, counted from 1.
+        std::array<std::uint16_t, 512> last_{};  // One-based index of the last entry, by hash.
     };
 
     Readers<Polls> polls_;
     std::map<TopicId, FirstKeys> sent_to_;
-    std::set<TopicId> spread_;  // A key went to several partitions there, or will.
+    std::set<TopicId> spread_;  // Topics in which a key has changed partitions, or will.
     std::map<TopicId, std::int32_t> partitions_;
     bool checks_every_key_{false};
 };

@@ -25,7 +25,7 @@ void QuotaLaws::see(Fact const& fact, Verdicts& verdicts)
         bucket.level = 0;
         bucket.as_of_ms = now;
     }
-    // Thousandths, because so much flows off in a millisecond.
+    // The level is in thousandths of a byte, so it drains by `rate` per millisecond.
     sim::Wide const off = sim::Wide{std::max<std::int64_t>(now - bucket.as_of_ms, 0)} * rate;
     bucket.level =
         static_cast<std::int64_t>(std::max<sim::Wide>(bucket.level - off, 0)) + used->bytes * 1'000;

@@ -1,4 +1,4 @@
-// Quotas of clients: brokers take no more, and give no more, than they allow.
+// Checks that brokers enforce the produce and fetch byte-rate quotas of clients.
 #pragma once
 
 #include <cstdint>
@@ -15,15 +15,14 @@ public:
     void see(Fact const& fact, Verdicts& verdicts);
 
 private:
-    // What is used flows off as fast as the quota allows. A burst may fill it: what was not used
-    // in the windows before, and a request of each client on top, which is counted when it is
-    // there.
+    // A leaky bucket that drains at the quota's rate. It has room for a burst: the quota of a whole
+    // window, plus two requests per client, because a request is metered only after it arrives.
     struct Bucket {
         std::uint32_t life{0};
         std::int64_t bytes_per_second{0};
         std::int64_t level{0};  // In thousandths of a byte.
         std::int64_t as_of_ms{0};
-        std::map<std::uint32_t, std::int64_t> largest;  // Request, by client.
+        std::map<std::uint32_t, std::int64_t> largest;  // The largest request size, by client.
     };
     std::map<std::pair<BrokerId, std::string>, Bucket> buckets_;
 };

@@ -1,5 +1,5 @@
-// Who reads as one: a group, or a client outside any. Each has a number, so that what is kept of it
-// is found by its client for each poll, without comparing names.
+// Per-reader state for checkers. A reader is a consumer group or a standalone consumer. Readers are
+// numbered, so that each poll finds its state by client without comparing names.
 #pragma once
 
 #include <compare>
@@ -13,16 +13,16 @@ namespace odradek::kafka::check {
 
 struct ReaderName {
     std::string group;
-    std::uint32_t client{0};  // Where there is no group.
+    std::uint32_t client{0};  // Only for a standalone consumer.
 
     auto operator<=>(ReaderName const&) const = default;
 };
 
-// A reference lasts until another reader is met for the first time.
+// Adding a reader invalidates references to the state of the others.
 template <class Kept>
 class Readers {
 public:
-    // From now on that client reads for the group.
+    // Attributes the client's later reads to the group.
     void join(std::uint32_t client, std::string const& group)
     {
         std::size_t const number = number_of({group, 0});
@@ -34,11 +34,11 @@ public:
                !readers_[by_client_[client]].name.group.empty();
     }
 
-    // Made when it is met for the first time.
+    // Creates the state on first use.
     Kept& of_client(std::uint32_t client) { return reader_of(client).kept; }
     Kept& of_group(std::string const& group) { return readers_[number_of({group, 0})].kept; }
     ReaderName const& name_of(std::uint32_t client) { return reader_of(client).name; }
-    // Null: it was never met.
+    // Returns null for an unknown reader.
     Kept const* find(ReaderName const& name) const
     {
         auto const known = numbers_.find(name);

@@ -1,6 +1,6 @@
-// nonmonotonic-send (jepsen.tests.kafka): the batches of one client lie in a partition in the order
-// in which it has sent them. In the log as it is in the end, so that what an election has lost
-// counts for nothing; nor does a batch that is there twice, which is another law's.
+// Checks nonmonotonic-send (jepsen.tests.kafka): a client's batches appear in a partition in send
+// order. Only the final log is checked, so batches that an election discarded are ignored. So are
+// duplicates, which have their own invariant.
 #pragma once
 
 #include <cstddef>
@@ -14,8 +14,8 @@ namespace odradek::kafka::check {
 
 class SendOrder {
 public:
-    // `batch` is at that place of the leader's batches, was acknowledged, and first seen there.
-    // One log after the other, each in its order; they outlive this.
+    // Adds the first copy of an acknowledged batch, which is at index `place` in the leader's log.
+    // Pass one log at a time, in offset order. The logs must outlive this object.
     void see(ReplicaEnd const& leader, std::size_t place, RecordBatch const& batch, Moment sent,
              Verdicts& verdicts);
     void finish(Moment now, Names const& names, Verdicts& verdicts) const;
@@ -29,11 +29,11 @@ private:
     struct Overtaken {
         ReplicaEnd const* leader{nullptr};
         Sent earlier;
-        Sent later;  // It lies before the other.
+        Sent later;  // Sent later, but has the lower offset.
     };
 
     ReplicaEnd const* leader_{nullptr};
-    std::vector<Sent> latest_;  // Of each client, in that log.
+    std::vector<Sent> latest_;  // By client, in the current log.
     std::vector<Overtaken> overtaken_;
 };
 

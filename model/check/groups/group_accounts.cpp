@@ -175,7 +175,7 @@ private:
         return progress_->processed.count(from, from + count) == count && is_received(from, count);
     }
 
-    // Nothing: the record is unread.
+    // Returns nullopt if the record is unread.
     std::optional<SkipReason> classify(std::int64_t offset, bool compacted)
     {
         auto const& skips = progress_->skips;
@@ -211,7 +211,7 @@ private:
     GroupProgress::Partition const* progress_;
     GroupProgress::LogStart start_;
     ReplicaEnd const* leader_;              // Null: the partition is offline.
-    std::map<std::int64_t, Epoch> epochs_;  // Of the final log, by first offset.
+    std::map<std::int64_t, Epoch> epochs_;  // The final log's epochs, by first offset.
     GroupAccount account_;
     std::map<std::size_t, SkippedRecords> losses_;  // By skip; after the last one: outside any.
     std::uint64_t never_received_{0};

@@ -22,7 +22,7 @@ public:
     void finish(ClusterEnd const& end, ClientHistory const& clients, Removals const& removals,
                 Names const& names, Verdicts& verdicts);
 
-    // Nothing: the group has external members.
+    // Returns nullopt if the group has external members.
     std::optional<GroupAccount> of(std::string const& group,
                                    std::set<TopicPartition> const& partitions) const;
     // The records of unintended skips that no member received.

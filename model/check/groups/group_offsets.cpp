@@ -1,4 +1,4 @@
-// What a group has committed, and what became of the records before that.
+// Checks a group's committed offsets, and the processing of the records below them.
 #include "model/check/groups/groups.h"
 
 #include <algorithm>
@@ -70,7 +70,7 @@ void GroupLaws::on_leader(Fact const& fact, BecameLeader const& leader, Names co
     }
 }
 
-// What was acknowledged to the group, and what one of it is told now.
+// Builds the evidence: the group's acknowledged commit, and the result that contradicts it.
 std::vector<Proof> GroupLaws::against_what_it_knew(Fact const& fact, Progress const& progress,
                                                    std::string const& where, std::string told)
 {
@@ -146,7 +146,8 @@ void GroupLaws::begins_at(std::string const& group, TopicPartition partition, st
     progress.acknowledged = -1;
 }
 
-// A member has found nothing committed, although its group was never without members since.
+// Reports a member that finds no committed offset, although the group has not been empty since an
+// acknowledged commit.
 void GroupLaws::forgotten(Fact const& fact, OffsetReset const& reset, Names const& names,
                           Verdicts& verdicts)
 {
@@ -174,8 +175,8 @@ void GroupLaws::forgotten(Fact const& fact, OffsetReset const& reset, Names cons
                              fmt::format("{} finds no committed offset for {}", who, where)))));
 }
 
-// KIP-211, KAFKA-13636: whoever is in the group may need it; from when nobody is, it is kept for
-// the retention.
+// KIP-211, KAFKA-13636: an offset is kept while a member may need it, and for the retention period
+// after the group becomes empty.
 void GroupLaws::expired(Fact const& fact, OffsetExpired const& now, Names const& names,
                         Verdicts& verdicts)
 {
@@ -185,7 +186,7 @@ void GroupLaws::expired(Fact const& fact, OffsetExpired const& now, Names const&
     bool const empty = state.is == GroupState::empty;
     Moment const since = empty ? state.since : progress.last_commit.at;
     bool const rebalancing = !empty && state.is != GroupState::stable;
-    // Clocks of brokers differ.
+    // Allows for clock skew between brokers.
     constexpr sim::Duration slack{1'000'000'000};
     // The retention of a restored offset began at an unknown time before the run.
     bool const restored = names.has_external_clients() && progress.last_commit.at.event == 0;
@@ -259,8 +260,8 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
 {
     Progress& progress = progress_[now.group][now.partition];
     if (now.record_end != no_offset) {
-        // A new coordinator counts what the last one has counted already. What took its place in
-        // the log would be of a later epoch.
+        // A new coordinator reports its predecessor's commits again. A record that replaced one of
+        // them in the log would have a later epoch.
         std::pair const record{now.record_epoch, now.record_end};
         if (record <= progress.record)
             return;
@@ -276,7 +277,7 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
                                             where, committer_text(now.group, commit, names))};
     };
     if (now.member.empty() && now.generation < 0 && !now.transactional) {
-        // By hand, while nobody is in the group: it begins anew from there.
+        // An operator reset the offset of an empty group, so tracking restarts there.
         progress.committed = progress.acknowledged = progress.start = offset;
         progress.processed = progress.processed_records = {};
         return;
@@ -311,7 +312,7 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
                                          now.group, where, offset, offsets_text(done, offset)),
                              {commits(progress.last_commit)})));
     }
-    // Said once: what follows is judged by itself.
+    // Report the gap only once, and check later commits independently.
     progress.processed.add(progress.start, offset);
 }
 

@@ -24,7 +24,7 @@ public:
         std::int64_t to{0};
         SkipReason reason{};
         Moment at;
-        bool unintended{false};  // The group had started, and nobody asked for the move.
+        bool unintended{false};  // The group had started, and the move was not requested.
         bool commit_expired{false};
         std::int64_t deletion_requested_to{0};
         std::optional<Moment> last_commit;
@@ -39,7 +39,7 @@ public:
         std::int64_t received_to{0};
         std::int64_t truncated_end{0};  // The highest `received_to` that a truncation undid.
         std::int64_t passed_to{0};      // Every lower offset is processed or in a skip.
-        std::int64_t position{0};       // Of the member that moved last.
+        std::int64_t position{0};       // The latest position that a member reported.
         std::int64_t committed{0};
         std::optional<Moment> last_commit;
         bool started{false};

@@ -26,7 +26,7 @@ void ResetLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
         std::optional<Moment>& created = created_[change->partition];
         created = created.value_or(now);
     } else if (auto const* moved = get_if<PositionMoved>(&fact.is)) {
-        // Its application has chosen.
+        // A seek by the application is intentional.
         readers_.of_client(moved->client).positions[moved->partition] = {moved->to.value, now};
     } else if (auto const* committed = get_if<PositionFromCommitted>(&fact.is)) {
         auto& position = readers_.of_client(committed->client).positions[committed->partition];
@@ -45,7 +45,7 @@ void ResetLaws::reset(Fact const& fact, OffsetReset const& now, Names const& nam
     std::optional<Moment> const created = created_[now.partition];
     bool const is_new = begun && created && created->time > begun->time;
     if (!known && !is_new)
-        return;  // It begins.
+        return;  // The initial reset.
     Position const before = known ? *known : Position{0, *created};
     verdicts.exercised(law("reset-skips-nothing"));
     positions[now.partition] = {now.to.value, {fact.time, fact.event}};

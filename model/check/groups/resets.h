@@ -1,7 +1,7 @@
-// Records skipped by a reset: a group, or a reader, that has begun to read is put behind records
-// that it was never given by auto.offset.reset: because its position was gone, or in a partition
-// that came later. Where somebody begins for the first time it skips nothing, whatever was there.
-// Judged when a scenario asks for it; else it is only told.
+// Detects records that auto.offset.reset skips after a group or standalone consumer has started to
+// read, either because its position was lost or because the partition was added later. The initial
+// reset does not count. This is a violation only if the scenario enables the invariant; otherwise
+// it is a notice.
 #pragma once
 
 #include <cstdint>
@@ -21,10 +21,10 @@ public:
 private:
     struct Position {
         std::int64_t next{0};
-        Moment at;  // When it had read so far.
+        Moment at;  // When the reader reached `next`.
     };
     struct Progress {
-        std::optional<Moment> begun;  // Its first poll that gave it something.
+        std::optional<Moment> begun;  // The first poll that returned records.
         ByPartition<std::optional<Position>> positions;
     };
 

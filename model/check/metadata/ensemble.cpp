@@ -89,7 +89,7 @@ void EnsembleLaws::on_leader(Fact const& fact, EnsembleLeaderEstablished const& 
                                            missing == 1 ? std::string("a transaction")
                                                         : fmt::format("{} transactions", missing),
                                            first)));
-    // What nobody had called committed is from now on.
+    // The new leader commits the rest of its history.
     for (Step const& step : history)
         if (committed_.empty() || (*committed_.back())->zxid < (*step)->zxid)
             take(fact, step, verdicts);

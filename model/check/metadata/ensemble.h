@@ -1,6 +1,7 @@
-// White-box laws of a ZooKeeper ensemble, looked at after every fact. Source: the guarantees that
-// ZooKeeper's Programmer's Guide gives (sequential consistency, atomicity, single system image,
-// reliability), and Zab's (Junqueira, Reed, Serafini: integrity, total order, agreement).
+// Checks the internal invariants of a ZooKeeper ensemble after every observation.
+// Source: the guarantees that ZooKeeper's Programmer's Guide gives (sequential consistency,
+// atomicity, single system image, reliability), and Zab's (Junqueira, Reed, Serafini: integrity,
+// total order, agreement).
 #pragma once
 
 #include <cstddef>
@@ -30,8 +31,8 @@ private:
     void take(Fact const& fact, Step const& step, Verdicts& verdicts);
     std::size_t place_behind(std::int64_t zxid) const;
 
-    std::vector<Step> committed_;  // In their order.
-    // What each session owns, and the last that its client has seen.
+    std::vector<Step> committed_;  // In zxid order.
+    // By session: its ephemeral znodes, and the last zxid that its client has seen.
     std::map<std::int64_t, std::set<std::string>> ephemerals_;
     std::map<std::int64_t, std::int64_t> seen_;
 };

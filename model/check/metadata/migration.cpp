@@ -14,7 +14,7 @@ namespace odradek::kafka::check {
 
 namespace {
 
-// A change is written and told within moments where nothing is broken.
+// Without faults, a change is written and propagated well within this time.
 constexpr sim::Duration written_within{10'000'000'000};
 
 std::string described(BrokerId leader, Epoch epoch, std::vector<BrokerId> const& isr)
@@ -73,7 +73,7 @@ void MigrationLaws::on_state(Fact const& fact, TopicPartition partition,
                              Verdicts& verdicts)
 {
     std::deque<Committed>& committed = committed_[partition];
-    if (!is_taken_over_) {  // From there the log goes on.
+    if (!is_taken_over_) {  // The metadata log will start from this state.
         committed = {{{fact.time, fact.event}, state.leader, state.leader_epoch, state.isr}};
         return;
     }

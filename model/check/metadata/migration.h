@@ -1,5 +1,5 @@
-// A cluster on its way from ZooKeeper to KRaft has its metadata twice: they are decided in the
-// metadata log, and written to ZooKeeper after it (KIP-866).
+// Checks the dual writes of a migration from ZooKeeper to KRaft: metadata is committed to the
+// metadata log first, and then written to ZooKeeper (KIP-866).
 #pragma once
 
 #include <cstdint>
@@ -21,7 +21,7 @@ public:
     void finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const;
 
 private:
-    // What the log has said of a partition, and when.
+    // A partition state that was committed to the metadata log.
     struct Committed {
         Moment at;
         BrokerId leader;
@@ -33,11 +33,11 @@ private:
     void on_state(Fact const& fact, TopicPartition partition, TopicPartitionStateZNode const& state,
                   Names const& names, Verdicts& verdicts);
 
-    std::int64_t seen_{0};  // The last zxid: each server states all of them.
+    std::int64_t seen_{0};  // The last zxid. Every server reports each transaction.
     bool is_taken_over_{false};
-    Moment changed_{};  // When the log last said anything of a partition.
+    Moment changed_{};  // The last partition change in the metadata log.
     std::map<std::string, TopicId, std::less<>> topics_;
-    // What ZooKeeper has, and all that the log has said since.
+    // The state in ZooKeeper, followed by the states that were committed after it.
     std::map<TopicPartition, std::deque<Committed>> committed_;
 };
 

@@ -1,4 +1,4 @@
-// Where ZooKeeper keeps who leads a partition: "/brokers/topics/orders/partitions/0/state".
+// Parses the path of a partition's state znode: "/brokers/topics/orders/partitions/0/state".
 #pragma once
 
 #include <charconv>
@@ -12,7 +12,7 @@ namespace odradek::kafka::check {
 
 struct StatePath {
     std::string_view topic;
-    std::int32_t partition{-1};  // It is of something else.
+    std::int32_t partition{-1};  // -1 for any other path.
 
     explicit StatePath(std::string_view path)
     {

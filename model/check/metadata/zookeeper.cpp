@@ -12,7 +12,7 @@ namespace odradek::kafka::check {
 
 namespace {
 
-// By then a controller has been elected, and has told everybody.
+// Enough time to elect a controller and propagate its metadata to all brokers.
 constexpr sim::Duration told_within{25'000'000'000};
 
 }  // namespace
@@ -50,7 +50,7 @@ void ZooKeeperLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts
         }
     }
     if (elected != no_broker || is_new_epoch)
-        // A KRaft controller writes its own, unless that is mended (KAFKA-20488).
+        // A KRaft controller writes its KRaft epoch, unless KAFKA-20488 is fixed.
         states_epoch_ = kraft_epoch == no_epoch ? epoch_ : std::min(epoch_, kraft_epoch);
     if (elected != no_broker && is_new_epoch)
         on_elected(fact, elected, verdicts);
@@ -118,8 +118,8 @@ void ZooKeeperLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& 
         return;
     look_for_deleted(end, names, verdicts);
     for (NodeEnd const& node : end.nodes) {
-        // A KRaft controller knows no partitions before they are copied (KIP-866), and nothing at
-        // all before it has heard from a leader: that is for others to judge.
+        // A KRaft controller has no partitions before they are copied (KIP-866), and no metadata
+        // before it has fetched from a leader. Other checkers cover these cases.
         if (!node.running || node.image.zk_migration() == ZkMigrationState::pre_migration ||
             (node.reads_log && node.image.end_offset() == Offset{0}))
             continue;

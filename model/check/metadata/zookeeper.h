@@ -1,5 +1,5 @@
-// A cluster with ZooKeeper: one controller decides at a time, and what it has decided stands. Goes
-// by the history that the ensemble has agreed on.
+// Checks that a cluster in ZooKeeper mode has one effective controller at a time, and that its
+// decisions persist. The input is the ensemble's committed transactions.
 #pragma once
 
 #include <cstdint>
@@ -24,12 +24,12 @@ private:
     void on_state(Fact const& fact, std::string const& path, TopicPartitionStateZNode const& state,
                   Names const& names, Verdicts& verdicts);
 
-    std::int64_t seen_{0};                        // The last zxid: each server states all of them.
-    Epoch epoch_{0};                              // Of the controller.
-    Epoch states_epoch_{0};                       // What it writes: of a KRaft controller, its own.
+    std::int64_t seen_{0};                        // The last zxid. Every server reports each one.
+    Epoch epoch_{0};                              // The controller epoch.
+    Epoch states_epoch_{0};                       // The controller epoch expected in state znodes.
     std::map<Epoch, BrokerId> controllers_;       // By epoch.
     std::map<std::string, Epoch> leader_epochs_;  // By the path of a partition's state.
-    std::set<TopicId> deleted_;                   // Or to be deleted.
+    std::set<TopicId> deleted_;                   // Includes topics marked for deletion.
     Moment elected_{};
 };
 

@@ -50,7 +50,7 @@ struct Account {
     enum class Kind : std::uint8_t { producer, group, share_group, transform, flow, caller };
 
     Kind kind{};
-    std::string name;  // Of the workload, group or flow.
+    std::string name;  // The name of the workload, group or flow.
     OutcomeCounts inputs{};
     // The inputs that began and ended while no fault was active. It omits those that are still
     // pending, and the failures that the scenario asks for, such as intended aborts.

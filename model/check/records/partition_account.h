@@ -37,7 +37,7 @@ public:
 
     // These two are valid after close().
     bool is_lost(BatchSend const& send, BatchMarks marked, std::int32_t place) const;
-    // May compaction drop that record: is it a tombstone, or does a later one have its key?
+    // Whether compaction may drop the record: it is a tombstone, or a later record has its key.
     bool is_obsolete(BatchSend const& send, std::int32_t place) const;
 
 private:

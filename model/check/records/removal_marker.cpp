@@ -29,7 +29,7 @@ bool began_after(LeaderEra const& era, RecordBatch const& batch, Moment appended
            (era.epoch == batch.leader_epoch && era.begun.time > appended.time);
 }
 
-// Does that broker's log have another batch at the offset?
+// Whether the broker's log has a different batch at the offset.
 bool is_overwritten(PartitionLedger const& ledger, BrokerId broker, Offset offset,
                     BatchIdentity const& identity)
 {

@@ -12,9 +12,9 @@ namespace odradek::kafka::check {
 
 class RemovalMarker {
 public:
-    // The partition of a fact that see() needs; nothing for all other facts.
+    // The partition of an observation that see() needs; nullopt for all others.
     static std::optional<TopicPartition> partition_of(Observation const& fact);
-    // `ledger` must not have seen the fact yet.
+    // `ledger` must not have seen the observation yet.
     void see(Observation const& fact, PartitionLedger& ledger, SentBatches& sends);
     void delete_topic(Moment at, PartitionLedger& ledger, SentBatches& sends) const;
     // The ledger does not know the remote tier, so its checker reports intended removals itself,

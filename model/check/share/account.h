@@ -101,7 +101,7 @@ private:
         std::int32_t uncounted{0};  // Deliveries that the leader took back from the count.
         std::int16_t count{0};
         Epoch batch_epoch{no_epoch};
-        Epoch leader_epoch{no_epoch};  // Of the last acquisition.
+        Epoch leader_epoch{no_epoch};  // At the last acquisition.
         Fate outcome{Fate::unfinished};
         Fate requested{Fate::unfinished};  // A write of this outcome may have been applied.
         Redelivery freed{Redelivery::unknown};
@@ -134,7 +134,7 @@ private:
     RangeMap<Record> records_;
     std::optional<Offset> first_offset_;
     check::Proof first_offset_reason_;
-    Offset start_{no_offset};  // Of the newest leader.
+    Offset start_{no_offset};  // According to the newest leader.
     Offset delivered_end_{no_offset};
     Epoch leader_epoch_{no_epoch};
     sim::Instant fetched_at_{sim::Instant::never()};

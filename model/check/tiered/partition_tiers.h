@@ -46,7 +46,7 @@ struct TrackedSegment {
     RemoteSegmentState state{};  // The furthest that any broker has read.
     bool stored{false};
     sim::LongList<StoredBatch> batches;
-    std::vector<std::pair<Epoch, OffsetSpan>> epochs;  // Of the batches.
+    std::vector<std::pair<Epoch, OffsetSpan>> epochs;  // The leader epochs of `batches`.
     check::Proof upload;
     check::Proof deletion;
 
