@@ -35,7 +35,7 @@ bool Controllers::is_migrated() const
         return engine_.process(node).as<Controller>()->image().zk_migration() >=
                ZkMigrationState::migration;
     };
-    // Until a broker is the controller again: the way back was taken.
+    // If a broker is the controller again, the migration was rolled back.
     auto const is_controller = [&](NodeId const node) {
         auto const* const controller = engine_.process(node).as<KafkaController>();
         return engine_.running(node) && controller != nullptr && controller->is_active();
@@ -60,7 +60,7 @@ std::optional<NodeId> Controllers::active() const
 {
     std::optional<NodeId> active;
     for (NodeId const node : candidates())
-        // One that was cut off may not know that it is not.
+        // An isolated controller may not know that it was replaced.
         if (engine_.running(node) && believes_to_be(node) &&
             (!active || epoch_of(node) > epoch_of(*active)))
             active = node;
@@ -93,8 +93,8 @@ MetadataImage const& Controllers::image() const
     return *newest;
 }
 
-// Until there is another controller, what the last one knew is how things are: the brokers go by
-// it. They are asked themselves when it has forgotten everything.
+// The last controller's state applies until the next election, because the brokers still use it. If
+// that state is gone, falls back to the brokers' metadata caches.
 MetadataImage const& Controllers::image_with_zookeeper() const
 {
     std::optional<NodeId> last = active();
@@ -122,9 +122,9 @@ DescribeQuorumResponse Controllers::describe_quorum() const
     Env env;
     env.self = *leader;
     env.now = engine_.clock(engine_.host_of(*leader)).monotonic(engine_.now());
-    RaftClient raft = *engine_.process(*leader).as<RaftClient>();  // Asking changes nothing.
+    RaftClient raft = *engine_.process(*leader).as<RaftClient>();  // Only the copy changes.
     told = raft.describe(env);
-    // Who only follows says in its fetches which directory it has, whatever kraft.version says.
+    // An observer sends its directory ID in its fetches, regardless of kraft.version.
     auto const fill = [&](std::vector<NodeId> const& nodes) {
         for (NodeId const node : nodes) {
             RaftClient const& its = *engine_.process(node).as<RaftClient>();
@@ -151,9 +151,9 @@ ReplicaKey Controllers::key_of(NodeId node) const
     return engine_.process(node).as<RaftClient>()->key();
 }
 
-// Unlike Kafka: controllers do not register (RegisterControllerRecord, since 3.7), so that the
-// active one cannot know what the others support. Asked here, after the brokers, it comes to the
-// same.
+// Unlike Kafka: controllers do not register (RegisterControllerRecord, since 3.7), so the active
+// one does not know which levels the others support. Checking them here, after the brokers, gives
+// the same result.
 std::string Controllers::objection_to(std::string const& feature, std::int16_t level) const
 {
     if (!MetadataVersion{image().feature(metadata_version_feature)}.controller_registration())
@@ -169,7 +169,7 @@ std::string Controllers::objection_to(std::string const& feature, std::int16_t l
     };
     for (BrokerRegistration const& broker : image().brokers())
         if (!broker.features.empty() && !supports(range(broker.features)))
-            return {};  // The active controller says so itself.
+            return {};  // The active controller rejects the request itself.
     std::string objection;
     for (NodeId const node : roster_.controllers()) {
         Controller const& controller = *engine_.process(node).as<Controller>();
@@ -177,7 +177,7 @@ std::string Controllers::objection_to(std::string const& feature, std::int16_t l
         if (supports(known))
             continue;
         if (controller.is_active())
-            return {};  // And so it does of itself.
+            return {};  // It also checks its own supported range.
         if (objection.empty())
             objection =
                 fmt::format("Invalid update version {} for feature {}. {}", level, feature,

@@ -1,6 +1,6 @@
-// What is asked of a cluster's controllers together: who is active, what is decided, how many
-// servers may fail. They are a KRaft quorum; or one of the brokers is the controller, and an
-// ensemble of ZooKeeper keeps what it decides. Nobody else in here needs to know.
+// Queries about a cluster's controllers: the active one, the committed metadata and the number of
+// tolerated failures. Hides the difference between KRaft and ZooKeeper mode from the rest of
+// model/cluster.
 #pragma once
 
 #include <cstddef>
@@ -16,41 +16,42 @@
 
 namespace odradek::kafka {
 
-// Made of references, for the length of a call.
+// A temporary view that holds only references.
 class Controllers {
 public:
     Controllers(Engine const& engine, Roster const& roster) : engine_(engine), roster_(roster) {}
 
-    // The one of the latest epoch, if several believe to be it; nothing while there is none.
+    // If several nodes consider themselves active, returns the one with the highest epoch.
     std::optional<NodeId> active() const;
-    // There is one, and it decides: it does not stand still, and with ZooKeeper it has read all
-    // that there is, and reaches the ensemble.
+    // Whether an active controller is running and not paused. In ZooKeeper mode, it must also have
+    // loaded the metadata and be connected to the ensemble.
     bool any_has_taken_over() const;
-    // What the active one knows to be decided; while there is none, who knows most.
+    // The committed metadata of the active controller, or else the most recent available image.
     MetadataImage const& image() const;
-    // A cluster that began with ZooKeeper has its metadata in a log now (KIP-866).
+    // Whether the metadata has been copied from ZooKeeper to the metadata log (KIP-866).
     bool is_migrated() const;
-    // And all that is in the log is in ZooKeeper, too, or need not be any more.
+    // Whether a running controller's migration driver has reached the dual-write state.
     bool is_in_dual_write() const;
-    // It is the active one in its own eyes.
+    // Whether the node considers itself the active controller.
     bool believes_to_be(NodeId node) const;
     Epoch epoch_of(NodeId node) const;
-    // Of those that keep the metadata so many may fail at a time, and it goes on.
+    // The number of simultaneous failures that the quorum or ensemble tolerates.
     std::size_t expendable() const { return (roster_.quorum().size() - 1) / 2; }
-    // -- Of a KRaft quorum
-    // Of the active one. NOT_LEADER_OR_FOLLOWER while there is none.
+    // -- KRaft only
+    // The active controller's response, or NOT_LEADER_OR_FOLLOWER if there is none.
     DescribeQuorumResponse describe_quorum() const;
-    // The finalized kraft.version, as the active one has it.
+    // The finalized kraft.version, according to the active controller.
     std::int16_t kraft_version() const;
-    // As whom the others know that one.
+    // The node ID and directory ID that identify the node in the quorum.
     ReplicaKey key_of(NodeId node) const;
-    // Why a feature cannot have that level: one of them does not support it. Empty: nobody objects.
+    // The error message if a controller does not support this feature level; otherwise empty.
     std::string objection_to(std::string const& feature, std::int16_t level) const;
-    // What is committed of the metadata log, by who knows most; nothing with ZooKeeper.
+    // The committed metadata log of the node with the highest high watermark. Empty in ZooKeeper
+    // mode.
     std::vector<BatchRef> committed_log() const;
 
 private:
-    // Who may be the controller.
+    // The nodes that can become the active controller.
     std::vector<NodeId> const& candidates() const
     {
         return has_zookeeper() ? roster_.brokers() : roster_.controllers();

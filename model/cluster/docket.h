@@ -1,6 +1,6 @@
-// The judges, and the facts that wait for them. Judges change no run, so it does not matter when
-// they see a fact, only in which order. They see a thousand at once: their code and what they
-// remember stay in the processor's caches meanwhile, and the cluster's between two such times.
+// Buffers observations for the checkers. Checkers cannot affect a run, so only the order of
+// delivery matters, not its time. Delivery in batches of about a thousand keeps the checkers and
+// the cluster from evicting each other's code and data from the CPU caches.
 #pragma once
 
 #include <cstddef>
@@ -19,9 +19,9 @@ class Docket {
 public:
     explicit Docket(check::Judges::Options options) : judges_(std::move(options)) {}
 
-    // That process has stated it, in the engine's last event.
+    // Adds an observation that `process` emitted during the engine's last event.
     void add(NodeId process, Observation const& fact, Engine const& engine, Names const& names);
-    // They have seen every fact. Also to be called before a name changes.
+    // Flushes the buffer and returns the checkers. Must also be called before a name changes.
     check::Judges& judges(Engine const& engine, Names const& names);
 
 private:
@@ -41,7 +41,7 @@ private:
 
     check::Judges judges_;
     std::vector<Stated> waiting_;
-    std::size_t seen_{0};  // Of those; not 0 only when a judge has thrown.
+    std::size_t seen_{0};  // Delivered entries of waiting_; nonzero only after a checker throws.
 };
 
 }  // namespace odradek::kafka

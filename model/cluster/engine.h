@@ -1,4 +1,4 @@
-// The engine that a cluster lives in, for who only names it; model/cluster/process.h has it whole.
+// Forward declaration of the cluster's engine. model/cluster/process.h has the complete type.
 #pragma once
 
 #include "sim/id.h"

@@ -16,7 +16,7 @@ namespace odradek::kafka {
 
 namespace {
 
-// How often it is weighed at most.
+// The minimum interval between two estimates of heap usage.
 constexpr sim::Duration between{1'000'000'000};
 
 struct Holdings {
@@ -24,12 +24,12 @@ struct Holdings {
     std::int64_t segments{0};
 };
 
-// Measured: what is live in a Kafka 4.1 that has been collected fully, beside requests.
+// Estimates the live heap, excluding requests. Measured on Kafka 4.1 after a full GC.
 Holdings weigh(Broker const& broker)
 {
     constexpr std::int64_t idle = 17'000'000;
     constexpr std::int64_t partition = 15'000;
-    constexpr std::int64_t producer = 800;  // Of one partition.
+    constexpr std::int64_t producer = 800;  // Per partition.
     BrokerConfig const& config = *broker.config().broker;
     Holdings all{idle};
     if (config.log_cleaner_enable)

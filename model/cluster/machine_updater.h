@@ -1,5 +1,5 @@
-// The machines of servers, kept as their processes are while a run goes on: a configuration that is
-// changed acts at once, and what a broker knows of partitions and producers takes room in its heap.
+// Keeps each server's machine model in step with its process: applies dynamic configuration changes
+// immediately, and charges partition and producer state to the broker's heap.
 #pragma once
 
 #include <cstdint>
@@ -18,18 +18,18 @@ namespace odradek::kafka {
 
 class MachineUpdater {
 public:
-    // A server has handled something. Answers with the connections that it closes, because it is
-    // told to have fewer threads or connections.
+    // Call after a server has handled an event. Returns the connections to close because its thread
+    // count or connection limit was lowered.
     std::vector<sim::RequestId> look(Engine& engine, NodeId node, Scenario const& scenario,
                                      Roster const& roster);
-    // For the first time since the server was started, something has found no room in its heap.
+    // Returns true once per incarnation, after the first failed heap allocation.
     bool ran_out_of_memory(Engine const& engine, NodeId node);
 
 private:
     struct Server {
         sim::Ref<BrokerConfig> told;
         sim::Instant weighed;
-        std::uint32_t life{0};  // In which it ran out of memory.
+        std::uint32_t life{0};  // The last incarnation that ran out of memory.
         std::int64_t out_of_memory{0};
         // A dedicated controller's last seen cluster defaults, and its effective configuration.
         std::optional<ConfigMap> defaults;

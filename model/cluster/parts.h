@@ -55,11 +55,11 @@ struct Cluster::Parts {
     SettleExtension extension;
     sim::Cloned<DelayTracker> delays;
     sim::Instant last_restart;       // When a clean or rolling restart last had a server down.
-    std::uint64_t metadata_turn{1};  // Another one whenever the controllers may know more or less.
-    std::optional<NodeId> decider;   // The active controller, as it was seen last.
-    Offset facts_until{0};   // Of the metadata log: what stands before it was stated already.
-    RepeatedFacts repeated;  // With ZooKeeper.
-    std::optional<NodeId> speaker;  // Whose doing is being looked at.
+    std::uint64_t metadata_turn{1};  // Incremented whenever the metadata may have changed.
+    std::optional<NodeId> decider;   // The last known active controller.
+    Offset facts_until{0};           // Metadata records below this offset were already reported.
+    RepeatedFacts repeated;          // With ZooKeeper.
+    std::optional<NodeId> speaker;   // The process whose observations are being dispatched.
     RecoveryWatch recovery;
 };
 

@@ -1,5 +1,4 @@
-// What a cluster's processes are called, for the words in which they speak of each other:
-// "broker-2", "controller-0", "shop[0]".
+// The names of processes in the trace: "broker-2", "controller-0", "shop[0]".
 #pragma once
 
 #include <map>
@@ -14,7 +13,7 @@ namespace odradek::kafka {
 
 class ProcessNames final : public sim::Who {
 public:
-    void add(std::string name) { names_.push_back(std::move(name)); }  // Of the next process.
+    void add(std::string name) { names_.push_back(std::move(name)); }  // Call in NodeId order.
     void add_server(BrokerId id, sim::NodeId node) { servers_.emplace(id.value, node); }
 
     std::string process(sim::NodeId node) const override;

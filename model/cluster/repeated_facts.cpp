@@ -9,8 +9,8 @@ bool RepeatedFacts::has(Observation const& fact)
     if (auto const* const created = get_if<TopicCreated>(&fact))
         return !topics_.insert(created->topic).second;
     if (auto const* const change = get_if<PartitionChanged>(&fact)) {
-        // By leader epoch first: on the way back from KRaft, ZooKeeper may have counted fewer
-        // changes of a partition (KIP-866).
+        // Compare leader epochs first: after a rollback from KRaft, the partition epoch in
+        // ZooKeeper may be lower (KIP-866).
         std::pair const now{change->leader_epoch, change->partition_epoch};
         auto const [known, is_new] = partitions_.insert({change->partition, now});
         if (!is_new && now <= known->second)

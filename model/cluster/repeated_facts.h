@@ -1,6 +1,5 @@
-// A controller that is elected in a cluster with ZooKeeper states all that it has loaded: its
-// predecessor may have written some of it and not lived to say so. Who hears it the second time is
-// told here.
+// Detects duplicate observations in ZooKeeper mode. A new controller reports all the state that it
+// loads, because its predecessor may have crashed between writing and reporting a change.
 #pragma once
 
 #include <map>
@@ -14,7 +13,7 @@ namespace odradek::kafka {
 
 class RepeatedFacts {
 public:
-    // It was stated before, of what is still so.
+    // Records the observation, and returns true if it repeats the known state.
     bool has(Observation const& fact);
 
 private:

@@ -4,7 +4,7 @@
 
 namespace odradek::kafka {
 
-// Processes are made one after the other, so lists of them ascend, mostly without gaps.
+// NodeIds are assigned in order, so these lists are sorted and usually have no gaps.
 static std::optional<std::size_t> index_among(NodeId node, std::vector<NodeId> const& among)
 {
     if (among.empty() || node < among.front() || among.back() < node)

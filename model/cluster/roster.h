@@ -1,5 +1,4 @@
-// Who is who among the processes of a cluster: which servers have which role, and which client
-// belongs to which workload.
+// The directory of a cluster's processes: the roles of each server and the workload of each client.
 #pragma once
 
 #include <array>
@@ -16,9 +15,9 @@ namespace odradek::kafka {
 
 class Roster {
 public:
-    // What a server is there for. One that is a broker and a controller in one has both roles.
+    // A combined node has both the broker and the controller role.
     enum class Role : std::uint8_t { controller, broker, zookeeper };
-    // A client, and when it lives unless a step of the timeline says otherwise.
+    // A client and its planned lifetime, which timeline steps can override.
     struct Client {
         NodeId node;
         std::uint32_t workload{0};
@@ -28,7 +27,7 @@ public:
     };
 
     explicit Roster(BrokerId first_broker = BrokerId{1}) : first_broker_(first_broker) {}
-    void add_server(NodeId node, std::initializer_list<Role> roles);  // A broker: of the next id.
+    void add_server(NodeId node, std::initializer_list<Role> roles);  // A broker gets the next ID.
     void add_client(Client const& client);
     void set_remote_store(NodeId node) { remote_store_ = node; }
     void set_admin(NodeId node) { admin_ = node; }
@@ -42,16 +41,16 @@ public:
     std::vector<NodeId> const& controllers() const { return all(Role::controller); }
     std::vector<NodeId> const& brokers() const { return all(Role::broker); }
     std::vector<NodeId> const& zookeepers() const { return all(Role::zookeeper); }
-    // A majority of them keeps the metadata: the ensemble, or else controllers.
+    // The nodes that replicate the metadata: the ZooKeeper ensemble, or else the controllers.
     std::vector<NodeId> const& quorum() const
     {
         return zookeepers().empty() ? controllers() : zookeepers();
     }
     std::vector<NodeId> const& clients() const { return clients_; }
     std::vector<Client> const& plans() const { return plans_; }  // In the order of clients().
-    NodeId admin() const { return admin_; }                      // The cluster's own.
+    NodeId admin() const { return admin_; }                      // The built-in admin client.
     std::optional<NodeId> remote_store() const { return remote_store_; }  // With tiered storage.
-    // For who gives a migration up; nothing where nobody does.
+    // The client that rolls back a migration, if the scenario has a rollback.
     std::optional<NodeId> zookeeper_shell() const { return zookeeper_shell_; }
 
     bool is_server(NodeId node) const;
@@ -60,12 +59,11 @@ public:
     {
         return node.value < in_quorum_.size() && in_quorum_[node.value] != 0;
     }
-    // Its place among those of that role; nothing for others.
+    // The node's index among the servers with that role, if it has the role.
     std::optional<std::int32_t> number_of(Role role, NodeId node) const;
-    // By Kafka's id; nothing when there is no such broker.
     std::optional<NodeId> broker_node(BrokerId id) const;
     BrokerId broker_id(NodeId node) const;  // no_broker for others.
-    // Its place among the clients; nothing for others.
+    // The node's index in clients(), if it is a client.
     std::optional<std::uint32_t> client_number(NodeId node) const;
     // Calls visit(Client const&, its number in the workload).
     template <class Visit>
@@ -81,7 +79,7 @@ private:
     BrokerId first_broker_;
     std::vector<NodeId> servers_;
     std::array<std::vector<NodeId>, 3> by_role_;
-    std::vector<std::uint8_t> in_quorum_;  // By node: it is asked after every event.
+    std::vector<std::uint8_t> in_quorum_;  // By node. Cached, because every event queries it.
     std::vector<NodeId> clients_;
     std::vector<Client> plans_;
     NodeId admin_;

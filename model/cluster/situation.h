@@ -1,5 +1,4 @@
-// A cluster as it is at one moment, for who looks at it and changes nothing. Made of references,
-// for the length of a call.
+// A temporary, read-only view of a cluster's current state. It holds only references.
 #pragma once
 
 #include <string>

@@ -14,7 +14,7 @@ namespace odradek::kafka::words {
 
 namespace {
 
-// To who does not know the system it says nothing that the deed itself has not said.
+// A trace line without a beginner's explanation, which would only repeat the action.
 sim::Note only_for_the_story(std::string line)
 {
     sim::Note note = std::move(line);
@@ -56,7 +56,7 @@ sim::Note words_of(FileTorn const& is, sim::Who const& who)
     std::string const process = name(is.process, who);
     std::string line =
         fmt::format("{} {}: {} bytes kept, {} lost", process, is.path, is.kept, is.lost);
-    // An index is made anew from its log.
+    // An index is rebuilt from its log.
     if (is.path.ends_with("index"))
         return only_for_the_story(std::move(line));
     // A partition has a folder of its own, also in one of several log directories.

@@ -1,5 +1,4 @@
-// What the story says of what is done to a cluster from outside, and of what comes of it: all of
-// these words have their one place here.
+// Trace events for the actions that are applied to a cluster, and for their effects.
 #pragma once
 
 #include <cstdint>
@@ -17,11 +16,11 @@ namespace odradek::kafka::words {
 // -- Processes
 struct ProcessKilled {
     NodeId process;
-    bool starts_again{false};  // At once.
+    bool starts_again{false};  // Immediately.
 };
 sim::Note words_of(ProcessKilled const& is, sim::Who const& who);
 
-// A member of a workload, as a step wants more or fewer of them.
+// A step that scales a workload has started or stopped this member.
 struct MemberChanged {
     NodeId process;
     bool starts{false};
@@ -31,12 +30,12 @@ sim::Note words_of(MemberChanged const& is, sim::Who const& who);
 struct BackInSync {
     NodeId process;
     std::optional<KafkaVersion> upgraded;
-    std::optional<NodeId> next;  // Whose turn it is.
+    std::optional<NodeId> next;  // The next server to restart.
 };
 sim::Note words_of(BackInSync const& is, sim::Who const& who);
 
 // -- Disks
-// What was left of a file when the power went.
+// A power loss discarded part of a file.
 struct FileTorn {
     NodeId process;
     std::string path;
@@ -59,20 +58,20 @@ struct BitTurned {
 sim::Note words_of(BitTurned const& is, sim::Who const& who);
 
 // -- Steps
-// Nothing else is to be said of it.
+// A step without a more specific trace event.
 struct StepDone {
-    bool is_request{false};  // The answer comes later.
+    bool is_request{false};  // The response arrives later.
 };
 sim::Note words_of(StepDone const& is, sim::Who const& who);
 
 struct NothingToAsk {};
 sim::Note words_of(NothingToAsk const& is, sim::Who const& who);
 
-// A fault of chaos that would break its budget.
+// A random fault was skipped because it would exceed the chaos budget.
 struct FaultLeftOut {};
 sim::Note words_of(FaultLeftOut const& is, sim::Who const& who);
 
-// What a step did is over.
+// The effect of a step has ended.
 struct DeedOver {
     Verb verb{};
     std::vector<NodeId> processes;
@@ -84,7 +83,7 @@ struct AllHealed {
 };
 sim::Note words_of(AllHealed const& is, sim::Who const& who);
 
-// What came of a reset of offsets.
+// Describes the result of an offset reset.
 std::vector<sim::Note> notes_of(GroupReset const& reset, sim::Who const& who);
 
 }  // namespace odradek::kafka::words

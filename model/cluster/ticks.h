@@ -1,4 +1,4 @@
-// Events of the cluster's own: moments when it does something by itself.
+// Timer events that the cluster schedules for itself.
 #pragma once
 
 #include <cstdint>
@@ -7,18 +7,18 @@
 
 namespace odradek::kafka {
 
-// In brackets what the payload says.
+// The payload is given in brackets.
 enum class TickKind : std::uint8_t {
-    start_client,  // [its place among the clients]
+    start_client,  // [client index]
     stop_client,
     settle,
-    recheck,  // A metric may have been so for long enough now.
-    rotate,   // Of the chaos: another subset of its faults.
+    recheck,  // A metric condition may now have held for long enough.
+    rotate,   // Enables another subset of the chaos faults.
     restart,  // [node]
     start_admin,
-    close_client,  // [node; above it for how many milliseconds it is down]
+    close_client,  // [node; downtime in milliseconds in the upper bits]
     kill_client,
-    restart_in_order,  // [number of the restarts]
+    restart_in_order,  // [index of the restart round]
     external_input,
     gateway_flush,
     programs,    // A deadline of the program lifecycle.

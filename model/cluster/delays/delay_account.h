@@ -42,7 +42,7 @@ struct WorkloadDelays {
 
     Role role{};
     std::string name;
-    std::string group;  // Of a consumer, if it has one.
+    std::string group;  // A consumer's group, if it has one.
     bool external{false};
 
     std::optional<RecordDelay> longest{};      // Among the completed records.
@@ -63,7 +63,7 @@ struct WorkloadDelays {
 // Records that were rejected, aborted or repeated, or whose outcome is unknown.
 struct OutcomeReason {
     WorkloadDelays::Role role{};
-    std::string name;  // Of a producer's workload, or of a group.
+    std::string name;  // A producer's workload, or a group.
     check::InputOutcome outcome{};
     std::uint64_t records{0};
     delays::Reason reason;  // The most frequent one. Its kind is not set.
@@ -72,7 +72,7 @@ struct OutcomeReason {
 
 struct RebalanceSummary {
     std::vector<std::string> triggers;  // The first few events that unsettled the stable group.
-    std::optional<delays::Reason> main_wait;  // Of the longest rebalance.
+    std::optional<delays::Reason> main_wait;  // In the longest rebalance.
 };
 
 struct DelayAccount {

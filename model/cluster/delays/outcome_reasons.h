@@ -39,7 +39,7 @@ private:
         std::uint32_t client{0};
         std::uint32_t incarnation{0};
         sim::Instant time;
-        Obstacle setback;  // Since then.
+        Obstacle setback;  // Since `time`.
     };
 
     // A record that a share group has acquired, and not yet finished.

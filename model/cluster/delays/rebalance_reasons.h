@@ -18,7 +18,7 @@ public:
 private:
     struct GroupHistory {
         std::optional<sim::Instant> unsettled_since;
-        std::vector<DelayPart> waits;  // Since then.
+        std::vector<DelayPart> waits;  // Since `unsettled_since`.
         sim::Duration longest;
         RebalanceSummary summary;
     };

@@ -1,4 +1,4 @@
-// Which random faults a run gets, and when those strike that wait for their moment.
+// Selects the random faults of a run, and schedules those that a condition triggers.
 #pragma once
 
 #include <cstddef>
@@ -12,12 +12,12 @@
 
 namespace odradek::kafka {
 
-// Each seed, and each rotation, switches on its own subset of the faults.
+// Swarm testing: each seed and each rotation enables a different subset of the faults.
 class Swarm {
 public:
     explicit Swarm(std::size_t faults) : enabled_(faults, true) {}
 
-    void rotate(sim::Chance& chance);  // Each with even chances.
+    void rotate(sim::Chance& chance);  // Enables each fault with probability 1/2.
     // The time from one rotation to the next.
     static sim::Duration period(Chaos const& chaos, sim::Chance& chance);
     bool has(std::size_t fault) const { return enabled_[fault]; }
@@ -26,25 +26,25 @@ private:
     std::vector<bool> enabled_;
 };
 
-// Faults that do not strike when their time has come, but at the next moment that matters: between
-// an append and its high watermark, during an election, between prepare and commit.
+// Triggered faults. Once due, each waits for a critical moment: between an append and its commit,
+// during an election, or between the prepare and commit of a transaction.
 class Ambushes {
 public:
-    // None, until they are laid. The chaos outlives them.
+    // Arms the triggered faults of `chaos`, which must outlive this object.
     void lay(Chaos const& chaos, std::uint32_t first_fault, sim::Chance& chance);
     bool any() const { return !ambushes_.empty(); }
 
-    // What was before the time of one has come does not count for it.
+    // A fault ignores events that occur before it is due.
     void see(Observation const& fact, Names const& names, sim::Instant now);
     void see(WorldEvent const& event, sim::Instant now);
-    // Those whose moment it is are due now. `there`: whose doing it was.
+    // Schedules the faults whose condition has become true. `there` is the triggering process.
     void spring(sim::Agenda& agenda, sim::Chance& chance, Script& script,
                 std::optional<NodeId> there, MetricSource const& metrics);
 
 private:
     struct Ambush {
         std::uint32_t step{0};
-        std::uint32_t fault{0};  // Of the chaos.
+        std::uint32_t fault{0};  // Index among the chaos faults.
         DurationSpec const* every{nullptr};
         ConditionState condition;
         sim::Instant from;

@@ -91,7 +91,7 @@ bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFaul
                 nodes.push_back(node);
     std::sort(nodes.begin(), nodes.end());
     nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
-    std::vector<BrokerId> down;  // Ascending: so are the brokers' nodes.
+    std::vector<BrokerId> down;  // Sorted, because broker IDs ascend with node IDs.
     std::size_t controllers = 0;
     for (NodeId const node : nodes) {
         if (cluster.roster.is_broker(node))
@@ -116,8 +116,8 @@ bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFaul
     return within;
 }
 
-// Does the controller know this life of the broker's process? Registered anew, it loses the places
-// in ISRs that its former life had.
+// Whether the controller knows the broker's current incarnation. A new registration removes the
+// broker from the ISRs that its previous incarnation was in.
 bool ServerHealth::is_registered(NodeId broker) const
 {
     Broker const* const process = layout.engine.process(broker).as<Broker>();
@@ -156,11 +156,10 @@ bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, ServerHeal
     });
 }
 
-// Power losses are survived as long as every partition has, among the in-sync replicas that the
-// controller knows, some that have kept all they had and that nothing holds back from leading:
-// those that have forgotten it are still taken for in sync until they are registered again. So
-// nothing may happen to the controllers meanwhile either: a new one fences all who cannot reach it
-// in time, one after the other, and the last to be fenced is left as the ISR.
+// A partition survives power losses if the controller's ISR has replicas that kept their data and
+// are able to lead. Replicas that lost data remain in the ISR until they register again. The
+// controllers must also stay healthy meanwhile: a new controller fences the brokers that miss their
+// heartbeats one by one, and the last one fenced remains in the ISR.
 bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
                                 std::vector<ActiveFault> const& active,
                                 ServerHealth const& health) const
@@ -183,7 +182,7 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
     for (ActiveFault const& fault : active)
         held_back.insert(held_back.end(), fault.impact.touched.begin(), fault.impact.touched.end());
     sim::Duration const session = session_of_brokers(cluster.scenario);
-    // Who was cut off may not have been heard again, and be fenced for it within a session.
+    // A recently disconnected broker can still be fenced for up to one session timeout.
     for (NodeId const node : cluster.present_brokers()) {
         BrokerRegistration const* const known = health.image().broker(roster.broker_id(node));
         std::optional<sim::Instant> const healed = disturbed_[node.value];
@@ -194,8 +193,8 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
             return roster.is_in_quorum(node) || health.acts_as_controller(node);
         }))
         return false;
-    // A new controller gives everybody a full session first: until then it takes brokers for in
-    // sync that nobody hears. The second session is for the election.
+    // A new controller grants every broker a full session, during which unreachable brokers count
+    // as in sync. The second session timeout allows for the election.
     if (controllers_disturbed_ && now - *controllers_disturbed_ < session * 2)
         return false;
     std::vector<BrokerId> unfit = forgetful;

@@ -1,4 +1,4 @@
-// What random faults may do to a cluster at once. One that would go beyond it is left out.
+// Limits concurrent random faults. A fault that would exceed the budget is skipped.
 #pragma once
 
 #include <cstddef>
@@ -40,11 +40,11 @@ public:
     {
     }
 
-    // -- What has happened, whoever did it.
+    // -- Records past faults, both random and scripted.
     void lost_power(NodeId node) { has_lost_power_[node.value] = true; }
     void ended(Impact const& impact, sim::Instant now, Roster const& roster);
 
-    // May a fault do this to them now, beside what is under way?
+    // Whether a new fault fits the budget together with the active ones.
     bool allows(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
                 ServerHealth const& health) const;
 
@@ -52,9 +52,9 @@ private:
     bool keeps_in_sync(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
                        ServerHealth const& health) const;
 
-    std::vector<bool> has_lost_power_;                    // By node: ever.
-    std::vector<std::optional<sim::Instant>> disturbed_;  // By node: the last that was done ended.
-    std::optional<sim::Instant> controllers_disturbed_;   // The same for any of them.
+    std::vector<bool> has_lost_power_;                    // By node, at any time in the run.
+    std::vector<std::optional<sim::Instant>> disturbed_;  // By node: the end of its last fault.
+    std::optional<sim::Instant> controllers_disturbed_;   // The same, over all controllers.
 };
 
 }  // namespace odradek::kafka

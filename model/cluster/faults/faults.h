@@ -1,4 +1,4 @@
-// Something that was done to a cluster and has an end: whom it is about, and how it is taken back.
+// An active fault: the nodes that it affects, and the actions that undo it.
 #pragma once
 
 #include <cstdint>
@@ -14,17 +14,17 @@
 
 namespace odradek::kafka {
 
-// Sides of a cut: who is on each.
+// The nodes on each side of a network partition.
 using Sides = std::vector<std::vector<NodeId>>;
 
 struct Impact {
-    std::vector<NodeId> impaired;  // Servers that cannot do their work meanwhile.
-    std::vector<NodeId> touched;   // Everybody whom it is about at all.
+    std::vector<NodeId> impaired;  // Servers that cannot work during the fault.
+    std::vector<NodeId> touched;   // All affected nodes.
 };
 Impact impact_of(Action const& action, std::vector<NodeId> const& targets, Sides const& sides,
                  Roster const& roster);
 
-// One thing to be done when its time is over.
+// Undo actions, which run when the fault ends.
 struct StartAgain {
     NodeId node;
 };
@@ -35,7 +35,7 @@ struct PowerOn {
     NodeId node;
 };
 struct Unset {
-    std::uint32_t setting{0};  // Of a workload.
+    std::uint32_t setting{0};  // The ID of a workload override (Settings).
 };
 struct ProxyFault {
     int number{0};  // Identifies a network fault between real processes.

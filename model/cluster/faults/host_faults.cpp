@@ -83,7 +83,7 @@ void end_fault(Engine& engine, ClockFault const& fault)
     switch (fault.kind) {
     case ClockFault::Kind::skew:
         clock.step(sim::Duration{-fault.amount});
-        return;  // Timers do not measure by it.
+        return;  // Skew does not affect timers.
     case ClockFault::Kind::drift:
         clock.add_drift(engine.now(), -fault.amount);
         break;

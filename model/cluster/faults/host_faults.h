@@ -1,4 +1,4 @@
-// What steps do to disks and clocks, and how it is taken back.
+// Injects and removes disk and clock faults.
 #pragma once
 
 #include <cstdint>
@@ -10,10 +10,10 @@
 
 namespace odradek::kafka {
 
-// A disk that fails, or does not do as it should, in one of its directories or everywhere.
+// A failure or degradation of a whole disk, or of one directory.
 struct DiskFault {
     NodeId node;
-    std::uint32_t number{0};  // The disk's.
+    std::uint32_t number{0};  // The ID that the disk assigned to the fault.
 };
 // `by`: disk, disk-full or disk-fail.
 std::vector<DiskFault> add_disk_faults(Engine& engine, Action const& by, NodeId node,
@@ -31,11 +31,11 @@ void end_fault(Engine& engine, ClockFault const& fault);
 std::vector<words::DiskReplaced> wipe_disks(Engine& engine, Action const& action, NodeId node,
                                             Situation const& cluster);
 
-// Turns bits over on a disk, for good: which.
+// Permanently flips bits on a disk, and returns their locations.
 std::vector<words::BitTurned> corrupt_disk(Engine& engine, Action const& action, NodeId node,
                                            Situation const& cluster);
 
-// Does a selector of log directories mean one of that process?
+// Whether a log directory selector matches a directory of this broker.
 bool is_directory_of(SelectorTerm const& term, BrokerId broker);
 
 }  // namespace odradek::kafka

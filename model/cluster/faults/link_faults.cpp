@@ -90,7 +90,7 @@ void LinkFaults::heal(Engine& engine, std::vector<HostId> const& of,
     auto const is_of = [&](HostId host) {
         return std::find(of.begin(), of.end(), host) != of.end();
     };
-    // Cuts first: what was held back finds its way.
+    // Heal partitions first, so that released messages can be delivered.
     for (Fault::Kind const kind : {Fault::Kind::cut, Fault::Kind::hold, Fault::Kind::bad,
                                    Fault::Kind::silent_address, Fault::Kind::failing_address})
         std::erase_if(faults_, [&](Fault const& fault) {

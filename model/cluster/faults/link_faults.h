@@ -1,5 +1,4 @@
-// What steps have done to the network and nobody has mended yet: cuts, messages that are held back,
-// slow and lossy links.
+// Tracks the active network faults: partitions, held messages, and slow or lossy links.
 #pragma once
 
 #include <cstdint>
@@ -16,13 +15,13 @@ namespace odradek::kafka {
 
 class LinkFaults {
 public:
-    // One of them, in one direction.
+    // A fault in one direction of one link.
     struct Fault {
         enum class Kind : std::uint8_t { cut, hold, bad, silent_address, failing_address } kind{};
         std::uint32_t step{0};
         HostId from;
         HostId to;
-        std::uint32_t number{0};  // The network's, of a bad link.
+        std::uint32_t number{0};  // For Kind::bad: the ID that the network assigned.
         bool silent{false};
 
         bool operator==(Fault const&) const = default;
@@ -30,9 +29,9 @@ public:
 
     // `by`: partition, isolate, hold, link or unreachable-address.
     Fault add(Engine& engine, Action const& by, std::uint32_t step, HostId from, HostId to);
-    // Its time is over. Somebody may have mended it before.
+    // Ends the fault, unless it has already been healed.
     void end(Engine& engine, Fault const& fault);
-    // Mends what touches these hosts (none: everything), of that step only if one is named.
+    // Heals the faults that involve the hosts `of` (empty: all), optionally only those of one step.
     void heal(Engine& engine, std::vector<HostId> const& of, std::optional<std::uint32_t> step);
     bool any() const { return !faults_.empty(); }
     // Whether messages pass in both directions.

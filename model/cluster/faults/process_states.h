@@ -21,7 +21,7 @@ struct Supervision {
     std::optional<std::size_t> crash{};  // Index of the applied action that the restart ends.
 
     std::optional<sim::Instant> probe_at{};
-    std::optional<sim::Instant> probe_began{};  // Of a probe that waits for a response.
+    std::optional<sim::Instant> probe_began{};  // Set while a probe waits for a response.
     std::int32_t probe_failures{0};             // Consecutive ones.
     bool passed_startup_probe{false};
     bool stops_for_probe{false};

@@ -18,7 +18,7 @@ class SecuritySteps {
 public:
     struct Change {
         std::uint32_t number{0};
-        std::optional<Action> action;  // Nothing: undo the change with this number.
+        std::optional<Action> action;  // If empty, undoes the change with this number.
     };
 
     UndoSecurityStep apply(Action const& action)

@@ -1,4 +1,4 @@
-// For how long a cluster had no controller, and when what was asked of it was done.
+// Measures the time without an active controller, and the duration of admin operations.
 #pragma once
 
 #include <map>
@@ -18,19 +18,20 @@ class Availability {
 public:
     void see(sim::Instant now, Observation const& fact);
     void has_controller(sim::Instant now, bool there);
-    // What an operator has done without asking the cluster for it: restarts.
+    // Records an operation that is not an admin request, such as a restart.
     void done(std::string what, sim::Duration took)
     {
         result_.requests.push_back({std::move(what), took});
     }
 
-    // Without what of the run came before the first controller.
+    // Excludes the time before the first controller election.
     AvailabilityResult result(sim::Instant now) const;
-    // When it was so. With ZooKeeper a topic is there for long after its deletion was confirmed.
+    // The time at which the request took effect. In ZooKeeper mode, a topic can exist long after
+    // its deletion was acknowledged.
     sim::Instant done_at(sim::Instant now, sim::Instant asked, AdminResult const& answer) const;
 
 private:
-    std::map<std::string, std::optional<sim::Instant>> topics_;  // By name; since when it is gone.
+    std::map<std::string, std::optional<sim::Instant>> topics_;    // Deletion times, by name.
     std::vector<std::pair<std::string, sim::Instant>> deletions_;  // Also of recreated topics.
     AvailabilityResult result_;
     bool has_begun_{false};

@@ -12,7 +12,7 @@ namespace odradek::kafka {
 
 void Figures::see(sim::Instant now, Observation const& fact, RunResult& result)
 {
-    // Most facts by far are these, which no figure is made of.
+    // Fast path: these observations are by far the most frequent, and no metric uses them.
     if (holds_alternative<FetchSessionUsed>(fact) || holds_alternative<MetadataAppended>(fact) ||
         holds_alternative<MetadataHighWatermarkAdvanced>(fact))
         return;
@@ -67,7 +67,7 @@ void Figures::begin_open_ended_looks()
 
 void Figures::begin_looks(sim::Duration length)
 {
-    // Some sixty looks, whole seconds apart.
+    // About 60 samples, a whole number of seconds apart.
     interval_ =
         sim::Duration{1'000'000'000} * std::max<std::int64_t>(length.ns / 60'000'000'000, 1);
     look_at_ = sim::Instant{} + interval_;

@@ -1,5 +1,4 @@
-// What a run comes to in numbers, counted from what its processes state; nothing here changes a
-// run.
+// Computes a run's metrics from observations. It never affects the run.
 #pragma once
 
 #include <cstddef>
@@ -26,15 +25,15 @@ class Figures {
 public:
     // Elections and the like are counted in `result`.
     void see(sim::Instant now, Observation const& fact, RunResult& result);
-    // True if the fact is about the records of an external client. Do not pass it to see() then.
+    // True if the observation concerns an external client's records. Do not pass it to see() then.
     bool see_external(sim::Instant now, Observation const& fact, Names const& names);
-    // A client's process is gone, without having said so.
+    // Records that a client process ended without emitting an observation.
     void gone(sim::Instant now, std::uint32_t client) { groups_.gone(now, client); }
 
-    // From now on it looks at each record that consumers are given.
+    // Enables the per-record measurement of consumed records.
     void measure_reading(sim::Instant start_date) { reading_.emplace(start_date); }
 
-    // How far groups are behind is looked at now and then, before the next event.
+    // Starts the periodic sampling of group lag. Samples are taken between events.
     void begin_looks(sim::Duration length);
     // The interval starts at 1 s and doubles as the run grows, which bounds the number of samples.
     void begin_open_ended_looks();
@@ -42,7 +41,7 @@ public:
     void look(sim::Instant time, Situation const& cluster);
 
     GroupFigures const& groups() const { return groups_; }
-    // Of a simulated cluster: they are told what is done to it, and look at it.
+    // Only for a simulated cluster, because it needs fault notifications and the internal state.
     OutageFigures& outages() { return outages_; }
     OutageFigures const& outages() const { return outages_; }
     TransactionFigures const& transactions() const { return transactions_; }
@@ -70,7 +69,7 @@ private:
     ClientErrors failures_;
     TopicLimitFigures limits_;
     std::optional<ReadingFigures> reading_;
-    check::ByPartition<std::size_t> isr_sizes_;  // As the controller last had them.
+    check::ByPartition<std::size_t> isr_sizes_;  // The controller's latest values.
     sim::Duration interval_{};
     bool open_ended_{false};
     std::optional<sim::Instant> look_at_;

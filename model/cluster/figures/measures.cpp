@@ -17,7 +17,7 @@ std::string show(std::int64_t value, Quantity::Unit unit)
                                             : std::to_string(value);
 }
 
-// It only grows, so that a window has what was added in it.
+// Whether the metric is cumulative, so that a window measures its increase.
 bool is_count(MetricBound const& bound)
 {
     if (bound.metric.starts_with("tiered.uploads") || bound.metric.starts_with("tiered.reads"))
@@ -79,7 +79,7 @@ void Measures::look(sim::Instant time, Read const& read)
     }
 }
 
-// A run that ends inside a window has measured up to there.
+// The end of the run truncates any open window.
 void Measures::end(sim::Instant time, Read const& read)
 {
     end_ = time;

@@ -1,5 +1,4 @@
-// What a scenario expects of metrics: each bound with a window is measured in it, the others at the
-// end.
+// Evaluates a scenario's metric bounds, each over its window or else at the end of the run.
 #pragma once
 
 #include <functional>
@@ -14,21 +13,21 @@ namespace odradek::kafka {
 
 class Measures {
 public:
-    // What there is to see of a bound's metric now: of a simulated cluster, or of a real one.
+    // Reads the current value of a bound's metric from a simulated or real cluster.
     using Read = std::function<Measure::Reading(MetricBound const&)>;
 
     explicit Measures(std::vector<MetricBound> bounds);
 
-    // When somebody has to look, before the next event.
+    // The time of the next sample. Call look() before processing any later event.
     std::optional<sim::Instant> next_look() const { return look_at_; }
     void look(sim::Instant time, Read const& read);
-    // The run is over, and with it every window.
+    // Closes all windows at the end of the run.
     void end(sim::Instant time, Read const& read);
     std::vector<ExpectationResult> judge(Read const& read) const;
 
 private:
     std::vector<MetricBound> bounds_;
-    std::vector<Measure> measures_;  // By bound; without a window never looked at.
+    std::vector<Measure> measures_;  // By bound; used only if is_sampled().
     std::optional<sim::Instant> look_at_;
     sim::Instant end_{sim::Instant::never()};
 };

@@ -1,5 +1,4 @@
-// Figures of a cluster at one moment, by the names that a scenario has for them: for conditions,
-// and for what it expects.
+// Looks up the current value of a metric by its scenario name, for conditions and expectations.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +19,7 @@ std::string const& workload_name_of(std::uint32_t client, Situation const& clust
 // The records that were pending whenever this producer was killed or closed.
 std::uint64_t abandoned_records(NodeId node, Situation const& cluster);
 
-// Nothing when there is none yet.
+// Returns nullopt if the metric has no value yet.
 std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& labels,
                                          Situation const& cluster, Figures const& figures);
 // How far readers are behind the leaders' high watermarks, over the partitions that the labels
@@ -29,16 +28,16 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
 std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& cluster,
                                          GroupFigures const* groups = nullptr);
 
-// "group.records.repeated" and the like, of the groups that the labels name, all together; of times
-// the longest.
+// A metric such as "group.records.repeated" over the groups that match the labels: the sum for a
+// count, or the maximum for a duration.
 std::optional<std::int64_t> group_metric(std::string_view metric, Labels const& labels,
                                          std::vector<GroupResult> const& groups);
 
-// Is it the time that something took? Then a bound is about statistics of its values.
+// Whether the metric is a distribution of durations, so that bounds apply to its statistics.
 bool is_latency(MetricBound const& bound);
-// Is it about something that is best not to happen? Then it took no time if it did not.
+// Whether the metric measures outages. Its value is zero if none occurred.
 bool is_outage(MetricBound const& bound);
-// Does somebody ask how old records are when consumers get them?
+// Whether the scenario needs the end-to-end latency of records.
 bool measures_reading(Scenario const& scenario);
 Measure::Reading reading(MetricBound const& bound, Situation const& cluster,
                          Figures const& figures);

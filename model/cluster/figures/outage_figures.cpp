@@ -20,7 +20,7 @@ namespace odradek::kafka {
 
 namespace {
 
-// As the scenario says it: "crash rack:az1".
+// Formats an action in the scenario's terms: "crash rack:az1".
 std::string in_short(Action const& action)
 {
     std::string text{to_string(action.verb)};
@@ -53,7 +53,7 @@ void OutageFigures::changed(sim::Instant now, TopicPartition id)
         changed_.push_back(id);
 }
 
-// The facts that every batch causes. False: it is another one.
+// Handles the observations that every batch causes. Returns false for any other.
 bool OutageFigures::see_write(sim::Instant now, Observation const& fact)
 {
     if (auto const* const appended = get_if<RecordsAppended>(&fact)) {
@@ -64,8 +64,8 @@ bool OutageFigures::see_write(sim::Instant now, Observation const& fact)
             return true;
         OfPartition& of = partitions_[advanced->partition];
         of.stalls.see(now, *advanced);
-        // It takes writes again: it has heard of another min.insync.replicas, which the controller
-        // had stated before.
+        // The partition may be writable again: the leader learns of a new min.insync.replicas only
+        // after the controller has reported the change.
         if (of.lines[static_cast<std::size_t>(Kind::unwritable)].now)
             changed(now, advanced->partition);
     } else if (auto const* const sent = get_if<RecordsSent>(&fact)) {
@@ -254,8 +254,8 @@ void OutageFigures::sum_up(Situation const& cluster, Script const& script,
                                  &OutageResult::unwritable};
     struct OfStep {
         AvailabilityResult::OfFault is;
-        std::map<std::uint32_t, sim::Instant> began;  // By deed.
-        TopicPartition last{};                        // That was counted.
+        std::map<std::uint32_t, sim::Instant> began;  // By applied action.
+        TopicPartition last{};                        // The last partition counted.
     };
     std::map<std::uint32_t, OfStep> steps;
     partitions_.for_each([&](TopicPartition id, OfPartition const& of) {

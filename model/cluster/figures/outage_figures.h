@@ -1,10 +1,10 @@
-// For how long partitions had no leader, had fewer replicas in sync than min.insync.replicas, or
-// would not have answered a write with acks=all. Each partition is looked at when something has
-// changed that may matter to it; nothing here changes a run.
+// Measures how long partitions were leaderless, below min.insync.replicas, or unable to acknowledge
+// a write with acks=all. A partition is reevaluated after each change that may affect it. This
+// class never affects the run.
 //
-// A partition is led while the broker that the controllers name knows that it leads, and runs.
-// It is unwritable while it has no leader or too few replicas in sync, while its write path is
-// blocked (outages/write_path.h), and while writes to it are stalled (outages/write_stalls.h).
+// A partition has a leader while the broker that the controller chose is running and knows that it
+// leads. It is unwritable while it has no leader or too few replicas in sync, while its write path
+// is blocked (outages/write_path.h), and while writes to it are stalled (outages/write_stalls.h).
 //
 // A single-failure outage is one that no failover can end: the partition lacks at most one replica,
 // and cannot take writes without it. It depends neither on timeouts nor on overlapping faults.
@@ -40,18 +40,17 @@ class WritePath;
 class OutageFigures {
 public:
     enum class Kind : std::uint8_t { leaderless, under_min_isr, unwritable, single_failure };
-    // Of "partition.leaderless.time" and the like; nothing: another metric.
+    // The kind for a metric such as "partition.leaderless.time"; nullopt for other metrics.
     static std::optional<Kind> of_metric(std::string_view metric);
 
-    // Something was said of a partition.
     void see(sim::Instant now, Observation const& fact);
-    // Something was done to the cluster, or has ended a process.
+    // Marks all partitions for reevaluation after an action or a process exit.
     void disturbed(sim::Instant now)
     {
         changed_at_ = now;
         all_changed_ = true;
     }
-    // Is somebody to look? Before the next event: until then nothing is another.
+    // Whether look() must be called before the next event changes the state.
     bool has_news() const { return all_changed_ || !changed_.empty() || !changed_topics_.empty(); }
     void look(Situation const& cluster, LinkFaults const& links);
     // An outage may end then without any event; call expire() and look().
@@ -61,38 +60,38 @@ public:
         disturbed(*expiry_);
         expiry_.reset();
     }
-    // All is healed: from now on no outage begins.
+    // Records that all faults are healed. No outage starts after this.
     void heal(sim::Instant now) { healed_at_ = now; }
 
     // The lengths of the wanted partitions' outages that lasted beyond `since`, as of `now`.
     using Wanted = std::function<bool(TopicPartition)>;
     LatencyHistogram times(Kind kind, Wanted const& wanted, sim::Instant since,
                            sim::Instant now) const;
-    // Each outage, and what is not over by `now`.
+    // Visits every outage, including those that are still open at `now`.
     using Visit = std::function<void(TopicPartition, Kind, sim::Instant from, sim::Instant to)>;
     void for_each(sim::Instant now, Visit const& visit) const;
-    // The longest of each kind, the partitions that had any, and the steps that they came from.
+    // Reports the longest outage of each kind, the affected partitions and the responsible steps.
     void sum_up(Situation const& cluster, Script const& script, std::vector<Deed> const& deeds,
                 AvailabilityResult& result) const;
 
 private:
     static constexpr std::size_t kinds = 4;
     static constexpr std::uint32_t no_deed = ~std::uint32_t{0};
-    struct Line {              // Of one kind.
-        bool was_well{false};  // Before that there is nothing to miss.
+    struct Line {              // The outages of one kind.
+        bool was_well{false};  // Outages count only after the partition was first healthy.
         std::optional<Outage> now;
         std::vector<Outage> ended;
     };
     struct OfPartition {
-        BrokerId leader{no_broker};  // As the controllers have it.
-        BrokerId led_by{no_broker};  // Who led last.
+        BrokerId leader{no_broker};  // According to the controller.
+        BrokerId led_by{no_broker};  // The last broker that acted as leader.
         std::vector<BrokerId> replicas;
         std::vector<BrokerId> isr;
-        std::int32_t min_isr{0};  // As its last leader had it.
+        std::int32_t min_isr{0};  // According to the last leader.
         std::array<Line, kinds> lines;
         WriteStalls stalls;
     };
-    // What is wrong with a partition now, and who is missed for it.
+    // A partition's current outages, and the nodes that may be responsible.
     struct Found {
         std::array<bool, kinds> is{};  // By kind.
         Suspects suspects;

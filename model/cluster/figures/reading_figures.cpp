@@ -20,8 +20,8 @@ void ReadingFigures::see(sim::Instant now, RecordsConsumed const& consumed)
             ++client.records;
             client.bytes += static_cast<std::uint64_t>(std::max(batch->key_bytes(place), 0) +
                                                        std::max(batch->value_bytes(place), 0));
-            // Kafka keeps milliseconds; where all records of a batch have the same one, more is
-            // known.
+            // Kafka's timestamps are in milliseconds. If all records of a batch share one, the
+            // batch has it with a higher precision.
             sim::Instant const made = batch->times || batch->external()
                                           ? clamped_timestamp(batch->create_time_ms(place))
                                           : batch->base_timestamp;

@@ -1,5 +1,5 @@
-// How old records were when consumers were given them, and how fast they came. It looks at every
-// record, so only where somebody asks; nothing here changes a run.
+// Measures the end-to-end latency and throughput of consumers. It inspects every record, so it is
+// enabled only on demand. It never affects the run.
 #pragma once
 
 #include <cstdint>
@@ -14,11 +14,11 @@ namespace odradek::kafka {
 class ReadingFigures {
 public:
     struct Client {
-        sim::Instant first;  // When it was given its first records,
-        sim::Instant last;   // and its last ones.
+        sim::Instant first;  // The time of the first delivery.
+        sim::Instant last;   // The time of the last delivery.
         std::uint64_t records{0};
-        std::uint64_t bytes{0};    // Of keys and values.
-        LatencyHistogram latency;  // From the timestamp of a record to the poll() that gave it.
+        std::uint64_t bytes{0};    // Keys and values only.
+        LatencyHistogram latency;  // From a record's timestamp to the poll() that returned it.
     };
 
     explicit ReadingFigures(sim::Instant start_date) : start_date_(start_date) {}

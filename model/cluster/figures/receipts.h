@@ -1,6 +1,6 @@
-// What consumers were given, record by record: by group, or by reader outside any. From it, and
-// from what producers were told is written, comes how much somebody never received, and why.
-// Counted from what clients state; nothing here changes a run.
+// Tracks the offsets that each group or standalone consumer received. Comparing them with the
+// acknowledged writes shows which records were never received, and why. It uses only observations,
+// and never affects the run.
 #pragma once
 
 #include <cstdint>
@@ -21,16 +21,16 @@ public:
     void see(Observation const& fact);
 
     using Reader = check::ReaderName;
-    // What has become of a record that was acknowledged.
+    // The current state of an acknowledged record.
     enum class Now : std::uint8_t { there, deleted, compacted };
-    // Nothing: it was received.
+    // Returns nullopt if the record was received.
     std::optional<ReceiptResult::Why> missed(Reader const& reader, TopicPartition partition,
                                              std::int64_t offset, Now now) const;
     std::int64_t received(Reader const& reader, TopicPartition partition, std::int64_t from,
                           std::int64_t to) const;
 
 private:
-    // Somebody has gone on behind these, without having been given them.
+    // Offsets that the consumer moved past without receiving them.
     struct Skipped {
         std::int64_t from{0};
         std::int64_t to{0};
@@ -38,7 +38,7 @@ private:
     };
     struct Received {
         check::OffsetRanges offsets;
-        std::int64_t furthest{0};  // Behind all that was given out or skipped.
+        std::int64_t furthest{0};  // The end of all delivered or skipped offsets.
         bool had_position{false};
         std::vector<Skipped> skipped;
     };

@@ -1,4 +1,4 @@
-// How long brokers have made clients wait that were beyond a quota.
+// Measures how long brokers throttled clients that exceeded a quota.
 #pragma once
 
 #include <algorithm>
@@ -23,7 +23,7 @@ public:
                 time += part;
             return time;
         }
-        // The quota for which it waited longest.
+        // The quota that caused the most throttle time.
         std::string const& most() const
         {
             return std::max_element(
@@ -38,7 +38,7 @@ public:
         if (auto const* const told = get_if<ClientThrottled>(&fact))
             clients_[told->client].by_quota[told->quota] += told->throttle_time;
     }
-    // Those who had to wait.
+    // Contains only clients that were throttled.
     std::map<std::uint32_t, Waited> const& clients() const { return clients_; }
 
 private:

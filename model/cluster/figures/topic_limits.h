@@ -31,7 +31,7 @@ struct TopicLimitFigures {
     std::set<TopicId> compacted;
     std::map<TopicId, std::size_t> initial_replication_factors;
     std::set<std::pair<Error, TopicId>> rejections;  // By brokers.
-    std::set<std::pair<Error, TopicId>> failures;    // Of sends.
+    std::set<std::pair<Error, TopicId>> failures;    // Failed sends.
     bool counts_writes{false};
     std::map<TopicPartition, Writes> writes;
 };

@@ -27,7 +27,7 @@ namespace odradek::kafka {
 
 namespace {
 
-// Where every controller listens, and which of them vote from the beginning.
+// The addresses of all controllers, and the initial voters.
 struct QuorumPlan {
     std::string cluster_id;
     std::int16_t kraft_version{0};
@@ -35,21 +35,21 @@ struct QuorumPlan {
     std::vector<NodeId> controllers;
 };
 
-// Directories of the metadata log are told apart since kraft.version 1 (KIP-853).
+// Metadata log directories have distinct IDs since kraft.version 1 (KIP-853).
 DirectoryId directory_of(QuorumPlan const& quorum, NodeId node)
 {
     return quorum.kraft_version == 0 ? migrating_directory
                                      : new_directory_id(quorum.cluster_id, node, 1);
 }
 
-// Kafka's id of a controller: 3000 and following, or of the broker that it is combined with.
+// The node.id of a controller. Dedicated ones start at 3000; a combined one has its broker's ID.
 BrokerId controller_id(Scenario const& scenario, std::int32_t index)
 {
     ClusterSpec const& cluster = scenario.cluster;
     return BrokerId{(cluster.controllers.combined ? cluster.brokers.first_id : 3000) + index};
 }
 
-// `first`: the controller that is added first will be this one; they follow one another.
+// The controllers get consecutive NodeIds, starting at `first`.
 QuorumPlan plan_quorum(Scenario const& scenario, std::uint64_t seed, NodeId first)
 {
     ClusterSpec const& cluster = scenario.cluster;
@@ -127,7 +127,7 @@ Controller make_controller_role(Scenario const& scenario, BrokerId id, ConfigMap
     return Controller(id, config, scenario.run.kafka, std::move(options), scenario.protocol);
 }
 
-// `zookeeper`: the cluster is to come from there (KIP-866).
+// `zookeeper` is set for a controller that migrates the cluster from ZooKeeper (KIP-866).
 Process make_controller(Scenario const& scenario, std::int32_t index, QuorumPlan const& quorum,
                         std::optional<zookeeper::Client::Config> zookeeper = std::nullopt)
 {
@@ -142,7 +142,7 @@ Process make_controller(Scenario const& scenario, std::int32_t index, QuorumPlan
             : std::nullopt));
 }
 
-// With the controller of that index inside, if one is given.
+// Creates a combined node if a controller index is given.
 Process make_broker(Scenario const& scenario, BrokerId id, QuorumPlan const& quorum,
                     BrokerConfigs& configs, std::optional<std::int32_t> controller)
 {
@@ -156,7 +156,7 @@ Process make_broker(Scenario const& scenario, BrokerId id, QuorumPlan const& quo
     }
     if (hosts_share_groups(scenario))
         config.services.emplace_back(make_share_service());
-    // A controller that is combined is a broker's, and has its configuration.
+    // A combined controller shares the broker's configuration.
     ConfigMap const server = config.server;
     NodeId const node = controller ? quorum.controllers[static_cast<std::size_t>(*controller)]
                                    : NodeId{static_cast<std::uint16_t>(id.value)};
@@ -169,8 +169,8 @@ Process make_broker(Scenario const& scenario, BrokerId id, QuorumPlan const& quo
                                           std::move(inside), Broker(std::move(config)))));
 }
 
-// The same scenario with another version of Kafka, whose rules it has but for those that the
-// scenario itself turns. What a new cluster begins with stays.
+// Copies the scenario with another Kafka version and that version's protocol switches. Keeps the
+// scenario's switch overrides and initial feature levels.
 Scenario with_kafka(Scenario const& scenario, KafkaVersion version)
 {
     Scenario other = scenario;
@@ -203,7 +203,7 @@ void add_controllers(Engine& engine, Scenario const& scenario, QuorumPlan const&
     }
 }
 
-// The scenario as if it had begun with that many controllers.
+// Copies the scenario as a KRaft cluster with that many controllers.
 Scenario in_kraft_mode(Scenario const& scenario, std::int32_t controllers)
 {
     Scenario other = scenario;
@@ -212,7 +212,7 @@ Scenario in_kraft_mode(Scenario const& scenario, std::int32_t controllers)
     return other;
 }
 
-// Of the cluster that this one is to be, whose controllers are there.
+// The target quorum of a migration. Its controllers must already be in the roster.
 QuorumPlan quorum_beside(Scenario const& scenario, std::uint64_t seed, Roster const& roster)
 {
     return plan_quorum(
@@ -306,7 +306,7 @@ Process kraft_server(NodeId node, KafkaVersion version, Scenario const& scenario
                            : make_broker(other, id, quorum, configs, controller);
 }
 
-// -- Beside a cluster with ZooKeeper --------------------------------------------------------------
+// -- Migration from ZooKeeper ---------------------------------------------------------------------
 
 void add_migration_controllers(Engine& engine, Scenario const& scenario, std::uint64_t seed,
                                zookeeper::Client::Config const& zookeeper, std::int32_t count,

@@ -1,5 +1,5 @@
-// The servers of a cluster that keeps its metadata in a log of its own (KRaft): controllers,
-// brokers, or both in one. Another kind of cluster has a file of its own beside this one.
+// Creates the servers of a KRaft cluster: controllers, brokers and combined nodes.
+// zookeeper_servers.h is the counterpart for ZooKeeper mode.
 #pragma once
 
 #include <cstdint>
@@ -24,23 +24,22 @@ Process with_listener(Scenario const& scenario, Process broker);
 // The remote store is the last process, after the admin client.
 NodeId remote_store_node(Scenario const& scenario);
 
-// Each on its host. Nobody runs yet.
+// Adds each server and its host, without starting it.
 void add_kraft_servers(Engine& engine, Scenario const& scenario, std::uint64_t seed,
                        sim::Storage* storage, Roster& roster);
-// What an operator installs between a stop and a start: that server in another version of Kafka,
-// for the files of the one before.
+// Creates the replacement for a stopped server, with another Kafka version and the same files.
 Process kraft_server(NodeId node, KafkaVersion version, Scenario const& scenario,
                      std::uint64_t seed, Roster const& roster);
 
-// -- Beside a cluster with ZooKeeper, which is to come here (KIP-866)
-// So many controllers, on hosts of their own.
+// -- Migration from ZooKeeper (KIP-866)
+// Adds `count` controllers, each on its own host.
 void add_migration_controllers(Engine& engine, Scenario const& scenario, std::uint64_t seed,
                                zookeeper::Client::Config const& zookeeper, std::int32_t count,
                                sim::Storage* storage, Roster& roster);
-// What a broker in ZooKeeper mode has to do with them.
+// Creates the component with which a ZooKeeper-mode broker registers with those controllers.
 KRaftRegistration kraft_registration(Scenario const& scenario, std::uint64_t seed,
                                      Roster const& roster, Broker::Config const& broker);
-// A broker or a controller that knows of no ZooKeeper any more, for the files of the one before.
+// Creates the KRaft-only replacement for a broker or controller. It uses the same files.
 Process migrated_server(NodeId node, Scenario const& scenario, std::uint64_t seed,
                         Roster const& roster);
 

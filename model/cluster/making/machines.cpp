@@ -17,7 +17,7 @@ namespace {
 
 std::uint64_t seed_of(std::uint64_t seed, NodeId node) { return seed << 16 ^ node.value; }
 
-// What a value takes in the middle.
+// The median size.
 std::int64_t usual_size(SizeSpec const& size)
 {
     switch (size.kind) {
@@ -31,7 +31,7 @@ std::int64_t usual_size(SizeSpec const& size)
     return 0;
 }
 
-// A socket gets what it asks for, but no more than the kernel allows; -1 leaves it to the kernel.
+// The kernel caps the requested buffer size; -1 selects its autotuning.
 std::uint64_t socket_buffer(std::int32_t asked, std::int64_t most, std::uint64_t of_kernel)
 {
     return asked < 0 ? of_kernel : static_cast<std::uint64_t>(std::min<std::int64_t>(asked, most));
@@ -39,14 +39,14 @@ std::uint64_t socket_buffer(std::int32_t asked, std::int64_t most, std::uint64_t
 
 sim::SocketBuffers socket_buffers(Sysctl const& sysctl, std::int32_t send, std::int32_t receive)
 {
-    // As far as Linux goes by itself (tcp_wmem, tcp_rmem).
+    // Linux's autotuning limits (tcp_wmem, tcp_rmem).
     constexpr std::uint64_t sends = 4 << 20;
     constexpr std::uint64_t receives = 6 << 20;
     return {socket_buffer(send, sysctl.wmem_max, sends),
             socket_buffer(receive, sysctl.rmem_max, receives)};
 }
 
-// What its processes share: the network card, and the memory that the heap leaves.
+// Configures the host's shared resources: the network card, and the non-heap memory as page cache.
 void equip_host(Engine& engine, HostId host, MachineSpec const& spec)
 {
     auto const speed = static_cast<std::uint64_t>(spec.network.bits_per_second / 8);
@@ -73,7 +73,7 @@ void equip_server(Engine& engine, Scenario const& scenario, NodeId node, Machine
     engine.set_machine(node, Machine(spec, keys, seed_of(seed, node)));
 }
 
-// What one send() takes on a core of speed 1, with what the application does for it.
+// The CPU time of one send() on a core of speed 1, including the application's processing.
 sim::Duration work_of_send(ProducerConfig const& config, ValueSpec const& value,
                            sim::Duration processing)
 {
@@ -90,7 +90,7 @@ sim::Duration work_of_send(KafkaVersion version, Workload const& workload)
                                               producer->value, producer->processing);
 }
 
-// Those whose machines name the same host.
+// Processes whose machines name the same host share its cores.
 void share_hosts(Engine& engine, Scenario const& scenario, Roster const& roster)
 {
     std::map<std::string_view, std::vector<NodeId>> hosts;
@@ -114,8 +114,7 @@ void share_hosts(Engine& engine, Scenario const& scenario, Roster const& roster)
         engine.share_cores(nodes);
 }
 
-// One thread talks to others, and one takes all in the order in which it came, as the chain of
-// ZooKeeper's processors does.
+// One network thread and one FIFO worker thread model ZooKeeper's request processor chain.
 void equip_zookeeper(Engine& engine, NodeId node, MachineSpec const& spec, std::uint64_t seed)
 {
     equip_host(engine, engine.host_of(node), spec);
@@ -181,7 +180,7 @@ void give_machines(Engine& engine, Scenario const& scenario, std::uint64_t seed,
     share_hosts(engine, scenario, roster);
 }
 
-// Measured: an idle broker has 400 maps; beside its files there is one for each connection.
+// An idle broker has 400 memory maps (measured). Each connection uses one more file descriptor.
 sim::Ref<BrokerConfig> with_limits(sim::Ref<BrokerConfig> const& config, Scenario const& scenario,
                                    MachineSpec const* machine)
 {
@@ -200,8 +199,8 @@ sim::Ref<BrokerConfig> with_limits(sim::Ref<BrokerConfig> const& config, Scenari
     return limited;
 }
 
-// Whoever sends as fast as it can keeps others busy that may want its core: its sender, a thread of
-// each server beside it, and one that compiles.
+// A producer at full speed competes for cores with its sender thread, one thread of each server on
+// the same host, and the JIT compiler.
 std::optional<sim::Duration> time_of_send(Scenario const& scenario, Workload const& workload,
                                           ProducerConfig const& config, ValueSpec const& value)
 {

@@ -1,4 +1,4 @@
-// Which processes of a cluster have a machine, and what it is like: the rest computes in no time.
+// Assigns machine models to processes. A process without one computes in zero time.
 #pragma once
 
 #include <cstdint>
@@ -13,16 +13,16 @@
 
 namespace odradek::kafka {
 
-// Of a broker that has no segment and no connection. Measured.
+// The measured number of open files in a broker without segments or connections.
 inline constexpr std::int64_t idle_files = 135;
 
-// Every process is there, and none runs yet.
+// Call after all processes are added, and before any is started.
 void give_machines(Engine& engine, Scenario const& scenario, std::uint64_t seed,
                    Roster const& roster);
-// What a broker on that machine reads: how many files it may have open, and map.
+// Adds the machine's limits on open files and memory maps to a broker's configuration.
 sim::Ref<BrokerConfig> with_limits(sim::Ref<BrokerConfig> const& config, Scenario const& scenario,
                                    MachineSpec const* machine);
-// What one send() of that producer takes; nothing without a machine.
+// The duration of one send(); nullopt if the producer has neither a machine nor a processing time.
 std::optional<sim::Duration> time_of_send(Scenario const& scenario, Workload const& workload,
                                           ProducerConfig const& config, ValueSpec const& value);
 

@@ -13,7 +13,7 @@
 
 namespace odradek::kafka {
 
-// Servers by Kafka's node.id, everybody by its number among the processes.
+// Maps every NodeId, and each server's node.id, to the process name.
 static std::shared_ptr<sim::Who const> names_among(Engine const& engine, Roster const& roster)
 {
     auto names = std::make_shared<ProcessNames>();

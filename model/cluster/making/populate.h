@@ -1,5 +1,4 @@
-// The processes of a cluster, each on its host, and the network between them, as a scenario has
-// them.
+// Creates a scenario's processes, hosts and network links.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +12,7 @@ class Storage;
 
 namespace odradek::kafka {
 
-// Nobody runs yet. They know each other by name.
+// Adds the processes and registers their names, without starting them.
 Roster populate(Engine& engine, Names& names, Scenario const& scenario, std::uint64_t seed,
                 sim::Storage* storage);
 void connect_links(Engine& engine, Situation const& cluster);

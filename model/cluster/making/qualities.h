@@ -1,5 +1,4 @@
-// How fast and how reliable disks and links are: what a scenario says of it, as the simulation has
-// it.
+// Converts a scenario's disk and link settings to the engine's speed and reliability parameters.
 #pragma once
 
 #include <cstdint>
@@ -11,14 +10,14 @@
 
 namespace odradek::kafka {
 
-// `own`: of those that are not like the others, by number. `machine`: of the process that uses it,
-// whose time to write into the page cache is known otherwise.
+// `own` contains the overrides by node number. A `machine` already accounts for writes to the page
+// cache, so the default write latency then becomes zero.
 sim::DiskQuality disk_quality(Scenario const& scenario,
                               std::map<std::int32_t, DiskSettings> const& own, std::int32_t id,
                               MachineSpec const* machine = nullptr);
 // Adds the separate disks of storage.directories.
 void mount_directories(sim::Disk& disk, Scenario const& scenario, std::int32_t broker);
-// What is not said is as in `base`.
+// Unset fields keep their values from `base`.
 sim::LinkQuality link_quality(LinkSettings const& settings, sim::LinkQuality const& base = {});
 sim::LinkFault link_fault(LinkSettings const& settings);
 sim::DiskFault disk_fault(DiskDetails const& details);

@@ -46,8 +46,7 @@ zookeeper::Client::Config ensemble_client(BrokerConfig const& config,
     return client;
 }
 
-// `quorum`: the cluster is on its way from ZooKeeper, and has controllers that the broker is to
-// know.
+// `quorum` is set during a migration, and lists the KRaft controllers to register with.
 Process make_broker(Scenario const& scenario, std::uint64_t seed, BrokerId id,
                     std::vector<NodeId> const& ensemble, BrokerConfigs& configs,
                     Roster const* quorum = nullptr)

@@ -1,5 +1,5 @@
-// The servers of a cluster that keeps its metadata in ZooKeeper: the ensemble, and brokers, one of
-// which is the controller.
+// Creates the servers of a cluster in ZooKeeper mode: the ensemble and the brokers, one of which
+// becomes the controller.
 #pragma once
 
 #include <cstdint>
@@ -15,12 +15,13 @@ namespace odradek::kafka {
 
 class Process;
 
-// Each on its host. Nobody runs yet.
+// Adds each server and its host, without starting it.
 void add_zookeeper_servers(Engine& engine, Scenario const& scenario, std::uint64_t seed,
                            sim::Storage* storage, Roster& roster);
-// How many KRaft controllers a step of the timeline will start beside them (KIP-866).
+// The number of KRaft controllers that a migration step will start (KIP-866).
 std::int32_t controllers_to_come(Scenario const& scenario);
-// A broker in ZooKeeper mode, for the files of the one before. `migrating`: it knows of them.
+// Creates the ZooKeeper-mode replacement for a broker, with the same files. If `migrating`, it also
+// registers with the KRaft controllers.
 Process zookeeper_server(NodeId node, Scenario const& scenario, std::uint64_t seed,
                          Roster const& roster, bool migrating);
 

@@ -17,8 +17,8 @@ namespace {
 
 constexpr sim::Duration heard_of{15'000'000'000};  // Five heartbeats, by default.
 
-// Whoever died without a word is waited for as long as its session, which the application chose.
-// `now`: by its coordinator's clock, as the session is.
+// Whether the group is waiting for the session of a crashed member to expire; the application chose
+// that timeout. `now` is on the coordinator's clock, like the session.
 bool waits_for_the_dead(ClassicGroup const& group, sim::Instant now)
 {
     return std::any_of(group.members().begin(), group.members().end(), [&](auto const& one) {
@@ -28,7 +28,7 @@ bool waits_for_the_dead(ClassicGroup const& group, sim::Instant now)
     });
 }
 
-// Groups whose members have not come together, and for whom nothing is left to wait for.
+// The groups that are still rebalancing, although they are not waiting for a session to expire.
 std::set<std::string> rebalancing(GroupShard const& shard, sim::Instant now)
 {
     std::set<std::string> groups;
@@ -94,7 +94,7 @@ std::set<std::string> awaiting_expiry(GroupShard const& shard, Broker const& bro
     return groups;
 }
 
-// Servers, with all that each knows to be committed.
+// Adds each server with its committed metadata.
 void describe_servers(Situation const& cluster, check::ClusterEnd& end)
 {
     if (std::optional<NodeId> const active = cluster.controllers().active())
@@ -128,7 +128,7 @@ void describe_servers(Situation const& cluster, check::ClusterEnd& end)
     end.metadata_log = cluster.controllers().committed_log();
 }
 
-// As its files have them now. What lies wholly before the start is no part of the log any more.
+// Reads the batches as they are on disk, omitting those entirely below the log start offset.
 sim::LongList<BatchRef> batches_read(Log const& log, sim::Disk const& disk)
 {
     sim::LongList<BatchRef> batches;
@@ -145,7 +145,7 @@ sim::LongList<BatchRef> batches_read(Log const& log, sim::Disk const& disk)
     return batches;
 }
 
-// Of a partition a replica whose indexes agree with its records: most others are just like it.
+// For each partition, a replica with verified indexes. Most other replicas are identical to it.
 using SoundLogs = std::map<TopicPartition, Log const*>;
 
 std::string audit(Log const& log, check::ReplicaEnd& replica, SoundLogs& sound)
@@ -160,7 +160,7 @@ std::string audit(Log const& log, check::ReplicaEnd& replica, SoundLogs& sound)
     return found;
 }
 
-// Of every broker, running or not, what it has of partitions that are still there.
+// Adds the replicas of all existing partitions, including those on stopped brokers.
 void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
 {
     Engine const& engine = cluster.engine;
@@ -242,7 +242,7 @@ void describe_unloaded_logs(Situation const& cluster, check::ClusterEnd& end)
     }
 }
 
-// What brokers that run have of groups, transactions and fetch sessions.
+// Adds the groups, transactions and fetch sessions of the running brokers.
 void describe_coordinators(Situation const& cluster, check::ClusterEnd& end)
 {
     Engine const& engine = cluster.engine;
@@ -254,7 +254,7 @@ void describe_coordinators(Situation const& cluster, check::ClusterEnd& end)
         sim::Instant const clock = engine.clock(engine.host_of(node)).monotonic(cluster.now());
         end.sessions += broker.replicas().sessions().size();
         for (auto const& shard : broker.transactions().shards().entries()) {
-            // Who was cut off may not know that another leads.
+            // An isolated coordinator may not know that it was replaced.
             auto const topic = committed.topic(transaction_state_topic_name);
             PartitionRegistration const* const led =
                 topic ? committed.partition({topic->id(), shard.partition}) : nullptr;

@@ -1,4 +1,4 @@
-// Every partition and replica of a cluster as it is now, for judges and reports.
+// Takes a snapshot of every partition and replica, for checkers and reports.
 #pragma once
 
 #include "model/check/history.h"
@@ -6,7 +6,7 @@
 
 namespace odradek::kafka {
 
-// `settled_for`: how long nothing has been broken any more.
+// `settled_for` is the time since all faults were healed.
 check::ClusterEnd cluster_end(Situation const& cluster, sim::Duration settled_for);
 
 }  // namespace odradek::kafka

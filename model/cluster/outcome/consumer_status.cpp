@@ -18,7 +18,7 @@ namespace {
 
 using namespace sim::literals;
 
-// A group as its coordinator has it.
+// The coordinator's view of a group.
 struct CoordinatedGroup {
     bool is_settled{true};
     std::set<std::string> members;

@@ -1,4 +1,4 @@
-// What a scenario expects of its runs, and whether one has kept it: the verdict.
+// Checks a run against the scenario's expectations, and decides the verdict.
 #pragma once
 
 #include <cstdint>
@@ -13,14 +13,14 @@
 
 namespace odradek::kafka {
 
-// `seen`: how often each `sometimes` was; `metrics`: what came of each bound. `result` has
-// everything else, and gets the verdict.
+// `seen` counts the occurrences of each `sometimes` condition, and `metrics` has the result of each
+// bound. `result` must be otherwise complete, and receives the verdict.
 void judge_expectations(Scenario const& scenario, Names const& names,
                         std::vector<std::uint64_t> const& seen,
                         std::vector<ExpectationResult> metrics, check::ClusterEnd const& end,
                         FinalState const& cluster, check::Judges& checkers, RunResult& result);
 
-// The same of a simulated cluster. `watches` have counted each `sometimes`.
+// The overload for a simulated cluster. `watches` has the `sometimes` counts.
 void judge_expectations(Watches const& watches, std::vector<ExpectationResult> metrics,
                         check::ClusterEnd const& end, Situation const& cluster,
                         check::Judges& checkers, RunResult& result);
@@ -28,9 +28,9 @@ void judge_expectations(Watches const& watches, std::vector<ExpectationResult> m
 // Derives the verdict from the violations, expectations and notices. It can be called repeatedly.
 void decide_verdict(RunResult& result);
 
-// Is there a workload of consumers in a group?
+// Whether any workload uses a consumer group.
 bool has_group(Scenario const& scenario);
-// What members of a group read by that workload; null: they are in none.
+// The topics that the workload's group reads; null if it has no group.
 std::vector<std::string> const* topics_of_group(Workload const& workload);
 
 }  // namespace odradek::kafka

@@ -27,7 +27,7 @@ public:
     // Also true if a step has deleted it.
     virtual bool has_topic(std::string const& name) const = 0;
     virtual bool has_controller() const = 0;
-    // In records. Nothing: no consumer has a position.
+    // In records; nullopt if no consumer has a position.
     virtual std::optional<std::int64_t> lag() const = 0;
     virtual Lack furthest_behind() const = 0;
     // The first member that is not stable, or partition without exactly one owner.

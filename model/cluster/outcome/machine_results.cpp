@@ -15,8 +15,8 @@ std::int64_t thousandths_of(std::int64_t part, std::int64_t whole)
     return whole <= 0 ? 0 : part * 1'000 / whole;
 }
 
-// From when the first client begins until the last producer has heard of its last record, or until
-// clients stop.
+// The time from the first client's start until the last producer's final acknowledgement, or until
+// the clients stop.
 sim::Duration time_of_load(Situation const& cluster, sim::Instant settle_begin)
 {
     sim::Instant begin = sim::Instant::never();

@@ -1,4 +1,4 @@
-// What the machines of a cluster were busy with, and which part of each was busiest.
+// Reports the utilization and the busiest resource of each machine.
 #pragma once
 
 #include <vector>
@@ -8,7 +8,7 @@
 
 namespace odradek::kafka {
 
-// Of servers, then of clients.
+// Lists servers first, then clients.
 std::vector<MachineResult> machine_results(Situation const& cluster, sim::Instant settle_begin);
 // For each resource of a broker, its work so far in thousandths of a second at full load. Empty
 // without a machine.

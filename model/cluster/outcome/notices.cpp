@@ -74,7 +74,7 @@ private:
     std::vector<Notice> notices_;
 };
 
-// The admin was asked for them first of all, in order.
+// The admin client's first requests create the topics, in scenario order.
 void Notices::notice_topics()
 {
     std::vector<AdminResult> const& results =
@@ -135,7 +135,7 @@ void Notices::notice_refusals()
             continue;
         if (result.error == Error::request_timed_out)
             add(asked, "timed out, so its outcome is unknown");
-        // Who leads already is what was wanted.
+        // ELECTION_NOT_NEEDED means that the desired replica already leads.
         else if (result.error != Error::none && result.error != Error::election_not_needed)
             add(asked, "was rejected: " + refusal_text(result.error, result.message));
     }

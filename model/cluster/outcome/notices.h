@@ -1,5 +1,5 @@
-// What "ok" alone would hide: what the scenario set up and what has not happened, and records that
-// somebody never got, each in a sentence with its cause.
+// Notices report problems that "ok" alone would hide, such as steps that never ran or records that
+// a consumer never received. Each is one sentence that includes the cause.
 #pragma once
 
 #include <optional>
@@ -17,7 +17,7 @@
 
 namespace odradek::kafka {
 
-// What was done in a run, and what came of it.
+// The actions of a run, and their effects.
 struct RunHistory {
     TimelineState const& steps;
     RequestFaults const& request_faults;
@@ -27,7 +27,7 @@ struct RunHistory {
     check::Judges const& judges;
     TopicLimitFigures const& limits;
 };
-// Those that decide come first. `result` has its clients, groups and receipts.
+// Notices that affect the verdict come first. `result` must have its clients, groups and receipts.
 std::vector<Notice> notices_of(RunHistory const& past, RunResult const& result,
                                Situation const& cluster);
 
@@ -42,12 +42,12 @@ void add_unfired_fault_notices(Script const& script, RequestFaults const& faults
 void add_workload_notices(RunResult const& result, Situation const& cluster,
                           std::vector<Notice>& notices);
 
-// Are they there, or does a step delete them?
+// Whether each topic exists, or is deleted by a step.
 bool has_topics(std::vector<std::string> const& topics, Situation const& cluster);
 bool has_topics(std::vector<std::string> const& topics, Scenario const& scenario,
                 MetadataImage const& image);
 
-// -- Of any cluster, whoever runs it: what became of records.
+// -- Notices about records, for both simulated and real clusters.
 struct RecordsPast {
     Scenario const& scenario;
     Names const& names;
@@ -55,7 +55,7 @@ struct RecordsPast {
     check::Judges const& judges;
 };
 std::vector<Notice> notices_of_records(RecordsPast const& past, RunResult const& result);
-// Puts those that decide first, and marks what the scenario expects.
+// Moves the notices that affect the verdict to the front, and marks the expected ones.
 void weigh(std::vector<Notice>& notices, Expect const& expect);
 
 }  // namespace odradek::kafka

@@ -1,4 +1,4 @@
-// How a run came out for its clients and partitions.
+// Builds the per-client and per-partition results of a run.
 #pragma once
 
 #include <string>
@@ -13,7 +13,7 @@
 
 namespace odradek::kafka {
 
-// `reading`: null where it was not measured.
+// `reading` is null if end-to-end latency was not measured.
 std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigures const* reading);
 // Appends a row for each external client.id.
 void add_external_clients(ExternalFigures const& figures, Situation const& cluster,
@@ -23,11 +23,11 @@ void add_external_clients(ExternalFigures const& figures, Situation const& clust
 check::RecordAccount record_account(check::Judges const& judges,
                                     std::vector<ClientResult> const& clients);
 std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Names const& names);
-// Of each that reads: what of its topics was written, was deleted or compacted away meanwhile, or
-// is there.
+// For each group or standalone consumer, accounts for the records written to its topics, whether
+// they were deleted, compacted or are still in the log.
 std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& judges,
                                            check::ClusterEnd const& end, Situation const& cluster);
-// The same of any cluster, for the clients that were started.
+// Input for the overload below, which also supports real clusters.
 struct StartedClient {
     std::uint32_t number{0};
     Workload const* workload{nullptr};
@@ -38,10 +38,10 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
                                            std::vector<StartedClient> const& clients,
                                            MetadataImage const& image);
 
-// The consumer group of those that read; empty: none.
+// The workload's consumer group; empty if it has none.
 std::string group_of(Workload const& workload);
 std::string offset_reset_of(Workload const& workload);
-// By name, those that match its pattern too.
+// Includes the topics that match the workload's pattern.
 std::vector<std::string> topics_read(Workload const& workload, MetadataImage const& image);
 
 }  // namespace odradek::kafka

@@ -18,7 +18,7 @@ namespace odradek::kafka {
 // The effects that clients saw while a step was in progress.
 struct ClientImpact {
     std::int64_t leader_changes{0};
-    std::int64_t failed_attempts{0};               // Of batches, which producers may retry.
+    std::int64_t failed_attempts{0};               // Batches, which producers may retry.
     std::int64_t failed_sends{0};                  // Records.
     std::optional<sim::Duration> slowest_write{};  // From the first attempt to the acknowledgement.
 };

@@ -29,7 +29,7 @@ CreateTopicsRequest create_request(Topic const& topic)
     request.partitions = topic.partitions;
     request.replication_factor = static_cast<std::int16_t>(topic.replication_factor);
     if (!topic.assignment.empty()) {
-        // Kafka takes all partitions or none; the replication factor follows from the lists.
+        // An assignment must cover all partitions, and implies the replication factor.
         request.partitions = -1;
         request.replication_factor = -1;
         for (auto const& [partition, replicas] : topic.assignment) {
@@ -113,8 +113,8 @@ void change_voters(Verb verb, std::vector<NodeId> const& targets, Situation cons
         }
 }
 
-// Whoever is asked to pass it on looks at it first: the broker that it is for, or any of them if it
-// is for all (ConfigAdminManager.validateBrokerConfigChange).
+// The forwarding broker validates a change first. That is the target broker, or any broker for a
+// cluster-wide default (ConfigAdminManager.validateBrokerConfigChange).
 std::string objection_to(ConfigDetails const& details, Situation const& cluster)
 {
     if (!details.topic.empty() || !details.group.empty() || !details.user.empty() ||
@@ -151,7 +151,7 @@ AdminRequest elect_leaders(ElectLeadersDetails const& details, Situation const& 
     return request;
 }
 
-// Asked of the partitions' leaders.
+// The admin client sends these requests to the partition leaders.
 void delete_records(DeleteRecordsDetails const& details, Situation const& cluster,
                     AdminPlan& asking)
 {
@@ -184,7 +184,7 @@ AdminRequest add_partitions(AddPartitionsDetails const& details)
     return request;
 }
 
-// As many brokers as there are replicas now, each registered, drawn without repetition.
+// Draws up to `count` distinct registered brokers.
 std::vector<BrokerId> draw_replicas(TopicPartition partition, std::size_t count,
                                     MetadataImage const& image, sim::Chance& chance)
 {
@@ -204,7 +204,7 @@ std::vector<BrokerId> draw_replicas(TopicPartition partition, std::size_t count,
     return drawn;
 }
 
-// What was drawn, as a file of kafka-reassign-partitions has it.
+// Converts a random reassignment to the explicit form of a kafka-reassign-partitions file.
 ReassignDetails as_listed(AlterPartitionReassignmentsRequest const& request, Names const& names)
 {
     ReassignDetails details;
@@ -244,7 +244,7 @@ void reassign(ReassignDetails const& details, Situation const& cluster, sim::Cha
         if (details.cancel && partition.reassigning())
             request.partitions.push_back({id, std::nullopt});
         else if (!details.cancel) {
-            // Those on their way are not counted twice.
+            // Exclude the replicas that an ongoing reassignment is adding.
             std::size_t const count = partition.replicas.size() - partition.adding.size();
             request.partitions.push_back({id, draw_replicas(id, count, image, chance)});
         }

@@ -1,5 +1,4 @@
-// Steps of a timeline in which an operator asks the cluster for something: what the step says
-// becomes requests of the admin client.
+// Translates the admin steps of a timeline into requests of the admin client.
 #pragma once
 
 #include <optional>
@@ -15,8 +14,8 @@ namespace odradek::kafka {
 
 struct AdminPlan {
     std::vector<AdminRequest> requests;
-    std::vector<std::string> refusals;  // Nobody needs to be asked: Kafka's tool would say so.
-    std::optional<Details> drawn;       // What the step had left to chance.
+    std::vector<std::string> refusals;  // Errors that Kafka's tool reports without a request.
+    std::optional<Details> drawn;       // The step's parameters, with random choices resolved.
 };
 AdminPlan admin_plan(Action const& action, std::vector<NodeId> const& targets,
                      Situation const& cluster, sim::Chance& chance);
@@ -26,7 +25,7 @@ void plan_replica_move(Action const& action, std::vector<NodeId> const& targets,
 
 CreateTopicsRequest create_request(Topic const& topic);
 AdminRequest alter_request(ConfigDetails const& details);
-// Those of these topics that a step lists, as the metadata have them now.
+// Resolves a step's list of topics and partitions against the current metadata.
 std::vector<GroupReset::Partition> listed_partitions(std::vector<PartitionsOfTopic> const& topics,
                                                      MetadataImage const& image);
 

@@ -33,7 +33,7 @@ std::optional<AdminRequest> Operator::next_request(Admin const& admin, Names con
                 &names);
         awaited_.reset();
         if (auto request = reset.next()) {
-            // Whatever was asked for before is answered before.
+            // The admin client completes its requests in order.
             awaited_ = results.size() + admin.waiting();
             return request;
         }

@@ -1,4 +1,4 @@
-// What steps of the timeline have asked the cluster for as its operators, and what came of it.
+// Tracks the admin requests of timeline steps, and their results.
 #pragma once
 
 #include <cstddef>
@@ -20,36 +20,36 @@ class Admin;
 
 class Operator {
 public:
-    // The step whose wishes are carried out from here on; the answer is the one before.
+    // Attributes subsequent requests to `step`. Returns the previous step.
     std::optional<Asked> attribute_to(std::optional<Asked> step)
     {
         return std::exchange(step_, step);
     }
     std::optional<Asked> const& step() const { return step_; }
-    // The admin has taken up what it was asked for, by that number.
+    // Records that the admin client accepted a request under this number.
     void asked(std::uint32_t request);
-    // Nobody needs to be asked: Kafka's tool would say so.
+    // Records an error that Kafka's tool reports without sending a request.
     void reject(std::string why);
 
-    // Of offsets: one after the other, each question when the last one is answered.
+    // Queues an offset reset. Resets run in order, with one request in flight at a time.
     void begin(GroupReset reset) { resets_.emplace_back(std::move(reset), step_); }
     auto const& resets() const { return resets_; }
     bool resets_any() const { return !resets_.empty(); }
-    // The next question, if it is time for one. `over`: those that have come to their end.
+    // Returns the next request of a reset, if one is due. Appends finished resets to `over`.
     std::optional<AdminRequest> next_request(Admin const& admin, Names const& names,
                                              std::vector<GroupReset>& over);
 
-    // How much was asked for so far and by whom; and what was refused without the admin.
+    // The step behind each request, and the steps that were rejected without a request.
     std::map<std::uint32_t, Asked> const& requests() const { return requests_; }
     std::vector<std::pair<Asked, std::string>> const& refused() const { return refused_; }
     std::size_t count() const { return requests_.size() + resets_.size(); }
 
 private:
     std::optional<Asked> step_;
-    std::map<std::uint32_t, Asked> requests_;  // By the admin's number.
+    std::map<std::uint32_t, Asked> requests_;  // By the admin client's request number.
     std::vector<std::pair<Asked, std::string>> refused_;
     std::deque<std::pair<GroupReset, std::optional<Asked>>> resets_;
-    std::optional<std::size_t> awaited_;  // Which result of the admin the first of them waits for.
+    std::optional<std::size_t> awaited_;  // Index of the admin result that the first reset awaits.
 };
 
 }  // namespace odradek::kafka

@@ -1,5 +1,5 @@
-// What clients are told to do while a cluster runs. One that is down, paused or yet to start hears
-// of it first thing.
+// Commands to clients during a run. A client that is down, paused or not yet started receives its
+// commands as soon as it runs.
 #pragma once
 
 #include <algorithm>
@@ -16,18 +16,17 @@
 
 namespace odradek::kafka {
 
-// What the application of a consumer is to do: `processing` and `paused` from here on, or this
-// once.
+// A command to a consumer application. `processing` and `paused` persist; `seek` applies once.
 struct ConsumerOrder {
     std::optional<DurationSpec> processing;
     bool per_record{false};
     bool paused{false};
     std::optional<SeekDetails> seek;
 };
-// Of the cluster's own admin, of a producer, of a consumer.
+// A command to the built-in admin client, a producer or a consumer, respectively.
 using Order = std::variant<AdminRequest, std::optional<Rate>, ConsumerOrder>;
 
-// A step of the timeline that asks the cluster for something.
+// The timeline step that issued a request, and the time of issue.
 struct Asked {
     std::uint32_t step{0};
     sim::Instant at;
@@ -35,11 +34,11 @@ struct Asked {
     bool operator==(Asked const&) const = default;
 };
 
-// Is it told? `request`: the number that the admin has given it.
+// Returns whether the command was delivered. `request` receives the number of an admin request.
 bool deliver_order(Engine& engine, NodeId node, Order const& order,
                    std::optional<std::uint32_t>& request);
 
-// Those that could not be given yet.
+// Commands that could not be delivered yet.
 class WaitingOrders {
 public:
     struct One {

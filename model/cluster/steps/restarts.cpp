@@ -75,7 +75,7 @@ void Restarts::stop()
         std::vector<NodeId> const left = std::exchange(round.left, {});
         if (left.empty())
             continue;
-        // One that was shut down comes back when all is healed, but as what it was.
+        // Healing restarts a stopped server, but without its upgrade or migration step.
         bool const comes_back =
             round.phase != Round::Phase::due && !round.how.kafka && !round.migrates;
         if (!round.reconciliation.obstacle.empty())

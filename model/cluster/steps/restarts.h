@@ -1,5 +1,5 @@
-// Servers restarted as operators do it: each is shut down in order, so that its partitions have
-// other leaders before it goes, and the next one waits until it is back in sync.
+// The state of clean and rolling restarts. A controlled shutdown moves leadership away from each
+// server. In a rolling restart, the next server waits until the previous one is back in sync.
 #pragma once
 
 #include <cstddef>
@@ -41,24 +41,24 @@ public:
         enum class Phase : std::uint8_t { due, stopping, down, joining };
 
         Asked by;
-        std::vector<NodeId> left;  // The first is on its way.
+        std::vector<NodeId> left;  // The first is being restarted.
         CleanRestartDetails how;
-        // It is another kind of server from then on, as after that step of a migration.
+        // The migration step whose configuration the servers restart with.
         std::optional<MigrationStep> migrates{};
-        bool waits{false};  // Until the metadata is copied.
+        bool waits{false};  // Waits for MigrationPhases::may_begin().
         Phase phase{Phase::due};
-        Offset metadata{0};  // What a server has to know when it is back.
+        Offset metadata{0};  // The metadata offset that a restarted server must reach.
         Reconciliation reconciliation{};
         bool outlasts_faults{false};  // The next stop() skips it.
     };
 
-    // A rolling restart is one round; else each of the servers has one. The first one's number.
+    // Adds one round for a rolling restart, or else one per server. Returns the first index.
     std::size_t add(Action const& action, std::vector<NodeId> const& servers, Asked by);
     std::size_t add(Round round);
     std::size_t size() const { return rounds_.size(); }
     std::vector<Round> const& rounds() const { return rounds_; }
     Round& operator[](std::size_t number) { return rounds_[number]; }
-    // The first of a round is back. Is it the last one of its step?
+    // Advances a round after its current server has rejoined. Returns true if the step is complete.
     bool next(std::size_t number);
 
     struct Unfinished {
@@ -76,7 +76,7 @@ public:
     // Lets the restarts that a temporary fault may have delayed finish in the settle phase.
     void keep_delayed(std::vector<Deed> const& applied);
     bool is_taking_down(NodeId node) const;  // It is stopping, or waits to be started again.
-    // Nobody is shut down any more. Whose time was over before it was their turn:
+    // Cancels the remaining restarts, and lists them in unfinished().
     void stop();
     std::vector<Unfinished> const& unfinished() const { return unfinished_; }
 

@@ -88,7 +88,7 @@ std::uint32_t Script::lengthen(std::shared_ptr<Scenario const> const& longer, si
     ENSURE(before <= longer->timeline.size(), "an extended timeline contains all existing steps");
     for (std::size_t i = before; i < longer->timeline.size(); ++i) {
         sim::TimelineStep made = timeline_step(longer->timeline[i], *longer);
-        // In that scenario, the chaos does not stand between the old and the new.
+        // The scenario's step numbers omit the chaos faults, which precede the added steps here.
         if (auto* const after = std::get_if<sim::TimelineStep::After>(&made.trigger);
             after != nullptr && after->step >= first_fault())
             after->step += faults_;

@@ -1,5 +1,5 @@
-// What is to be done to a cluster, by the number of each step: the timeline's, then the faults of
-// chaos, then steps that were added while it ran.
+// The numbered steps of a run: first the timeline, then the chaos faults, then the steps that were
+// added during the run.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@ class Script {
 public:
     explicit Script(std::shared_ptr<Scenario const> scenario);
 
-    // When each is due.
+    // The schedule of the steps.
     sim::Timeline& timeline() { return timeline_; }
     Action const& action(std::uint32_t step) const;
     bool is_chaos(std::uint32_t step) const
@@ -30,7 +30,7 @@ public:
     {
         return static_cast<std::uint32_t>(scenario_->timeline.size());
     }
-    // Calls visit(number, Step const&) for each that is not of chaos.
+    // Calls visit(number, Step const&) for each step except the chaos faults.
     template <class Visit>
     void for_each_step(Visit&& visit) const
     {
@@ -40,11 +40,11 @@ public:
             visit(first_added() + i, *added_[i]);
     }
 
-    // `longer` has more steps behind those that are known, which are planned. The first of them.
+    // Schedules the steps that `longer` appends to the timeline. Returns the first one's number.
     std::uint32_t lengthen(std::shared_ptr<Scenario const> const& longer, sim::Agenda& agenda,
                            sim::Chance& chance);
 
-    // What a step waits for has come to pass, by what that process did; nobody: by itself.
+    // Schedules a step whose condition has become true. `source` is the triggering process, if any.
     void condition_met(sim::Agenda& agenda, std::uint32_t step, TriggerSource source,
                        sim::Duration later = {});
     TriggerSource source(std::uint32_t step) const;

@@ -48,7 +48,7 @@ std::vector<NodeId> preferred_in_zookeeper(SelectorTerm const& term, Situation c
     return nodes;
 }
 
-// Who has the partitions that a term names, as it says: their leaders, followers and so on.
+// The brokers with the term's role, such as leader or follower, in the term's partitions.
 std::vector<NodeId> partition_nodes(SelectorTerm const& term, Situation const& cluster)
 {
     std::vector<NodeId> nodes;
@@ -184,7 +184,7 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
             });
         std::sort(nodes.begin(), nodes.end());
         break;
-    case SelectorKind::directory:  // Whose it is; which one is the action's to look up.
+    case SelectorKind::directory:  // Selects the broker; the action resolves the directory.
     case SelectorKind::broker:
         for (NodeId const node : roster.brokers())
             if (in_range(term, roster.broker_id(node).value))
@@ -233,7 +233,7 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
         break;
     case SelectorKind::coordinator:
     case SelectorKind::txn_coordinator: {
-        // Whoever leads the partition of the internal topic that the name falls on.
+        // The leader of the internal topic's partition that the name hashes to.
         auto const topic = cluster.image().topic(term.kind == SelectorKind::coordinator
                                                      ? consumer_offsets_topic_name
                                                      : transaction_state_topic_name);
@@ -328,7 +328,7 @@ Selector selector_of(std::vector<NodeId> const& nodes, Situation const& cluster)
                     name(of.service() != nullptr ? SelectorKind::service : SelectorKind::client,
                          number, of.name);
             });
-        }  // The cluster's own admin has no name.
+        }  // The built-in admin client has no selector.
     }
     return selector;
 }

@@ -1,4 +1,4 @@
-// Whom a selector means at the moment when a step is performed.
+// Resolves selectors to nodes when a step executes.
 #pragma once
 
 #include <cstdint>
@@ -10,12 +10,12 @@
 
 namespace odradek::kafka {
 
-// One for each step: its selectors share what was drawn, so that a minority and the majority that
-// are named in one step complement each other.
+// The selectors of one step share an instance and its random draws, so that `minority` and
+// `majority` complement each other.
 class Selection {
 public:
     Selection() = default;  // Before the first step.
-    // `there`: where that came to pass which the step has waited for.
+    // `there` is the node on which the step's trigger occurred.
     Selection(std::uint32_t step, std::optional<NodeId> there,
               std::optional<std::uint32_t> requester = {})
         : step_(step), there_(there), requester_(requester)
@@ -33,11 +33,11 @@ private:
     std::uint32_t step_{0};
     std::optional<NodeId> there_;
     std::optional<std::uint32_t> requester_;
-    std::vector<NodeId> minority_;  // Of brokers and of controllers.
-    std::vector<NodeId> majority_;  // Everybody else.
+    std::vector<NodeId> minority_;  // A minority of both brokers and controllers.
+    std::vector<NodeId> majority_;  // The remaining nodes.
 };
 
-// The other way round: each by its name, or all of a kind by the word for them.
+// The inverse of resolve(): names each node, or uses the collective term for all nodes of a kind.
 Selector selector_of(std::vector<NodeId> const& nodes, Situation const& cluster);
 
 }  // namespace odradek::kafka

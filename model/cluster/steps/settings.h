@@ -1,4 +1,4 @@
-// What steps have set of the workloads, over what the scenario says of them. The last one counts.
+// The workload settings that steps have overridden. The latest override wins.
 #pragma once
 
 #include <cstdint>
@@ -12,12 +12,12 @@ namespace odradek::kafka {
 
 class Settings {
 public:
-    // Its number. The details outlive it.
+    // Returns the override's ID. `details` must outlive the override.
     std::uint32_t set(std::uint32_t workload, SetWorkloadDetails const& details);
-    // Of which workload it was.
+    // Returns the affected workload.
     std::uint32_t unset(std::uint32_t setting);
 
-    // What counts now.
+    // The effective values.
     std::optional<Rate> rate(std::uint32_t workload, ProducerWorkload const& is) const;
     std::int32_t members(std::uint32_t workload, std::int32_t count) const;
     ConsumerOrder work(std::uint32_t workload, std::int32_t member, ReaderWorkload const& is) const;

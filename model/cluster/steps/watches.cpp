@@ -10,7 +10,7 @@ void Watches::await(std::uint32_t step, Condition const& condition)
 {
     awaited_.push_back({step, ConditionState{condition}});
     awaited_.back().condition.mark_kinds(kinds_);
-    only_events_ = false;  // What has happened before its turn counts then.
+    only_events_ = false;  // The next check must consider earlier events too.
 }
 
 void Watches::count(Condition const& condition)

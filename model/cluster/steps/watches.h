@@ -1,5 +1,4 @@
-// Conditions of a running cluster: those that steps of the timeline wait for, and what is to be
-// seen sometimes.
+// Evaluates the conditions of a run: step triggers and `sometimes` expectations.
 #pragma once
 
 #include <cstddef>
@@ -13,14 +12,15 @@
 
 namespace odradek::kafka {
 
-// The conditions outlive it and its copies.
+// The conditions must outlive this object and its copies.
 class Watches {
 public:
-    // That step is due when the condition has come true.
+    // Schedules the step once the condition becomes true.
     void await(std::uint32_t step, Condition const& condition);
-    // Counts how often the condition comes true; its number in seen() is the next. Changes no run.
+    // Counts how often the condition becomes true, under the next index of seen(). Counting never
+    // affects the run.
     void count(Condition const& condition);
-    // The same of a cluster that runs: it may be the case already.
+    // The overload for a running cluster, in which the condition may already be true.
     void count(Condition const& condition, sim::Instant now, MetricSource const& metrics);
     void remove(std::size_t number);  // Stops counting; the number may be reused.
     std::size_t counted() const { return counted_.size(); }
@@ -34,12 +34,12 @@ public:
     void see(WorldEvent const& event);
     // check() would do nothing.
     bool is_quiet() const { return only_events_ && !has_news_; }
-    // Something has changed. `there`: whose doing it was.
+    // Reevaluates the conditions after a change. `there` is the process that caused it.
     void check(sim::Agenda& agenda, Script& script, std::optional<NodeId> there,
                MetricSource const& metrics);
 
-    // A metric may come true by the passing of time alone. That starts a step at that moment, which
-    // is an event; to look at what is counted is none, and has to be done before the next event.
+    // A metric condition can become true through elapsed time alone. A step trigger schedules an
+    // event for that time. A counted condition does not, so call look() before any later event.
     std::optional<sim::Instant> next_look() const { return look_at_; }
     void look(sim::Instant time, MetricSource const& metrics);
 
@@ -59,11 +59,12 @@ private:
 
     std::vector<Awaited> awaited_;  // By step.
     std::vector<Counted> counted_;
-    std::vector<bool> kinds_;  // Of facts that count for any.
-    // None can come true before one of these facts, and there was none since they were looked at.
+    std::vector<bool> kinds_;  // The observation types that any condition depends on.
+    // Whether all conditions need an observation to become true, and whether one has arrived since
+    // the last check.
     bool only_events_{true};
     bool has_news_{false};
-    std::optional<sim::Instant> recheck_at_;  // An event is planned then.
+    std::optional<sim::Instant> recheck_at_;  // The time of the scheduled recheck event.
     std::optional<sim::Instant> look_at_;
 };
 

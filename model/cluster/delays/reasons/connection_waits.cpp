@@ -216,7 +216,7 @@ Obstacle Inspector::find_lookup_obstacle(Connections const& from) const
     return std::nullopt;
 }
 
-// Nothing: the client has a usable connection to a serving leader.
+// Returns nullopt if the client has a usable connection to a serving leader.
 Obstacle Inspector::route_obstacle(Connections const& from, Metadata const& metadata,
                                    TopicPartition id) const
 {

@@ -24,7 +24,7 @@ Obstacle Inspector::absence(ConsumerSet const& consumers) const
     return Reason{WaitKind::client, "no consumer was running"};
 }
 
-// Nothing: the member can talk to a working coordinator.
+// Returns nullopt if the member can reach a working coordinator.
 Obstacle Inspector::member_obstacle(std::uint32_t client) const
 {
     Reader const& reader = *reader_of(client);

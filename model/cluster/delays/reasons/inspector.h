@@ -40,7 +40,7 @@ struct RecentEvents {
     };
     struct Transaction {
         std::optional<std::uint32_t> client;
-        // As its coordinator has it.
+        // According to its coordinator.
         bool is_open{false};
         bool is_ending{false};
         sim::Instant opened;

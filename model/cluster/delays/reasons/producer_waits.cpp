@@ -174,7 +174,7 @@ Reason Inspector::find_produce_wait(std::uint32_t client, NodeId broker) const
     return response;
 }
 
-// Nothing: no request in flight has a batch of this partition.
+// Returns nullopt if no request in flight has a batch of this partition.
 Obstacle Inspector::in_flight_wait(std::uint32_t client, TopicPartition id) const
 {
     if (!destinations(client).contains(id))

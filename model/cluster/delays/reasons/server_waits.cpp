@@ -16,7 +16,7 @@ namespace {
 struct DurabilityKeys {
     std::string_view replicas{"replicationFactor"};
     std::string_view min_isr{"min.insync.replicas"};
-    std::int32_t wanted_replicas{0};  // Of an internal topic.
+    std::int32_t wanted_replicas{0};  // Only for an internal topic.
 };
 
 DurabilityKeys durability_keys(std::string_view topic, BrokerConfig const& config)

@@ -49,7 +49,7 @@ bool names_quorum(Selector const& selector)
     });
 }
 
-// Of an action that operators perform on the metadata, without a target.
+// Rates an admin action that changes metadata and has no target node.
 Relevance relevance_of_request(Action const& action, std::string const& topic, sim::Duration age)
 {
     bool applies = action.verb == Verb::reassign || action.verb == Verb::unregister_broker;
@@ -63,7 +63,7 @@ Relevance relevance_of_request(Action const& action, std::string const& topic, s
     return age < shortest_stall ? Relevance::stops : Relevance::indirect;
 }
 
-// Of a fault, as if it still lasted.
+// Rates a fault as if it were still active.
 Relevance relevance_of_fault(Action const& action, Suspects const& suspects, Roster const& roster)
 {
     auto const names_suspect = [&](Selector const& selector) {

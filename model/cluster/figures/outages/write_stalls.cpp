@@ -8,7 +8,7 @@ namespace odradek::kafka {
 
 namespace {
 
-// The producer makes these errors up itself when no response comes.
+// The producer generates these errors itself when no response arrives.
 bool means_no_response(Error error)
 {
     return error == Error::request_timed_out || error == Error::network_exception;

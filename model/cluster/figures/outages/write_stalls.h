@@ -62,7 +62,7 @@ private:
     Epoch epoch_{no_epoch};
     Offset log_end_{0};
     std::optional<sim::Instant> uncommitted_since_;
-    std::vector<BrokerId> replicas_;       // All that this leader has waited for, and itself.
+    std::vector<BrokerId> replicas_;       // The leader, and every replica that it has waited for.
     std::vector<ProducerWait> producers_;  // By client.
     std::vector<Outage> ended_;
 };
