@@ -39,7 +39,7 @@ unsigned quota_level(std::string_view resource)
                                       : user_and_client_id_level;
 }
 
-// In the order in which the first that has a quota counts (DefaultQuotaCallback.quotaMetricTags).
+// The matching entities in order of precedence (DefaultQuotaCallback.quotaMetricTags).
 std::array<ClientQuotaEntity, 8> entities_of(std::string const& user, std::string const& client_id)
 {
     std::string const other{default_quota_entity};
@@ -115,7 +115,7 @@ void ClientQuotaManager::configure(MetadataImage const& image)
     found_.assign(clients_->clients.size() * types, not_found);
 }
 
-// -- Who counts together --------------------------------------------------------------------------
+// -- Sensors --------------------------------------------------------------------------------------
 
 void ClientQuotaManager::identify(RequestId request, std::string const& user,
                                   std::string const& client_id)
@@ -183,7 +183,7 @@ std::size_t ClientQuotaManager::find_or_add_sensor(std::string const& user,
     return found;
 }
 
-// -- How much it was ------------------------------------------------------------------------------
+// -- Metering -------------------------------------------------------------------------------------
 
 Duration ClientQuotaManager::record(Env const& env, Sensor& sensor, std::int64_t used) const
 {
@@ -195,7 +195,7 @@ Duration ClientQuotaManager::record(Env const& env, Sensor& sensor, std::int64_t
                                           : sensor.used.time_over(env.wall, sensor.per_second);
 }
 
-// Not Kafka's: a bucket of tokens, as KIP-599 has one for the controller. How long it is empty.
+// Unlike Kafka: a token bucket, like KIP-599's for the controller. Returns how long it stays empty.
 Duration ClientQuotaManager::owe(Env const& env, Sensor& sensor, std::int64_t bytes) const
 {
     if (sensor.per_second == unlimited)
@@ -219,13 +219,13 @@ std::int32_t ClientQuotaManager::max_fetch_bytes(RequestId request, std::int32_t
     return static_cast<std::int32_t>(std::min(Wide{asked}, most));
 }
 
-// -- What it was for ------------------------------------------------------------------------------
+// -- Requests and responses -----------------------------------------------------------------------
 
 void ClientQuotaManager::on_request(Env const& env, RequestId request, Message const& message)
 {
     if (clients_->find(request.client) == nullptr)
         return;
-    // What came over that connection before has been answered, or never will be.
+    // The connection's previous request has had its response, or will never get one.
     std::erase_if(asked_,
                   [&](Asked const& one) { return one.request.connection == request.connection; });
     Asked& asked = asked_.emplace_back();
@@ -268,7 +268,7 @@ void ClientQuotaManager::on_answers(Env const& env, Out& out)
     }
 }
 
-// KafkaApis.handleProduceRequest, handleFetchRequest; of all else RequestHandlerHelper.
+// KafkaApis.handleProduceRequest and handleFetchRequest; RequestHandlerHelper for other requests.
 void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* answer, Out& out)
 {
     NodeId const client = asked.request.client;
@@ -280,7 +280,7 @@ void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* ans
         throttle = time;
         beyond = &sensor;
     };
-    // Found first: a new one moves the others.
+    // Create this sensor first, because adding one invalidates references to the others.
     sensor_of(asked, Type::request);
     Sensor* const of_bytes = asked.type != Type::request ? &sensor_of(asked, asked.type) : nullptr;
     Sensor& of_time = sensor_of(asked, Type::request);
@@ -327,7 +327,7 @@ void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* ans
     tell(env, client, *beyond, throttle, out);
 }
 
-// -- What is said of it ---------------------------------------------------------------------------
+// -- Observations and trace events ----------------------------------------------------------------
 
 static std::string quota_text(std::string_view key, std::string_view owner)
 {
@@ -354,7 +354,7 @@ void ClientQuotaManager::tell(Env const& env, NodeId client, Sensor& sensor, Dur
     std::string const quota =
         quota_text(quota_keys[static_cast<std::size_t>(sensor.type)], sensor.owner);
     words::ClientOverQuota const fact{client, quota, throttle};
-    // It goes on like this for as long as the client sends more than it may.
+    // Throttling repeats while the client exceeds its quota, so trace repetitions only as details.
     Instant const before = sensor.throttled_until.value_or(Instant{});
     if (!sensor.throttled_until || env.now > before + window())
         out.note(fact);

@@ -1,11 +1,12 @@
-// How much clients may send to a broker, fetch from it and have it work (KIP-13, KIP-124). A client
-// that is beyond a quota is answered at once, told for how long it is to wait, and not listened to
-// for so long (KIP-219). Source: org.apache.kafka.server.quota.{ClientQuotaManager,
-// ClientRequestQuotaManager, QuotaUtils}, metrics.stats.Rate; what is counted when: KafkaApis.
+// Enforces the produce, fetch and request quotas of clients (KIP-13, KIP-124). A client that
+// exceeds a quota gets an immediate response with a throttle time, and its connection is muted for
+// that time (KIP-219).
+// Source: org.apache.kafka.server.quota.{ClientQuotaManager, ClientRequestQuotaManager,
+// QuotaUtils}, metrics.stats.Rate; KafkaApis for the points at which usage is recorded.
 //
-// Unlike Kafka: a fetch that is answered without records for it still tells what else is new. Only
-// the answers to Produce and Fetch say the time; after the others, too, nobody listens. External
-// clients get the time in every response that has the field.
+// Unlike Kafka: a throttled fetch response has no records, but keeps its other partition updates.
+// Only Produce and Fetch responses carry the throttle time, although other requests also mute the
+// connection. External clients get the time in every response that has the field.
 #pragma once
 
 #include <array>
@@ -28,11 +29,11 @@ namespace odradek::kafka {
 
 class ClientQuotaManager {
 public:
-    // Without a directory nobody is known, and nothing counted.
+    // Without a client directory, nothing is metered.
     ClientQuotaManager(BrokerId broker, BrokerConfig const& config,
                        sim::Ref<ClientDirectory> clients, ProtocolSwitches const& switches = {});
 
-    // These are the quotas from here on.
+    // Replaces the quotas with those in the image.
     void configure(MetadataImage const& image);
     // With ZooKeeper any change of an entity starts the metering of all quota types
     // (QuotaConfigHandler.updateQuotaConfig). Call configure() next.
@@ -43,9 +44,9 @@ public:
     // Names the sender of the next request, in place of its entry in the client directory.
     void identify(RequestId request, std::string const& user, std::string const& client_id);
     void on_request(Env const& env, RequestId request, Message const& message);
-    // More than that a consumer is not given at once. Call on_request() first.
+    // Caps the size of a fetch according to the consumer's quota. Call on_request() first.
     std::int32_t max_fetch_bytes(RequestId request, std::int32_t asked);
-    // Looks at what was answered in this call.
+    // Meters and throttles the responses in `out`.
     void on_answers(Env const& env, Out& out);
 
 private:
@@ -53,14 +54,14 @@ private:
     static constexpr std::size_t types = 3;
     static constexpr std::int64_t unlimited = -1;
 
-    // What counts together: a client id, a user, or a client id of a user.
+    // The usage of one quota entity: a client ID, a user, or a user and client ID.
     struct Sensor {
         Type type{};
         std::string owner;  // "client-id greedy"
         SampledSum used;    // Bytes, or nanoseconds.
         std::int64_t per_second{unlimited};
         std::optional<Instant> throttled_until;
-        Instant paid_until{};  // By then the quota has allowed all that was used.
+        Instant paid_until{};  // The time at which the quota covers all usage so far.
         Instant last_used{};
     };
     struct Sender : sim::Shared {
@@ -71,7 +72,7 @@ private:
     };
     struct Asked {
         RequestId request;
-        Type type{Type::request};  // produce, fetch; or neither.
+        Type type{Type::request};  // Type::request unless it is a produce or fetch.
         std::int64_t bytes{0};
         std::int64_t worked_ns{0};
         sim::Ref<Sender> sender;
@@ -81,7 +82,7 @@ private:
     std::size_t find_or_add_sensor(std::string const& user, std::string const& client_id,
                                    Type type);
     void expire_sensors(Env const& env);
-    // How long the client has to wait now that it has used so much more.
+    // Records the usage and returns the throttle time.
     Duration record(Env const& env, Sensor& sensor, std::int64_t used) const;
     Duration owe(Env const& env, Sensor& sensor, std::int64_t bytes) const;
     Duration window() const;
@@ -102,7 +103,7 @@ private:
     // By type, then by entity.
     std::array<std::map<std::string, std::int64_t, std::less<>>, types> limits_;
     std::vector<Sensor> sensors_;
-    // By client and type: its place among the sensors, found again after each change.
+    // Cached indexes into sensors_, by client and type. Reset after each change.
     std::vector<std::size_t> found_;
     std::vector<Asked> asked_;  // One for each connection at most.
     sim::Ref<Sender> identified_;

@@ -39,8 +39,7 @@ public:
     KafkaServer(zookeeper::Client::Config zookeeper, KafkaController controller,
                 Broker::Config broker, std::optional<KRaftRegistration> kraft = std::nullopt);
 
-    // -- Inputs (sim/engine/node.h)
-    // ------------------------------------------------------------------
+    // -- Inputs (sim/engine/node.h) ---------------------------------------------------------------
     void on_start(Env const& env, Out& out);
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);
     void on_request(Env const& env, RequestId request, Message const& message, Out& out);

@@ -12,7 +12,7 @@ namespace odradek::kafka::tiered {
 
 struct ReadResult {
     FetchPartitionResponse response;          // The error, or the records and aborted transactions.
-    std::optional<TimestampAndOffset> found;  // Of a lookup; otherwise the local log decides.
+    std::optional<TimestampAndOffset> found;  // A lookup's result; if empty, the local log decides.
 };
 
 class ReadJob {

@@ -123,7 +123,7 @@ void MigrationZkWriter::reconcile_topic(TopicView const& topic)
 
 // -- Configurations, producer ids -----------------------------------------------------------------
 
-// Brokers in ZooKeeper mode are not told: they read it when they start, or make a log.
+// ZooKeeper-mode brokers are not notified. They read the znode at startup or when creating a log.
 void MigrationZkWriter::write_configs(std::string const& resource, ConfigMap const& configs)
 {
     std::optional<std::string> const path = path_of_configs(resource);

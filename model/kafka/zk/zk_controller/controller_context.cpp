@@ -42,8 +42,7 @@ ControllerContext ControllerContext::after_term(bool forgets) const
     return next;
 }
 
-// -- Brokers
-// ----------------------------------------------------------------------------------------
+// -- Brokers --------------------------------------------------------------------------------------
 
 void ControllerContext::remove_broker(BrokerId broker)
 {
@@ -98,8 +97,7 @@ void ControllerContext::set_on_offline_directories(BrokerId broker, PartitionSet
         offline_directories_[broker] = std::move(partitions);
 }
 
-// -- Topics
-// -----------------------------------------------------------------------------------------
+// -- Topics ---------------------------------------------------------------------------------------
 
 void ControllerContext::remove_topic(TopicId topic)
 {
@@ -184,8 +182,7 @@ void ControllerContext::set_assignment(TopicPartition partition,
         set_state(Replica{partition, broker}, state);
 }
 
-// -- Leadership
-// -------------------------------------------------------------------------------------
+// -- Leadership -----------------------------------------------------------------------------------
 
 PartitionRegistration const* ControllerContext::leadership(TopicPartition partition) const
 {
@@ -236,8 +233,7 @@ std::vector<TopicPartition> ControllerContext::led_by(BrokerId broker) const
     return partitions;
 }
 
-// -- States
-// -------------------------------------------------------------------------------------------
+// -- States ---------------------------------------------------------------------------------------
 
 ControllerContext::PartitionState ControllerContext::state_of(TopicPartition partition) const
 {

@@ -49,8 +49,7 @@ public:
     // The state that remains after the controller resigns.
     ControllerContext after_term(bool forgets) const;
 
-    // -- Brokers: those registered in ZooKeeper; a broker that shuts down is not live
-    // --------------
+    // -- Brokers: those registered in ZooKeeper; a broker that shuts down is not live -------------
     MetadataImage const& image() const { return image_; }
     void add_broker(BrokerRegistration broker) { image_.put_broker(std::move(broker)); }
     void remove_broker(BrokerId broker);
@@ -88,8 +87,7 @@ public:
     std::vector<TopicPartition> with_offline_leader() const;
     std::vector<TopicPartition> led_by(BrokerId broker) const;  // With more than one replica.
 
-    // -- States
-    // ------------------------------------------------------------------------------------------
+    // -- States -----------------------------------------------------------------------------------
     PartitionState state_of(TopicPartition partition) const;
     void set_state(TopicPartition partition, PartitionState state);
     // The created and offline partitions, except those of topics that are queued for deletion.
@@ -101,8 +99,7 @@ public:
     // -- State from a previous term, which is cleared since KAFKA-5310
     std::map<TopicPartition, std::vector<BrokerId>> former_reassignments;
 
-    // -- Deletion
-    // ------------------------------------------------------------------------------------------
+    // -- Deletion ---------------------------------------------------------------------------------
     std::set<TopicId> topics_to_delete;
     std::set<TopicId> topics_not_to_delete_now;  // A replica is offline or being reassigned.
     std::set<TopicId> topics_deletion_begun;
