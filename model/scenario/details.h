@@ -1,4 +1,4 @@
-// What a verb takes under "with".
+// Declares the parameters (`with`) of each timeline action.
 #pragma once
 
 #include <span>
@@ -9,8 +9,8 @@ namespace odradek::kafka {
 
 struct DetailsRow {
     Verb verb;
-    Alternative is;             // Of Details.
-    char const* hint{nullptr};  // It must be there; what is said to who left it out.
+    Alternative is;             // The alternative of Details.
+    char const* hint{nullptr};  // If set, `with` is required, and this is the error's hint.
 };
 
 std::span<DetailsRow const> details_of_faults();  // Nodes, links, disks and clocks.
@@ -21,10 +21,10 @@ std::span<DetailsRow const> details_of_requests();
 std::span<DetailsRow const> details_of_security();
 std::span<DetailsRow const> details_of_storage();  // The remote store and replica moves.
 
-// Null: it takes nothing.
+// Returns null if the action has no parameters.
 DetailsRow const* details_of(Verb verb);
 
-// A step whose `with` is empty is a mistake.
+// Reports an error for a step whose `with` is empty.
 void refuse_no_change(Decoder& decoder, Fields& fields, char const* step, char const* example);
 
 }  // namespace odradek::kafka

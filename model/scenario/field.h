@@ -1,11 +1,11 @@
-// A field of a scenario file is declared once, in a row: its name, what it means, where its value
-// lies, its type, its range. Reading (decoder.h), writing (write.h) and the JSON schema
-// (schema.cpp) go by these rows. The tables are in fields_*.cpp, one for each part of the file:
+// Each field of a scenario file is declared once, in a row with its name, description, member, type
+// and range. The rows drive the parser (decoder.h), the writer (write.h) and the JSON schema
+// (schema.cpp). Each section of the file has its table in a fields_*.cpp:
 //
 //     field<&Run::duration>("duration", "How long the workloads and faults go on."),
 //
-// The default is what the member has in a new object. Beside a table stand the checks that look at
-// several fields.
+// A field's default is the member's initial value. Checks that span several fields are next to the
+// table.
 #pragma once
 
 #include <cstddef>
@@ -30,38 +30,38 @@ class Fields;
 struct FieldRow;
 struct Shape;
 
-// How the values of one type are read, written and described.
+// The parser, writer and schema of one value type.
 struct FieldType {
-    // Puts the value into `into`. False, after saying why, if it is wrong.
+    // Parses the value into `into`. Reports an error and returns false if it is invalid.
     bool (*read)(Decoder& decoder, Node const& node, FieldRow const& field, void* into);
-    Node (*write)(FieldRow const& field, void const* from);  // Null where there is nothing to say.
+    Node (*write)(FieldRow const& field, void const* from);  // A null node omits the field.
     std::string_view schema;                                 // JSON, or "#name" of a definition.
-    Shape const* or_object{nullptr};                         // It may also be an object like this.
+    Shape const* or_object{nullptr};                         // An alternative object form.
 };
 
-// A member that has no value or one (std::optional), or any number (std::vector).
+// Type-erased access to an optional or vector member.
 struct Holder {
     bool many;
     void* (*add)(void* member);
-    void (*drop)(void* member);                            // The one that was added last.
-    void const* (*at)(void const* member, std::size_t i);  // Null behind the last.
+    void (*drop)(void* member);                            // Removes the last element.
+    void const* (*at)(void const* member, std::size_t i);  // Returns null past the end.
 };
 
 struct FieldRow {
-    std::string_view name;  // Empty: the fields of `shape` stand here, among the others.
+    std::string_view name;  // Empty: the fields of `shape` are inlined in the parent.
     std::string_view doc;
-    void* (*in)(void* object);  // Where the value lies.
+    void* (*in)(void* object);  // Returns the member's address.
     FieldType const* type{nullptr};
-    Shape const* shape{nullptr};  // Instead of a type: of an object with fields.
+    Shape const* shape{nullptr};  // Replaces `type` for a nested object.
     Holder const* holder{nullptr};
     std::int64_t least{std::numeric_limits<std::int64_t>::min()};
     std::int64_t most{std::numeric_limits<std::int64_t>::max()};
-    std::string_view names{};    // Of a choice: its words, in the order of the enum.
-    char const* hint{nullptr};   // It must be there; what is said to who left it out.
-    std::uint64_t kinds{~0ULL};  // Of which kinds of the object, by their bit.
-    bool is_quiet{false};        // Written only where it is not the default.
-    bool has_default{true};      // That the schema can tell.
-    bool has_effect{true};       // No: was a field once, and is read over with a warning.
+    std::string_view names{};    // The values of a choice, in enum order.
+    char const* hint{nullptr};   // If set, the field is required; this is the error's hint.
+    std::uint64_t kinds{~0ULL};  // Bit mask of the object kinds that have this field.
+    bool is_quiet{false};        // Written only if it differs from the default.
+    bool has_default{true};      // Whether the schema can state a default.
+    bool has_effect{true};       // False: an obsolete field, ignored with a warning.
 
     constexpr FieldRow as(FieldType const& is) const
     {
@@ -75,7 +75,7 @@ struct FieldRow {
         row.shape = &is;
         return row;
     }
-    // The type reads the member itself, also if it is optional or a list.
+    // The type parses the whole member, even an optional or a vector.
     constexpr FieldRow whole(FieldType const& is) const
     {
         FieldRow row = as(is);
@@ -103,7 +103,7 @@ struct FieldRow {
         row.is_quiet = true;
         return row;
     }
-    // What it is when nobody says it depends on other fields.
+    // Marks a field whose default depends on other fields.
     constexpr FieldRow varies() const
     {
         FieldRow row = *this;
@@ -126,30 +126,30 @@ struct FieldRow {
     }
 };
 
-// One of the things that a std::variant can be.
+// One alternative of a variant.
 struct Alternative {
     Shape const* shape;
     void* (*make)(void* variant);
-    void const* (*in)(void const* variant);  // Null: it is another.
+    void const* (*in)(void const* variant);  // Returns null if another alternative is active.
 };
 
 // An object with fields.
 struct Shape {
     std::string_view what;  // With its article, for messages: "a producer".
     std::span<FieldRow const> fields;
-    std::span<Alternative const> ways{};  // Or one of these, told by the first field of each.
-    void const* (*fresh)(){nullptr};      // An object of which nothing was said.
-    // What no field by itself can tell is wrong. False: the object does not count.
+    std::span<Alternative const> ways{};  // Alternatives, each identified by its first field.
+    void const* (*fresh)(){nullptr};      // Returns an object with default values.
+    // Validates the rules that span several fields. Returns false to discard the object.
     bool (*check)(Decoder& decoder, Fields& fields, void* object){nullptr};
-    // Takes out what is not said of this object.
+    // Removes the fields that should not be written for this object.
     void (*tidy)(void const* object, Node& written){nullptr};
-    bool by_kind{false};       // The first field says which of the others there are.
-    bool has_notes{false};     // May have `_why` and `x-...`.
-    std::string_view rules{};  // What the schema says beside the fields: members of a JSON object.
-    std::string_view none{};   // Of `ways`: what is wrong when there is none of them,
-    std::string_view example{};  // and what would be right.
+    bool by_kind{false};         // The first field determines which other fields apply.
+    bool has_notes{false};       // May have `_why` and `x-...`.
+    std::string_view rules{};    // Additional schema keywords, as members of a JSON object.
+    std::string_view none{};     // The error message if none of `ways` matches.
+    std::string_view example{};  // The hint for that error.
 
-    // The bit of the object's kind in `Field::kinds`.
+    // The bit of the object's kind in `FieldRow::kinds`.
     std::uint64_t kind_of(void const* object) const;
 
     constexpr Shape kinds() const
@@ -158,7 +158,7 @@ struct Shape {
         made.by_kind = true;
         return made;
     }
-    // Its defaults are those of this object.
+    // Takes the defaults from this object.
     constexpr Shape like(void const* (*object)()) const
     {
         Shape made = *this;
@@ -195,7 +195,7 @@ extern FieldType const text;
 extern FieldType const truth;
 extern FieldType const int32;
 extern FieldType const int64;
-extern FieldType const choice;       // One of `names`; of an enum or a bool.
+extern FieldType const choice;       // One of `names`, stored as an enum or a bool.
 extern FieldType const yes_or_no;    // Also one of `names`, and the first means true.
 extern FieldType const thousandths;  // A decimal.
 extern FieldType const share;        // A weight.
@@ -206,7 +206,7 @@ extern FieldType const poll_timeout;
 extern FieldType const size;        // With a unit.
 extern FieldType const value_size;  // The same, or a number of bytes; at most 1 GB.
 extern FieldType const bandwidth;
-extern FieldType const pace;  // std::optional<Rate>: nothing is "unlimited".
+extern FieldType const pace;  // optional<Rate>: nullopt is "unlimited".
 extern FieldType const spec;
 extern FieldType const selector;
 extern FieldType const condition;
@@ -217,7 +217,7 @@ extern FieldType const topic_config;
 extern FieldType const group_config;
 extern FieldType const producer_config;
 extern FieldType const consumer_config;
-extern FieldType const used_topic;  // Names of what must be there.
+extern FieldType const used_topic;  // References to names that must be declared.
 extern FieldType const used_workload;
 extern FieldType const used_rack;
 extern FieldType const topic_range;  // std::vector<std::string>: "t-[0-3]".
@@ -227,7 +227,7 @@ extern FieldType const broker;
 extern FieldType const brokers;  // std::vector<std::int32_t>: the replicas of one partition.
 }  // namespace types
 
-// What a member of this type is read as when its row does not say it.
+// The default field type for a member of type T.
 template <class T>
 constexpr FieldType const* usual_type()
 {
@@ -257,11 +257,11 @@ constexpr FieldType const* usual_type()
         return nullptr;
 }
 
-// The word of a choice that `value` is; empty: it has none.
+// The name of a choice's value; empty if it has none.
 std::string_view name_of_choice(FieldRow const& field, void const* value);
 std::vector<std::string_view> names_of_choice(FieldRow const& field);
 
-// ---- Making rows
+// ---- Row builders
 
 constexpr FieldRow FieldRow::words(std::string_view in_order) const
 {
@@ -346,13 +346,13 @@ constexpr FieldRow field(std::string_view name, std::string_view doc)
             .holder = Holds::is};
 }
 
-// Says several members of the object at once: the type reads and writes the object.
+// A field that sets several members. Its type reads and writes the whole object.
 constexpr FieldRow several(std::string_view name, std::string_view doc, FieldType const& type)
 {
     return {.name = name, .doc = doc, .in = [](void* object) { return object; }, .type = &type};
 }
 
-// The fields of a part of the object, which stand among its own.
+// Inlines the fields of a member in the enclosing object.
 template <auto Member>
 constexpr FieldRow among(Shape const& shape)
 {

@@ -1,5 +1,5 @@
-// Scenarios that another release has written into the folder of a run: fields, switches and values
-// that this one does not know are left out of them.
+// Removes unknown fields, switches and values from a scenario that another release saved in a run
+// folder.
 #pragma once
 
 #include <string_view>
@@ -9,8 +9,8 @@
 
 namespace odradek::kafka {
 
-// Leaves out what is an error in the tree of `file`, and says so, if what remains is a scenario;
-// else the tree stays as it is.
+// Removes and reports the invalid nodes of `file`, provided that the rest is a valid scenario.
+// Otherwise leaves the tree unchanged.
 void leave_out_unknown(Node& root, std::string_view file, ReadOptions const& options,
                        Diagnostics& diagnostics);
 

@@ -1,4 +1,4 @@
-// What was given instead of a scenario: somebody's server.properties, YAML, UTF-16.
+// Recognizes files that were passed as a scenario by mistake: server.properties, YAML or UTF-16.
 #pragma once
 
 #include <cstddef>
@@ -8,13 +8,13 @@
 namespace odradek::kafka {
 
 struct OtherFormat {
-    std::size_t at{0};  // Where it shows, in bytes.
+    std::size_t at{0};  // The byte offset of the text that reveals the format.
     std::size_t length{1};
     std::string_view message;  // "this is YAML, and a scenario is JSON"
     std::string_view suggestion;
 };
 
-// Nothing when it may be JSON, right or wrong.
+// Returns nullopt if the text may be JSON, whether valid or not.
 std::optional<OtherFormat> other_format(std::string_view text);
 
 }  // namespace odradek::kafka

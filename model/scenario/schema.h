@@ -11,18 +11,19 @@ namespace odradek::kafka {
 Node schema_of(std::vector<Shape const*> const& shapes);
 inline Node schema_of(Shape const& shape) { return schema_of(std::vector{&shape}); }
 
-Node schema_of_actions();   // What each verb wants.
-Node schema_of_workload();  // What each type has.
+Node schema_of_actions();   // The fields of each action.
+Node schema_of_workload();  // The fields of each workload type.
 Node schema_of_service();
 Node schema_of_record_schema();
 Node schema_of_user();
 
-// Of a map of Kafka keys, made from the table of keys: which exist in these scopes, their values,
-// defaults and documentation. Wide enough for every version; the decoder knows the one that runs.
+// The schema of a Kafka configuration, generated from the key table: the keys of these scopes, with
+// their values, defaults and documentation. It accepts the keys of every version; the decoder
+// checks them against the scenario's version.
 Node schema_of_config(std::vector<Scope> const& scopes);
 
-// A file that extends another says only what it changes (RFC 7396): nothing is required, null
-// removes, objects are merged, arrays replaced.
+// Relaxes a schema for a file that extends another as a merge patch (RFC 7396): no field is
+// required, null removes a field, objects are merged, and arrays are replaced.
 void allow_changes(Node& schema);
 
 }  // namespace odradek::kafka

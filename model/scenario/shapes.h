@@ -1,5 +1,5 @@
-// The parts of a scenario file that more than one table of fields speaks of. Each stands in the
-// fields_*.cpp of its part.
+// Shapes, types and checks that several field tables share. Each is defined in the fields_*.cpp of
+// its section.
 #pragma once
 
 #include <string>
@@ -25,9 +25,9 @@ extern Shape const remote_store_shape;
 extern Shape const topic_shape;
 extern Shape const quota_shape;
 extern Shape const security_shape;
-extern Shape const workload_shape;  // What all types have.
+extern Shape const workload_shape;  // The fields common to all workload types.
 extern Shape const producer_shape;
-extern Shape const reader_shape;  // Both of a ReaderWorkload.
+extern Shape const reader_shape;  // This and group_shape describe a ReaderWorkload.
 extern Shape const group_shape;
 extern Shape const share_group_shape;
 extern Shape const transform_shape;
@@ -43,13 +43,13 @@ extern Shape const step_shape;
 extern Shape const chaos_shape;
 extern Shape const expect_shape;
 extern Shape const exhibit_shape;
-extern Shape const condition_shape;  // Of Condition::is.
-extern Shape const spec_shape;       // Of a DurationSpec that is no constant.
+extern Shape const condition_shape;  // Describes Condition::is.
+extern Shape const spec_shape;       // Describes a DurationSpec that is not a constant.
 
 namespace types {
 extern FieldType const features;
 extern FieldType const switches;  // ProtocolSwitches
-extern FieldType const topics;    // Of the whole file.
+extern FieldType const topics;    // The top-level `topics` section.
 extern FieldType const directory_disks;
 extern FieldType const groups;
 extern FieldType const workloads;
@@ -72,35 +72,35 @@ extern FieldType const metric_labels;
 
 void check_rack_count(Decoder& decoder, Fields& fields, std::vector<std::string> const& racks,
                       std::int32_t nodes, std::string_view kind);
-// What only one of the two kinds of cluster has.
+// Checks the fields that are valid only in KRaft mode or only in ZooKeeper mode.
 void check_controller_mode(Decoder& decoder, Fields& fields, ClusterSpec& cluster);
-// Kafka's rule for topic names; empty: fine.
+// Returns the reason why Kafka rejects the topic name; empty if it is valid.
 std::string wrong_topic_name(std::string_view name);
-// What a metric is compared with.
+// Parses the value that a metric is compared with.
 bool read_quantity(Decoder& decoder, Node const& node, std::string_view metric, Quantity& into);
 Node quantity_node(Quantity const& quantity);
 Node labels_node(Labels const& labels);
-// `given`: where the configuration stands, or the workload that has none.
+// `given` locates errors: it is the configuration's node, or else the workload's.
 void check_producer_config(Decoder& decoder, Node const& given, ConfigMap const& config);
 void check_member_config(Decoder& decoder, Node const& given, ConfigMap const& config);
-// With the workload around it, whose name and count it needs.
+// Takes the enclosing workload, because it needs its name and count.
 void finish_transform(Decoder& decoder, Fields& fields, Workload& workload);
-// Of "processing" and "processingPerRecord", which are one member.
+// These two handle "processing" and "processingPerRecord", which share one member.
 bool is_per_record(Decoder& decoder, Fields& fields);
 void keep_one_processing(bool per_record, Node& json);
 void check_topics_read(Decoder& decoder, Fields& fields);
 void tidy_reader(ReaderWorkload const& reader, Node& json);
 bool uses_placeholder(RecordTemplate const& record, TextTemplate::Fill fill);
 ConfigMap quotas_in(Decoder& decoder, Node const& node);
-// What the servers allow to single groups.
+// The brokers' limits on per-group settings.
 GroupBounds group_bounds(Decoder& decoder);
-// Of keys that stand in that configuration.
+// Reports each problem at its key in `config`.
 void refuse_values(Decoder& decoder, Node const& config,
                    std::vector<ConfigProblem> const& problems);
-// Anomalies, invariants, and what can fail to happen: what a verdict can name.
+// The names that a verdict can report: anomalies, invariants and notices.
 std::vector<Word> const& known_violations();
 std::vector<Word> const& metric_words();
-// Laws and anomalies, end states, bounds: who can speak about a run.
+// The names of all checks: invariants, anomalies, final states and metric bounds.
 std::vector<Word> const& known_judges();
 
 // Implements ReadOptions::served.
