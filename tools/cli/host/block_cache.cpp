@@ -1,7 +1,6 @@
-// Part of the program where mimalloc allocates for it: a small block that was just freed is the
-// next one that is handed out. A run frees most blocks an event or two after it has asked for them.
-// mimalloc goes through a whole page before it takes one of them again, and by then that is in no
-// cache of the processor.
+// A per-thread LIFO cache of small blocks, for builds with mimalloc. A run frees most blocks within
+// an event or two. mimalloc uses up a whole page before it reuses one of them, and by then the
+// block has left the CPU caches.
 #include <array>
 #include <cstddef>
 #include <new>
@@ -22,7 +21,7 @@ struct FreeBlocks {
     std::size_t room;
 };
 
-// By size in words. A thread has no room for any before it has freed one, or after its end.
+// By size in words. The capacity is zero before a thread's first free, and after it exits.
 constinit thread_local std::array<FreeBlocks, largest / word + 1> free_blocks{};
 constinit thread_local bool has_begun = false;
 

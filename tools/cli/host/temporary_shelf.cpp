@@ -23,7 +23,7 @@ namespace odradek::cli {
 namespace {
 
 constexpr std::size_t shelf_memory = std::size_t{4} << 20;
-// Nothing in a file is written twice; it is closed when no run needs any of it.
+// Files are append-only. Each is closed when no run refers to it any more.
 constexpr std::uint64_t shelf_file_bytes = std::uint64_t{256} << 20;
 constexpr std::size_t not_worth_a_read = 256;
 constexpr std::size_t written_at_once = std::size_t{64} << 10;
@@ -59,7 +59,7 @@ public:
             return;
         ::unlink(path_.c_str());
         ::fcntl(descriptor_, F_SETFD, FD_CLOEXEC);
-        // Who writes beyond `ulimit -f` is killed.
+        // Writing beyond `ulimit -f` would kill the process.
         if (rlimit limit{}; ::getrlimit(RLIMIT_FSIZE, &limit) == 0)
             room_ = std::min<std::uint64_t>(room_, limit.rlim_cur);
     }
@@ -71,8 +71,8 @@ public:
             ::close(descriptor_);
     }
 
-    // Where they begin. They are written together with those that follow; what cannot be written
-    // stays in memory, and no more is taken until it can.
+    // Buffers the bytes and returns their file offset. After a failed write, the buffer stays in
+    // memory, and appends return nullopt until a write succeeds.
     std::optional<std::uint64_t> append(std::string const& bytes)
     {
         std::scoped_lock const lock(turn_);
@@ -113,8 +113,8 @@ private:
         return true;
     }
 
-    mutable std::mutex turn_;  // Of the runs that share it.
-    std::string path_;         // That it had.
+    mutable std::mutex turn_;  // Concurrent runs share the file.
+    std::string path_;         // The path before the file was unlinked.
     int descriptor_{-1};
     std::uint64_t written_{0};
     std::string unwritten_;

@@ -1,6 +1,6 @@
-// Where this program keeps what long runs put away (sim/containers/shelf.h): the first megabytes in
-// memory, the rest in temporary files that have no name and are gone with the process, however it
-// ends. Where no such file can be written, all stays in memory.
+// The spill store for long runs (sim/containers/shelf.h). The first few megabytes stay in memory.
+// The rest goes to unlinked temporary files, which disappear however the process ends. If no such
+// file can be written, everything stays in memory.
 #pragma once
 
 #include <string>
@@ -10,7 +10,7 @@
 
 namespace odradek::cli {
 
-// For sim::Shelving::put. Reading them back throws UserError if the file cannot be read.
+// Implements sim::Shelving::put. Reading the bytes back throws UserError on an I/O error.
 sim::Ref<sim::ShelvedBytes> put_on_temporary_shelf(std::string const& bytes);
 
 }  // namespace odradek::cli
