@@ -1,4 +1,4 @@
-// What can be typed behind run.
+// The command-line arguments of `odradek run`.
 #pragma once
 
 #include <string>
@@ -10,24 +10,24 @@ namespace odradek::cli {
 
 struct RunArguments : ScenarioArguments {
     bool story{false};
-    std::string from;   // Of the story,
-    std::string to;     // as far as that,
-    std::string about;  // and only what is about this.
+    std::string from;   // The start of the trace.
+    std::string to;     // The end of the trace.
+    std::string about;  // Restricts the trace to this subject.
     std::string out;
     std::string backend;
     std::string data;
     bool no_fsync{false};
     bool print_resolved{false};
     std::vector<std::string> reports;  // "html=FILE"
-    // Empty when it was not asked for; an empty text is the default share.
+    // Empty if the option is absent. An empty string selects the default fraction.
     std::vector<std::string> check_determinism;
     bool check_reckoning{false};
 };
 
 void run_options(Options& options, RunArguments& a);
 
-// Of a line that repeats a run, without the name of the program; UserError if it calls another
-// verb.
+// Parses the command line that reproduces a run, without the program name. Throws UserError if it
+// names another command.
 RunArguments run_arguments_of(std::vector<std::string> const& words);
 
 }  // namespace odradek::cli

@@ -17,7 +17,7 @@ namespace {
 
 using kafka::Scope;
 
-// What is no key of Kafka's, and where each of them stands.
+// A shorthand for a setting that is not a Kafka key, with its JSON pointer.
 struct KnobWord {
     std::string_view name;
     std::string_view place;  // "*" is each topic that is written to, or each producer.
@@ -35,7 +35,7 @@ constexpr std::array knob_words{
     KnobWord{"gc", "/cluster/brokers/machine/gc"},
 };
 
-// A name as a step of a JSON pointer.
+// Escapes a name for use in a JSON pointer.
 std::string pointer_step(std::string_view name)
 {
     std::string step;
@@ -70,7 +70,7 @@ bool is_written(kafka::Topic const& topic, kafka::Scenario const& scenario)
         [&](kafka::Workload const& workload) { return writes_to(workload, topic.name); });
 }
 
-// Where each topic that is written to stands; several may be described as one, "t-[0-3]".
+// The JSON pointers to `field` in each topic that is written to. A range such as "t-[0-3]" has one.
 template <class IsMeant>
 std::vector<std::string> places_of_topics(kafka::Scenario const& scenario, std::string_view field,
                                           IsMeant const& is_meant)
@@ -95,7 +95,7 @@ std::vector<std::string> places_of(KnobWord const& word, kafka::Scenario const& 
     if (star == std::string_view::npos)
         return {std::string{word.place}};
     std::vector<std::string> places;
-    // Where partitions are listed there is nothing to count.
+    // An explicit assignment already fixes the numbers of partitions and replicas.
     if (word.place.starts_with("/topics"))
         return places_of_topics(scenario, word.place.substr(star + 1),
                                 [](auto const& topic) { return topic.assignment.empty(); });
@@ -105,7 +105,7 @@ std::vector<std::string> places_of(KnobWord const& word, kafka::Scenario const& 
     return places;
 }
 
-// Clients come first: most keys that both have are tuned there.
+// Clients take precedence, because most keys that brokers also have are tuned on the client.
 std::vector<std::string> places_of_key(std::string const& key, kafka::Scenario const& scenario)
 {
     std::vector<std::string> places;
@@ -131,7 +131,7 @@ std::vector<std::string> places_of_key(std::string const& key, kafka::Scenario c
     if (!places.empty())
         return places;
     bool const of_brokers = kafka::find_key(key, Scope::broker) != nullptr;
-    // A topic that has its own does not ask the brokers.
+    // A topic's own value overrides the broker default, so it must change too.
     if (kafka::find_key(key, Scope::topic) != nullptr)
         places = places_of_topics(scenario, "/config/" + pointer_step(key), [&](auto const& topic) {
             return !of_brokers || topic.config.contains(key);
@@ -193,7 +193,7 @@ void set_knob(Trial& trial, std::size_t knob, std::string const& value,
         trial.sets.push_back(place + "=" + value);
 }
 
-// What the first who has it works with; nothing: it has to be tried.
+// The effective value in the first client, topic or broker with this setting; nullopt if unknown.
 std::optional<std::string> present_value(std::string const& key, kafka::Scenario const& scenario)
 {
     auto const written =

@@ -1,5 +1,5 @@
-// Which settings are tried, by the names that people have for them: a key of Kafka's, a word such
-// as "partitions", or the place in the file.
+// The combinations of settings to try. A setting is a Kafka configuration key, a shorthand such as
+// "partitions", or a JSON pointer into the scenario.
 #pragma once
 
 #include <string>
@@ -15,29 +15,29 @@ struct Knob {
     std::vector<std::string> values;
 };
 
-// A row: what differs from the file in it.
+// One row of the grid: its differences from the scenario file.
 struct Trial {
-    std::vector<std::string> values;  // By knob; empty: as the file has it.
-    std::vector<std::string> sets;    // As --set takes them.
+    std::vector<std::string> values;  // By knob; an empty string keeps the file's value.
+    std::vector<std::string> sets;    // In the syntax of --set.
 };
 
 struct Grid {
-    std::vector<std::string> keys;  // Of the knobs.
+    std::vector<std::string> keys;  // By knob.
     std::vector<Trial> trials;
-    bool one_at_a_time{false};  // Then the first trial is the file as it is.
+    bool one_at_a_time{false};  // If set, the first trial is the unchanged file.
 };
 
-// Of --try; UserError (64) where nobody has such a setting.
+// Parses a --try argument. Throws UserError (64) if the setting applies to nothing in the scenario.
 Knob read_knob(std::string const& text, kafka::Scenario const& scenario);
 Grid every_combination(std::vector<Knob> const& knobs, kafka::Scenario const& scenario);
 
-// The file as it is, then each value that it does not have, changed alone.
+// The unchanged file, followed by one trial for each value that differs from the file's.
 Grid one_by_one(std::vector<Knob> const& knobs, kafka::Scenario const& scenario);
 // The settings that matter most for speed.
 Grid usual_changes(kafka::Scenario const& scenario);
 
-// Whoever has no machine is given a small real server, as --set takes it: without one nothing takes
-// time.
+// The --set arguments that give the default machine to each process without one. Otherwise, its
+// computation would take no time.
 std::vector<std::string> machines_for_all(kafka::Scenario const& scenario);
 
 }  // namespace odradek::cli

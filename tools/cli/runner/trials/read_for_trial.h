@@ -1,4 +1,4 @@
-// A scenario with other settings, for the verbs that try several: tune and risk.
+// Loads a scenario with overridden settings, for the commands `tune` and `risk`.
 #pragma once
 
 #include <cstdint>
@@ -10,11 +10,11 @@
 
 namespace odradek::cli {
 
-// What is said of it. --quiet leaves out warnings, never errors.
+// The diagnostics to print. --quiet suppresses warnings, but never errors.
 enum class Told : std::uint8_t { nothing, errors, warnings_too };
 
-// `sets` come after those of --set; without any it is the file itself. Nothing: it has errors.
-// `printed` collects the warnings of several calls, so that each is printed once.
+// Applies `sets` after the --set arguments. Returns nullopt if the scenario has errors. `printed`
+// collects the warnings of several calls, so that each is printed once.
 std::optional<kafka::Scenario> read_for_trial(ScenarioText const& text,
                                               ScenarioArguments const& arguments,
                                               std::vector<std::string> const& sets, Told told,
