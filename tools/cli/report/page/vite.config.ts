@@ -64,7 +64,7 @@ function oneFile(): Plugin {
         .trim()}\n`;
       const licences = [...packages].map(licenceOf).sort().join('\n\n---\n\n');
       const hash = createHash('sha256').update(script).digest('base64');
-      // Nothing but this script runs, and nothing is fetched: what a scenario names stays text.
+      // Blocks other scripts and external resources, so names in a scenario cannot inject code.
       const policy =
         `default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'; ` +
         `img-src data:; connect-src 'self'; base-uri 'none'; form-action 'none'`;
@@ -109,7 +109,7 @@ export default defineConfig({
     root: join(import.meta.dirname, '../../../..'),
     include: ['tests/browser/**/*.test.ts'],
     reporters: ['default', join(import.meta.dirname, '../../../../tests/browser/summary.ts')],
-    // A machine may have other things to do.
+    // Allows for a busy machine.
     expect: { poll: { timeout: 20_000 } },
     testTimeout: 120_000,
     hookTimeout: 120_000,

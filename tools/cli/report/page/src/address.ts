@@ -1,4 +1,4 @@
-// The moment that is shown stands in the page's address, so that one can send it to somebody.
+// Keeps the selected time in the page's URL, so that it can be shared.
 import type { Viewer } from './view';
 
 export function readAddress(viewer: Viewer): void {
@@ -17,7 +17,7 @@ export function writeAddress(viewer: Viewer): () => void {
     if (view.run === run && view.at === at) return;
     ({ run, at } = view);
     clearTimeout(timer);
-    // Browsers count how often an address changes.
+    // Browsers rate-limit URL changes.
     timer = window.setTimeout(() => {
       const place = run > 0 ? `run=${String(run)}&` : '';
       history.replaceState(null, '', `#${place}t=${String(at / 1e6)}`);

@@ -1,4 +1,4 @@
-// All steps of the time that is shown, as a list: what the lanes draw, to be read.
+// Lists the steps in the visible time range, as a text alternative to the lanes.
 import { useMemo, useState } from 'preact/hooks';
 import type { Place, Run, Time } from './report';
 import { nameOf } from './moment/moment';

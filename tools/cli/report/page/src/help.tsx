@@ -1,4 +1,4 @@
-// The keys, and whose work the page is made with.
+// The keyboard shortcuts and third-party licences.
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 type Keys = readonly (readonly [key: string, what: string])[];

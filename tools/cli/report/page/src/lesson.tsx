@@ -1,4 +1,4 @@
-// The text of a lesson beside its run, and settings with which a local server runs it again.
+// Shows a lesson beside its run, with settings that a local server can rerun it with.
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lesson, Report, Setting } from './report';
 
@@ -36,7 +36,7 @@ const allowed = new Set([
   'UL',
 ]);
 
-/** Text and its form, and links to where the page came from or to the web; nothing else. */
+/** Sanitizes HTML: keeps only text, formatting, and same-origin or web links. */
 export function cleaned(html: string): DocumentFragment {
   const parsed = new DOMParser().parseFromString(html, 'text/html');
   const copy = (from: Node, to: Node): void => {
@@ -108,7 +108,7 @@ function Scenarios({ lesson: { scenarios = [] } }: { lesson: Lesson }) {
   );
 }
 
-/** What is wrong, by setting; under '' what is about none alone. */
+/** Error messages by setting. The key '' is for errors that concern no single setting. */
 type Mistakes = Record<string, string>;
 
 async function mistakesIn(response: Response): Promise<Mistakes> {

@@ -1,7 +1,7 @@
-// Reading lists whose entries begin with the moment from which they hold.
+// Lookups in lists whose entries each begin with the time at which they take effect.
 import type { Time } from './report';
 
-/** The place of the last entry at or before `t`; -1 if there is none. */
+/** The index of the last entry at or before `t`; -1 if there is none. */
 export function placeAt(times: { length: number; at(i: number): Time }, t: Time): number {
   let low = 0;
   let high = times.length;
@@ -21,7 +21,7 @@ export function placeInTimes(times: readonly Time[], t: Time): number {
   return placeAt({ length: times.length, at: (i) => times[i] ?? 0 }, t);
 }
 
-/** What holds at `t`. */
+/** The entry in effect at `t`. */
 export function holdsAt<Entry extends readonly [Time, ...unknown[]]>(
   list: readonly Entry[] | undefined,
   t: Time,
@@ -29,7 +29,7 @@ export function holdsAt<Entry extends readonly [Time, ...unknown[]]>(
   return list?.[placeIn(list, t)];
 }
 
-/** Calls `visit` with each entry that holds somewhere between `from` and `to`, and how long. */
+/** Calls `visit` with each entry in effect between `from` and `to`, and with its interval. */
 export function eachHolding<Entry extends readonly [Time, ...unknown[]]>(
   list: readonly Entry[] | undefined,
   from: Time,

@@ -1,4 +1,4 @@
-// The page: what happened, when, and how everything stood.
+// The page layout: the verdict, the timeline and the state at the cursor.
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { readAddress, writeAddress } from './address';
 import { Events } from './events';
@@ -182,7 +182,7 @@ function AsText({ report, isOpen }: { report: Report; isOpen: boolean }) {
 }
 
 function useKeys(viewer: Viewer, help: () => void): void {
-  // At once, not after the first frame: who is quick has pressed a key by then.
+  // A layout effect, because a key can be pressed before the first frame.
   useLayoutEffect(() => {
     const press = (event: KeyboardEvent): void => {
       const { target, key } = event;

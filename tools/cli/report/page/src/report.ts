@@ -2,7 +2,7 @@
 // of the run. A list over time is sorted, and each of its values holds until the next.
 
 export type Time = number;
-/** Of a process, a partition or a step: its place in the list of them. */
+/** An index into the list of processes, partitions or steps. */
 export type Place = number;
 export type Stretch = [from: Time, to: Time | null];
 
@@ -38,7 +38,7 @@ export interface Lesson {
   html?: string;
   action?: string;
   settings?: Setting[];
-  /** Which one can choose from. */
+  /** The scenarios that the reader can select. */
   scenarios?: { name: string; address: string; isShown?: boolean }[];
 }
 
@@ -171,14 +171,14 @@ export interface Step {
   process: Place;
   what: string;
   notes?: string[];
-  /** What came in and set it off. */
+  /** The input that triggered the step. */
   input?: string;
   weight?: number;
   about?: string[];
   causes?: Place[];
 }
 
-/** A partition that could not be used as it should. */
+/** An interval in which a partition was unavailable or degraded. */
 export type Outage = [partition: Place, from: Time, to: Time | null, kind: string];
 
 export interface Finding {

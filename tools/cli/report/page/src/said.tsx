@@ -1,10 +1,10 @@
-// Who does what: "broker-1, orders-0: leads from epoch 1 on".
+// Renders an event with its actor: "broker-1, orders-0: leads from epoch 1 on".
 import type { Place, Run } from './report';
 import { Words } from './words';
 
 interface SaidSettings {
   run: Run;
-  /** Whose deed it is; -1: the text says so itself. */
+  /** The acting process; -1 if the text already names it. */
   process: Place;
   text: string;
 }

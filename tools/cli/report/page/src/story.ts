@@ -1,23 +1,23 @@
-// The few moments with which a run is told.
+// Selects the key events that summarize a run.
 import type { Finding, Place, Run, Step, Time } from './report';
 import { headlineOf } from './told';
 
 export interface StoryMoment {
   t: Time;
   text: string;
-  /** Whose lane it belongs to; -1: nobody's. */
+  /** The process whose lane shows it; -1 for none. */
   process: Place;
   step: Place | null;
-  /** Without it, it would not have come to the finding. */
+  /** The finding does not occur without this step. */
   isNeeded: boolean;
-  /** From here on, mending everything no longer helps. */
+  /** After this step, healing all faults no longer prevents the finding. */
   isTurn: boolean;
 }
 
 const longest = 9;
 const mostDeeds = 8;
 
-/** The start of the cluster is no news. */
+/** Excludes the cluster's startup. */
 const isTelling = (step: Step | undefined): boolean =>
   step !== undefined && step.t > 0 && (step.weight ?? 0) >= 2;
 
@@ -34,7 +34,7 @@ export function deedsOf(run: Run): Place[] {
   return places;
 }
 
-/** Many faults make no story; they are counted instead. */
+/** A run with many faults shows their counts instead of key events. */
 export const isCrowded = (run: Run): boolean => deedsOf(run).length > mostDeeds;
 
 function storyOfRun(run: Run): StoryMoment[] {
@@ -62,7 +62,7 @@ function storyOfFinding(run: Run, found: Finding): StoryMoment[] {
     (place) => needed.has(place) || (run.steps?.[place]?.process ?? 0) < 0,
   );
   const places = facts.length > 0 ? deeds : [...new Set([...weightiest(run, steps), ...deeds])];
-  // Where there are too many, those go that it could do without, the earliest first.
+  // If there are too many steps, drop those that the finding does not need, earliest first.
   const kept = places
     .sort((a, b) => Number(needed.has(b)) - Number(needed.has(a)) || b - a)
     .slice(0, Math.max(needed.size, longest - facts.length));
@@ -77,7 +77,7 @@ function storyOfFinding(run: Run, found: Finding): StoryMoment[] {
 export function momentOf(run: Run, place: Place, about?: string): StoryMoment {
   const step = run.steps?.[place];
   if (!step) throw new Error(`there is no step ${String(place)}`);
-  // What the world does is drawn in the lane of who suffers it.
+  // A fault is drawn in the lane of its target.
   const process =
     step.process >= 0
       ? step.process
@@ -97,7 +97,7 @@ function factIn(run: Run, fact: string): StoryMoment[] {
   return [{ t, text, process, step: step < 0 ? null : step, isNeeded: false, isTurn: false }];
 }
 
-/** Whose deed a sentence is, unless it says so itself. */
+/** The acting process, unless the text already names it. */
 export function actorIn(run: Run, { step, text }: StoryMoment): Place {
   const process = step === null ? -1 : (run.steps?.[step]?.process ?? -1);
   const name = run.processes[process]?.name;

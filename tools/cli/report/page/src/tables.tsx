@@ -10,7 +10,7 @@ type Mark = 'best' | 'worst' | '';
 
 export function marksOf(table: Table, column: number): Mark[] {
   const better = table.columns[column]?.better;
-  // Of two that read the same none is better.
+  // Values that are displayed identically count as equal.
   const cells = table.rows
     .map(({ cells: row }) => row[column])
     .map((cell) => (typeof cell === 'number' ? asShown(cell) : cell));
@@ -96,7 +96,7 @@ function TableOf({ viewer, table }: { viewer: Viewer; table: Table }) {
         : { column, isDown: false },
     );
   };
-  // A column without any text is one of figures, though none may have been measured.
+  // A column without text is numeric, even if all its values are missing.
   const isNumeric = table.columns.map(
     (_, column) => column > 0 && !table.rows.some(({ cells }) => typeof cells[column] === 'string'),
   );

@@ -1,4 +1,4 @@
-// Moments and durations of a run as people read them.
+// Formats times and durations for display.
 import type { Time } from './report';
 
 const second = 1e6;
@@ -14,7 +14,7 @@ const steps: readonly Time[] = [
   ...[1, 2, 7, 14, 28, 84, 364].map((count) => count * day),
 ];
 
-/** The smallest round distance of which at most `count` fit into `span`. */
+/** The smallest round interval that divides `span` into at most `count` parts. */
 export function roundStep(span: Time, count: number): Time {
   return steps.find((step) => span / step <= count) ?? span;
 }
@@ -72,7 +72,7 @@ export function figure(value: number): string {
   return Math.abs(value) >= 1000 ? asShown(value).toLocaleString('en-GB') : String(asShown(value));
 }
 
-/** What is left of a number in its figure. */
+/** Rounds a number to the precision that figure() displays. */
 export function asShown(value: number): number {
   return Math.abs(value) >= 1000 ? Math.round(value) : Number(value.toPrecision(3));
 }

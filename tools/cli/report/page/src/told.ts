@@ -1,4 +1,4 @@
-// What a step says, as short as its place allows.
+// Shortens a step's description to fit the available space.
 import type { Step } from './report';
 
 /** The sentence that matters here: the one about `about`, or else the headline. */

@@ -1,4 +1,4 @@
-// What happened, first: the verdict in a sentence, and the few steps that tell it.
+// The top of the report: the verdict in one sentence, and the key events.
 import type { Fault, Finding, Run, Time } from './report';
 import { Said } from './said';
 import { actorIn, storyOf } from './story';
@@ -17,7 +17,7 @@ export function Verdict({ viewer }: { viewer: Viewer }) {
   useView(viewer, (view) => view.run);
   const { run } = viewer;
   const { sign, word } = verdicts[run.verdict] ?? { sign: '', word: run.verdict };
-  // What is said of all runs goes before what is said of one.
+  // A summary of all runs takes the top-level heading.
   const Headline = viewer.report.summary?.length ? 'h2' : 'h1';
   const [headline, ...rest] = run.summary?.length ? run.summary : [word];
   return (
@@ -116,7 +116,7 @@ const outageWords: Record<string, string> = {
   'under-min-isr': 'was below min.insync.replicas',
 };
 
-/** Of many faults: how many of each kind, and what they did to partitions for longest. */
+/** Summarizes many faults: their counts by kind, and the longest outages. */
 function Deeds({ viewer, run }: { viewer: Viewer; run: Run }) {
   const kinds = new Map<string, Fault[]>();
   for (const fault of run.faults ?? []) {
@@ -174,7 +174,7 @@ function Deeds({ viewer, run }: { viewer: Viewer; run: Run }) {
   );
 }
 
-/** What was run, in a line. */
+/** A one-line description of the run. */
 export function factsOf(run: Run): string {
   return [
     run.kafka && `Kafka ${run.kafka}`,

@@ -1,4 +1,4 @@
-// What the reader looks at: one value, changed only here, to which the parts of the page listen.
+// The view state. It changes only here, and the page's components subscribe to it.
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Outage, Place, Report, Run, Time } from './report';
 
@@ -6,7 +6,7 @@ export interface View {
   run: number;
   /** The moment whose state is shown. */
   at: Time;
-  /** What the timeline shows. */
+  /** The visible range of the timeline. */
   from: Time;
   to: Time;
   step: Place | null;
@@ -62,7 +62,7 @@ export class Viewer {
     this.change({ from: start, to: start + span });
   }
 
-  /** Zooms by `factor`; what is at `around` stays where it is. */
+  /** Zooms by `factor`, keeping the time `around` at the same position. */
   zoom(factor: number, around: Time = this.#view.at): void {
     const { from, to } = this.#view;
     const still = around >= from && around <= to ? around : (from + to) / 2;
@@ -86,7 +86,7 @@ export class Viewer {
     this.goTo(step.t, { step: place, ...partition, ...others });
   }
 
-  /** To the nearest step before or after the cursor that weighs at least `weight`. */
+  /** Moves to the previous or next step with at least this weight. */
   walk(direction: 1 | -1, weight = 1): void {
     const steps = this.run.steps ?? [];
     const { step, at } = this.#view;
@@ -108,7 +108,7 @@ export class Viewer {
   }
 }
 
-/** One whose causes were searched for, or else the first that nobody expected. */
+/** A finding whose causes were analysed, or else the first unexpected one. */
 function firstFinding(run: Run | undefined): number | null {
   const findings = run?.findings ?? [];
   const places = [
@@ -119,7 +119,7 @@ function firstFinding(run: Run | undefined): number | null {
   return places.find((place) => place >= 0) ?? null;
 }
 
-/** Where nothing was found, the worst that happened to a partition is looked at first. */
+/** Without findings, the page opens at the worst outage. */
 function worstOutage(run: Run | undefined): { t: Time; about: string | undefined } | undefined {
   const lasted = ([, from, to]: Outage): Time => (to ?? run?.end ?? 0) - from;
   const [first, ...rest] = run?.outages ?? [];
@@ -147,10 +147,10 @@ function firstView(report: Report, place: number): View {
   };
 }
 
-/** What `choose` picks from the view; the component is drawn again when that is another value. */
+/** Selects a part of the view, and rerenders the component when that part changes. */
 export function useView<Part>(viewer: Viewer, choose: (view: View) => Part): Part {
   const [part, setPart] = useState(() => choose(viewer.view));
-  // At once: a key or a click may come before a busy browser gets to other effects.
+  // A layout effect, because input can arrive before a busy browser runs other effects.
   useLayoutEffect(() => {
     const update = (): void => {
       setPart(() => choose(viewer.view));

@@ -1,4 +1,4 @@
-// Text of a run, in which names such as broker-1 stay whole at the end of a line.
+// Renders text without line breaks inside names such as broker-1.
 
 const longestName = 40;
 

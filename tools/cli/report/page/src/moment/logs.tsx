@@ -100,7 +100,7 @@ function ReplicaLog({ replica, scale }: { replica: Replica; scale: Scale }) {
   );
 }
 
-/** How to read the bars. */
+/** The legend for the bars. */
 export function LogsKey() {
   return (
     <ul class="key">

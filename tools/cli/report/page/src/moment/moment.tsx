@@ -137,7 +137,7 @@ function Causes({ viewer, causes }: { viewer: Viewer; causes: readonly Place[] }
 
 const mostMessages = 30;
 
-/** The widest look at the cursor in which messages can be told apart, and are seen to take time. */
+/** The widest span around the cursor in which messages and their latency are distinguishable. */
 export function closeUpAt(run: Run, at: Time): Time | null {
   let best: Time | null = null;
   for (const span of [10e6, 5e6, 2e6, 1e6, 5e5, 2e5, 1e5, 5e4, 2e4, 1e4, 5e3, 2e3, 1e3]) {

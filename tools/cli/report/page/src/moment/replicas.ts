@@ -1,4 +1,4 @@
-// What the replicas of a partition are and hold at a moment.
+// The roles and log contents of a partition's replicas at a given time.
 import { holdsAt, isWithin, placeInTimes } from '../over_time';
 import type { Log, Partition, Run, Time } from '../report';
 
@@ -31,7 +31,7 @@ export interface PartitionState {
   replicas: Replica[];
 }
 
-/** A log that has been cut back has forgotten the epochs that began behind the cut. */
+/** Truncation removes the epochs that began after the truncation offset. */
 export function epochsAt(log: Log, t: Time, start: number, end: number): EpochRange[] {
   const known: { epoch: number; from: number }[] = [];
   for (const [at, epoch, from] of log.epochs ?? []) {
@@ -99,7 +99,7 @@ export function partitionAt(run: Run, partition: Partition, t: Time): PartitionS
   return { leader, epoch, isr, replicas };
 }
 
-/** The offsets worth a look: where replicas differ, or all of a short log. */
+/** The range in which the replicas differ, or all of a short log. */
 export function offsetsToShow(replicas: readonly Replica[]): { from: number; to: number } {
   const held = replicas.filter(({ end, start }) => end > start);
   if (held.length === 0) return { from: 0, to: 1 };
@@ -115,7 +115,7 @@ export function offsetsToShow(replicas: readonly Replica[]): { from: number; to:
   return to - from > 6 * span ? { from: Math.floor(to - span), to } : { from, to };
 }
 
-/** How many records must be in sync before a write with acks=all is taken. */
+/** The number of replicas that must be in sync for a write with acks=all. */
 export function minInSync(run: Run, partition: Partition): number {
   const config = run.topics?.[partition.topic ?? -1]?.config;
   return Number(config?.['min.insync.replicas'] ?? 1);

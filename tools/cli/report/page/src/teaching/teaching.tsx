@@ -1,4 +1,4 @@
-// A run told step by step, for who shows it to others: large, with the keys of slides.
+// Presents a run step by step, as slides with keyboard navigation.
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Help, slideKeys } from '../help';
 import { GroupState } from '../moment/moment';
@@ -49,7 +49,7 @@ function Slides({ viewer }: { viewer: Viewer }) {
     setPlace(Math.min(Math.max(0, to), slides.length - 1));
   };
 
-  // At once: who closes the slides stays at the moment of the last one that was shown.
+  // A layout effect, so that closing the slides leaves the cursor at the last one shown.
   useLayoutEffect(() => {
     if (!slide) return;
     if (slide.step === null) viewer.goTo(slide.t);
@@ -108,7 +108,7 @@ function Slides({ viewer }: { viewer: Viewer }) {
             value={detail}
             onChange={({ currentTarget }) => {
               const next = currentTarget.value as Detail;
-              // Where we are stays where we are.
+              // Stay at the same time in the run.
               const at = slidesOf(run, finding, next).findIndex(({ t }) => t >= (slide?.t ?? 0));
               setDetail(next);
               setPlace(Math.max(0, at));
@@ -229,7 +229,7 @@ interface ProgressSettings {
   show: (to: number) => void;
 }
 
-/** Where in the run we are: a mark for each step, on the run's own time. */
+/** A progress bar with a mark for each step, positioned by simulated time. */
 function Progress({ viewer, slides, place, show }: ProgressSettings) {
   const { run } = viewer;
   const left = (t: number): string => `${((t / run.end) * 100).toFixed(3)}%`;

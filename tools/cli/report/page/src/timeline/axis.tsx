@@ -1,4 +1,4 @@
-// Above the lanes: the whole run in a strip, with the part that is shown, and the time.
+// The time axis, and an overview strip of the whole run that marks the visible range.
 import { useCallback, useEffect, useRef } from 'preact/hooks';
 import type { Run, Time } from '../report';
 import { moment, roundStep, roundTimes } from '../time';
@@ -130,7 +130,7 @@ export function Strip({ viewer }: { viewer: Viewer }) {
   );
 }
 
-/** The window can be moved, pulled by its edges, or drawn anew beside it. */
+/** A drag moves the window, resizes it at an edge, or selects a new one outside it. */
 function gripAt(event: PointerEvent, shown: HTMLElement | null): Grip {
   const box = shown?.getBoundingClientRect();
   if (!box) return 'new';

@@ -1,4 +1,4 @@
-// Figures in the unit in which they are short to read.
+// Chooses a readable unit and scale for a chart.
 import type { Chart } from '../report';
 
 const units: Record<string, readonly [divisor: number, unit: string][]> = {
@@ -34,7 +34,7 @@ export function scaled(chart: Chart): ScaledChart {
   const middle = values[values.length >> 1] ?? 0;
   const most = values[values.length - 1] ?? 0;
   const isLogarithmic = chart.unit === 'us' && most > 100 * middle;
-  // The middle decides on a logarithmic scale, where both ends can be read.
+  // On a logarithmic scale both extremes are readable, so the median selects the unit.
   const telling = isLogarithmic ? middle : most;
   const [divisor, unit] = units[chart.unit ?? '']?.find(([size]) => telling >= size) ?? [
     1,
@@ -47,7 +47,7 @@ export function scaled(chart: Chart): ScaledChart {
     series: chart.series.map((series) => ({
       ...series,
       values: series.values.map((value) =>
-        // A logarithm has no place for nothing.
+        // A logarithmic scale cannot show zero.
         value === null || (isLogarithmic && value <= 0) ? null : value / divisor,
       ),
     })),

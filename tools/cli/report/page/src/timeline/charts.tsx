@@ -1,4 +1,4 @@
-// Figures over time on the axis of the lanes, drawn by uPlot.
+// Charts of metrics on the timeline's axis, drawn by uPlot.
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import uPlot from 'uplot';
 import type { Chart, Time } from '../report';
@@ -19,7 +19,7 @@ interface Line {
   dash: number[];
 }
 
-// Told apart by the form of the line, too.
+// Series differ in dash pattern as well as colour.
 const lines: readonly Line[] = [[], [6, 4], [2, 3], [10, 3, 2, 3]].flatMap((dash) => [
   { colour: 'text', dash },
   { colour: 'link', dash },
@@ -83,7 +83,7 @@ function Legend({ viewer, chart }: { viewer: Viewer; chart: ScaledChart }) {
 
 function powersOfTen(_: uPlot, __: number, low: number, high: number): number[] {
   const [first, last] = [Math.ceil(Math.log10(low)), Math.floor(Math.log10(high))];
-  // Every second one where there are many.
+  // On a wide range, mark every second power of ten.
   const step = last - first > 3 ? 2 : 1;
   return Array.from(
     { length: Math.floor((last - first) / step) + 1 },

@@ -1,4 +1,4 @@
-// The line at the moment that is shown, and what lies under the mouse.
+// The cursor line at the selected time, and the hover tooltip.
 import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Time } from '../report';

@@ -26,7 +26,7 @@ export function listenToInk(listener: () => void): () => void {
   };
 }
 
-/** The page is as light or dark as the system, until somebody chooses; paper is light. */
+/** Follows the system's theme until the user chooses one. Printing uses the light theme. */
 export function followSystem(): void {
   const { dataset } = document.documentElement;
   const dark = matchMedia('(prefers-color-scheme: dark)');
@@ -72,8 +72,7 @@ function drawLater(draw: () => void): void {
 const isSameWindow = (a: View, b: View): boolean =>
   a.from === b.from && a.to === b.to && a.step === b.step && a.finding === b.finding;
 
-/** A canvas as wide as its place and `height` high, on which `draw` draws the time that is shown,
- * or all of the run. */
+/** A canvas that fills its container's width. `draw` paints the visible range or the whole run. */
 export function useDrawing(
   viewer: Viewer,
   height: number,
@@ -96,7 +95,7 @@ export function useDrawing(
 
     const paint = (): void => {
       if (width === 0) return;
-      // Slides are zoomed, and stay sharp.
+      // Account for the zoom of slides, to keep them sharp.
       const zoom = element.getBoundingClientRect().width / width || 1;
       const scale = (window.devicePixelRatio || 1) * zoom;
       const [wide, high] = [Math.round(width * scale), Math.round(height * scale)];
@@ -137,7 +136,7 @@ export function useDrawing(
       drawn = view;
       change();
     });
-    // Paper shows all of it, in its own colours, before there is another frame.
+    // Printing needs every canvas repainted in the print colours, before the next frame.
     const stopInk = listenToInk(paint);
     window.addEventListener('beforeprint', paint);
     return () => {

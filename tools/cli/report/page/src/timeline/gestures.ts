@@ -6,7 +6,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import type { Time } from '../report';
 import type { Viewer } from '../view';
 
-/** Where the plots lie in the timeline. */
+/** The horizontal position of the plots in the timeline. */
 export interface Plots {
   left: number;
   width: number;
@@ -57,7 +57,7 @@ export function useGestures(viewer: Viewer, timeline: RefObject<HTMLElement | nu
       })
       .on('zoom', show);
 
-    // d3-zoom remembers where it is; whoever else moves the window tells it.
+    // d3-zoom keeps its own transform, which must follow other changes to the window.
     const follow = (): void => {
       const { left, width } = plotsOf(element);
       const { from, to } = viewer.view;

@@ -1,5 +1,5 @@
-// Rows of the timeline with their names beside them. Long lists are cut into several canvases, so
-// that only what can be seen is drawn.
+// Rows of the timeline with their labels. Long lists are split into several canvases, so that only
+// the visible ones are drawn.
 import type { ComponentChildren } from 'preact';
 import { useCallback, useLayoutEffect, useMemo } from 'preact/hooks';
 import { roundTimes } from '../time';
@@ -10,7 +10,7 @@ import type { Row } from './row';
 
 const rowsOfTile = 24;
 
-/** Draws over rows: `middles` has the height of each row's middle. */
+/** Draws over rows. `middles` has the y coordinate of each row's centre. */
 export type Overlay = (pen: Pen, middles: ReadonlyMap<string, number>) => void;
 
 interface LanesSettings {
@@ -23,7 +23,7 @@ interface LanesSettings {
 
 export function Lanes({ viewer, title, rows, overlay, children }: LanesSettings) {
   const tiles = useMemo(() => {
-    // What is drawn over rows needs them on one canvas.
+    // An overlay needs its rows on one canvas.
     const size = overlay ? Math.max(rowsOfTile, Math.min(rows.length, 60)) : rowsOfTile;
     return Array.from({ length: Math.ceil(rows.length / size) }, (_, i) =>
       rows.slice(i * size, (i + 1) * size),
@@ -118,7 +118,7 @@ function rowAt(rows: readonly Row[], tops: readonly number[], y: number): Row | 
   return rows.find((row, i) => y >= (tops[i] ?? 0) && y < (tops[i] ?? 0) + row.height);
 }
 
-/** A canvas of lanes knows which row is where. */
+/** A canvas that maps a y coordinate to its row. */
 export interface LaneCanvas extends HTMLCanvasElement {
   rowAt?: (y: number) => Row | undefined;
 }

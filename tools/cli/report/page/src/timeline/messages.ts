@@ -1,5 +1,5 @@
-// Messages as arrows between the lanes of their processes, when one looks closely enough, and the
-// numbered steps that led to a finding.
+// Draws messages as arrows between lanes when zoomed in, and the numbered steps that led to a
+// finding.
 import { placeAt } from '../over_time';
 import type { Message, Place, Run } from '../report';
 import type { StoryMoment } from '../story';
@@ -8,13 +8,13 @@ import { font, type Pen } from './pen';
 
 const mostArrows = 400;
 const mostNames = 40;
-/** Of a longer time, arrows would be upright lines. */
+/** Over a longer span, arrows would be vertical lines. */
 const widest = 10e6;
 
-/** The messages on their way between `from` and `to`, if they are few enough to be told apart. */
+/** The messages in flight between `from` and `to`; null if there are too many to distinguish. */
 export function messagesWithin(run: Run, from: number, to: number): Message[] | null {
   const rows = run.messages?.rows ?? [];
-  // A message is rarely longer on its way than a minute.
+  // A message is rarely in flight for more than a minute.
   const first = placeAt({ length: rows.length, at: (i) => rows[i]?.[0] ?? 0 }, from - 60e6) + 1;
   const found: Message[] = [];
   for (let i = first; i < rows.length; ++i) {
@@ -52,7 +52,7 @@ function drawArrow(pen: Pen, x: number, y: number, toX: number, toY: number, isL
   canvas.stroke();
 }
 
-/** Names that would cover another are left out. */
+/** Omits labels that would overlap. */
 class Places {
   readonly #taken: [x: number, y: number, width: number][] = [];
 
@@ -98,7 +98,7 @@ export function drawMessages(run: Run): Overlay {
   };
 }
 
-/** The moments of the story by their numbers, beside each other where they would cover another. */
+/** Draws numbered markers for the key events, side by side where they would overlap. */
 export function drawStory(story: readonly StoryMoment[], chosen: () => Place | null): Overlay {
   return (pen, middles) => {
     const { canvas, ink } = pen;

@@ -1,5 +1,5 @@
-// Lanes of partitions. The colour is the leader's epoch, the form is the role of a replica: a bar
-// for who leads, a band for who is in sync, a broken line for who is not.
+// Partition lanes. The colour shows the leader epoch, and the shape a replica's role: a bar for the
+// leader, a band for an in-sync follower, and a dashed line for an out-of-sync one.
 import { brokerName, minInSync, partitionAt } from '../moment/replicas';
 import { eachHolding, holdsAt, isWithin } from '../over_time';
 import type { Partition, Place, Run, Time } from '../report';
@@ -29,8 +29,8 @@ function drawLeader(pen: Pen, run: Run, partition: Partition, top: number): void
   });
 }
 
-/** Below the leader: nothing while all are in sync, a thin line while some are not, and a bad one
- * while it could not be written or too few are in sync for acks=all. */
+/** Draws a line below the leader while any replica is out of sync. It has the error colour while
+ * the partition is unwritable or below min.insync.replicas. */
 function drawTrouble(pen: Pen, run: Run, place: Place, top: number, min: number): void {
   const partition = run.partitions?.[place];
   if (!partition) return;
@@ -45,7 +45,7 @@ function drawTrouble(pen: Pen, run: Run, place: Place, top: number, min: number)
   }
 }
 
-/** What one broker is to the partition, from one change of the leader or the ISR to the next. */
+/** Draws one broker's role in the partition, between changes of the leader or the ISR. */
 function drawReplica(pen: Pen, run: Run, partition: Partition, broker: number, top: number): void {
   const middle = top + replicaHeight / 2;
   const process = run.processes.find(({ id, kind }) => id === broker && kind !== 'controller');
@@ -157,7 +157,7 @@ function replicaRows(run: Run, partition: Partition, place: Place): Row[] {
     }));
 }
 
-/** Those first in which most went on: of findings, without a leader, with many elections. */
+/** Ranks partitions by findings, then leaderless periods, then elections. */
 export function byInterest(run: Run): Place[] {
   const found = new Set((run.findings ?? []).map(({ about }) => about));
   return (run.partitions ?? [])

@@ -1,9 +1,9 @@
-// What lanes are drawn with: a canvas, the time on its x axis, and the colours of the page.
+// Drawing primitives for lanes: a canvas, its time axis and the page's colours.
 import type { Time } from '../report';
 
 export interface Hue {
   fill: string;
-  /** Readable on it. */
+  /** A text colour that is readable on this hue. */
   text: string;
 }
 
@@ -44,7 +44,7 @@ export function readInk(): Ink {
   };
 }
 
-/** The place of an epoch's colour: neighbours differ. */
+/** The index of an epoch's colour. Consecutive epochs differ. */
 export function hueOf(epoch: number): number {
   return ((epoch % epochCount) + epochCount) % epochCount;
 }
@@ -68,7 +68,7 @@ export class Pen {
     return this.ink.epochs[hueOf(epoch)] ?? this.ink.fault;
   }
 
-  /** The part of a stretch that can be seen, at least a pixel wide; null if there is none. */
+  /** The visible part of an interval, at least a pixel wide; null if there is none. */
   span(from: Time, to: Time): [x: number, width: number] | null {
     if (to < this.from || from > this.to) return null;
     const left = Math.max(-2, this.x(from));
@@ -80,7 +80,7 @@ export class Pen {
     const span = this.span(from, to);
     if (!span) return;
     this.canvas.fillStyle = fill;
-    // A gap of a pixel parts neighbours.
+    // A one-pixel gap separates adjacent bars.
     this.canvas.fillRect(span[0], top, Math.max(1, span[1] - 1), height);
   }
 
@@ -105,7 +105,7 @@ export class Pen {
     canvas.restore();
   }
 
-  /** The longest of `texts` that fits into the stretch, if one does. */
+  /** Draws the longest of `texts` that fits in the interval, if any. */
   label(
     from: Time,
     to: Time,

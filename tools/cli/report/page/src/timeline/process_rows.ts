@@ -1,4 +1,4 @@
-// A lane for each process: whether it runs, what was done to it, and what it did.
+// A lane for each process, with its running state, faults and steps.
 import { eachHolding, holdsAt, isWithin, placeAt } from '../over_time';
 import type { Fault, Place, Process, Run, Step, Time } from '../report';
 import { duration } from '../time';
@@ -10,7 +10,7 @@ import type { Row } from './row';
 const faultHeight = 16;
 const lifeHeight = 18;
 
-/** Faults that overlap lie in several levels. */
+/** Stacks overlapping faults on separate levels. */
 function levelsOf(faults: readonly Fault[], end: Time): Fault[][] {
   const levels: Fault[][] = [];
   for (const fault of faults) {
@@ -74,7 +74,7 @@ export function processRows(run: Run, isShown: (name: string) => boolean): Row[]
 
 function processRow(run: Run, process: Process, place: Place, steps: readonly Step[]): Row {
   const faults = (run.faults ?? []).filter(({ on }) => on.includes(place));
-  // What is done in a moment is a step, not a stretch.
+  // An instantaneous action is drawn as a step, not as an interval.
   const lasting = faults.filter(({ from, to }) => to === null || to > from);
   const levels = levelsOf(lasting, run.end);
   const middle = 4 + levels.length * faultHeight + lifeHeight / 2;

@@ -1,4 +1,4 @@
-// What happened when: lanes over one axis, with a cursor through all of them.
+// The timeline: lanes on one time axis, with a shared cursor.
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Place, Run } from '../report';
 import { storyOf } from '../story';
@@ -90,7 +90,7 @@ export function Timeline({ viewer }: { viewer: Viewer }) {
   );
 }
 
-/** The weightiest step of a process within reach of the pointer. */
+/** The most important step of a process within reach of the pointer. */
 function stepNear(run: Run, row: string, t: number, reach: number): Place | null {
   const process = /^process (\d+)$/.exec(row)?.[1];
   if (process === undefined) return null;
@@ -123,7 +123,7 @@ function PartitionLanes({ viewer, run, isShown, filter }: PartitionLanesSettings
     [run, isShown],
   );
   const shown = isAll ? matching : matching.slice(0, firstPartitions);
-  // Who is looked at is there, wherever it stands.
+  // The selected partition is shown regardless of its rank.
   const places = chosen === null || shown.includes(chosen) || filter ? shown : [chosen, ...shown];
   const rows = useMemo(
     () =>
