@@ -21,7 +21,7 @@ add_project_arguments(
     '-ffp-contract=off',
     # arm64 has an unsigned char by default, which would change comparisons and hashes of bytes.
     '-fsigned-char',
-    # A variable somebody forgot to set is then wrong alike in every build, not now and then.
+    # Makes a read of an uninitialized variable fail reproducibly.
     '-ftrivial-auto-var-init=pattern',
     # An index past the end stops the run in release builds too. Newer mesons do this themselves.
     '-U_GLIBCXX_ASSERTIONS',
@@ -35,25 +35,26 @@ add_project_arguments(
     # A double in a decision would differ between machines; let none slip in by promotion.
     '-Wdouble-promotion',
     '-Wfloat-conversion',
-    # Designated initializers name what differs from the default; the rest is meant to be left out.
+    # Designated initializers deliberately omit the members that keep their defaults.
     '-Wno-missing-field-initializers',
   ]),
   language: 'cpp',
 )
 
-# With it whole folders are compiled as one file. Who does so wants the program, and g++ warns of
-# names that only then meet. It also spends a twentieth of its time on looking for memory that it
-# could use again. tools/lint enforces the warnings.
+# A jumbo build compiles each folder as one file. Warnings are off, because g++ would report names
+# that shadow each other only there; tools/lint enforces them. A larger heap saves the 5% of its
+# time that g++ spends on garbage collection.
 jumbo = get_option('jumbo')
 jumbo_args = jumbo ? ['-w'] : []
 if jumbo and cxx.get_id() == 'gcc'
   jumbo_args += '--param=ggc-min-heapsize=1000000'
-  # It would clear a structure of some hundred bytes by an instruction that is slow to start. Not in
-  # other builds: tools that read their commands with clang do not know the option.
+  # g++ would clear a structure of a few hundred bytes with an instruction that has a high startup
+  # cost. Other builds omit this option, because clang-based tools read their commands.
   jumbo_args += cxx.get_supported_arguments('-mstringop-strategy=libcall')
 endif
 
-# For sim/ and model/, where tools/optimize builds. What was counted lies in the build directory.
+# Profile-guided optimization of sim/ and model/ (tools/optimize). The profile is in the build
+# directory.
 profile = get_option('profile')
 profile_args = []
 if profile != 'none' and cxx.get_id() not in ['gcc', 'clang']
@@ -68,28 +69,28 @@ elif profile == 'use' and cxx.get_id() == 'gcc'
 elif profile == 'use'
   profile_args = ['-fprofile-use=' + meson.current_build_dir() / 'counts.profdata', '-flto=thin',
     '-fno-plt']
-  # What an event runs through does not fit the processor's caches: so it is inlined across files
-  # but not at any price, lies side by side, and apart from what seldom runs.
+  # The hot path exceeds the CPU's caches. So inline across files within limits, lay out hot code
+  # contiguously, and separate it from cold code.
   add_project_link_arguments('-Wl,--lto-O3', '-Wl,-mllvm,-import-instr-limit=300',
     '-Wl,-mllvm,-hot-callsite-threshold=1000', '-Wl,-mllvm,-enable-ext-tsp-block-placement',
     language: 'cpp')
   if host_machine.cpu_family() == 'x86_64'
-    # Searches that are written so that nothing is guessed stay so.
+    # Keeps branchless searches branchless.
     add_project_link_arguments('-Wl,-mllvm,-x86-cmov-converter=false', language: 'cpp')
     add_project_link_arguments('-Wl,-mllvm,-enable-split-machine-functions',
       '-Wl,-z,keep-text-section-prefix', language: 'cpp')
   endif
 endif
 if profile != 'none' and cxx.get_id() == 'clang'
-  # Zeros are cheaper than the pattern, and as alike in every run.
+  # Zeros are cheaper than the pattern, and equally deterministic.
   profile_args += cxx.get_supported_arguments('-ftrivial-auto-var-init=zero')
-  # Most loops of an event go round once or twice: made for many rounds they only take room.
+  # Most hot loops have one or two iterations, so unrolling and vectorizing only add code.
   profile_args += ['-fno-unroll-loops', '-fno-vectorize']
 endif
 add_project_link_arguments(profile_args, language: 'cpp')
 
-# A project that takes this one in wants a fast simulator, however it builds its own code, soon, and
-# nothing else: the library and its header.
+# As a subproject, build only the library and its header, optimized regardless of the parent's
+# settings, and without debug information to save build time.
 as_library = meson.is_subproject()
 optimization = as_library ? '3' : get_option('optimization')
 library_options = as_library ? ['debug=false'] : []

@@ -36,8 +36,8 @@ test_env = {
 }
 test_defaults = {'env': test_env, 'timeout': 900, 'workdir': root}
 
-# A small storage backend as a shared library, and one for each mistake that its loader knows.
-# name, what the compiler is told
+# A small storage backend as a shared library, and a variant for each error that the loader detects.
+# name, compiler arguments
 test_backends = []
 foreach row : [
   ['map_backend', []],
@@ -129,11 +129,11 @@ test('real/features', odradek,
   args: ['sweep', root / 'tests/real/features', '--seeds', '1', '--keep-going'],
   suite: 'scenario', timeout: 600)
 
-# Every exhibit of the museum: the judge speaks of the flaw within its seeds, and the fix holds.
+# Every exhibit must violate its invariant within its seeds, and pass with the fix.
 test('museum', odradek, args: ['museum', 'run', '--all'], suite: 'museum', timeout: 600,
   priority: 2)
 
-# So do those that are staged for real clusters: each with its control.
+# The same for the exhibits that are written for real clusters, each with its control run.
 test('museum-found', odradek,
   args: ['museum', 'run', '--seeds', '3', files(
     '../scenarios/found/auto-commit-omits-current-poll.json',

@@ -1,6 +1,6 @@
 # The two programs.
 
-# A seed repeats a run of the same build only, so a run says which commit it is from.
+# A seed reproduces a run only in the same build, so each run records its commit.
 build_version = vcs_tag(
   command: ['git', 'describe', '--always', '--dirty', '--exclude=*'],
   fallback: 'no commit',
@@ -15,13 +15,13 @@ source_digest = vcs_tag(
   output: 'source_digest.cpp',
 )
 
-# In a library of its own: each commit changes it, and what is compiled with it.
+# A separate library, because every commit recompiles it and anything in the same unit.
 build_version_lib = static_library('build_version', build_version, source_digest,
   include_directories: include_directories('..'),
   cpp_args: '-DODRADEK_VERSION="' + meson.project_version() + '"',
 )
 
-# The page of reports is committed as it was built, so that who builds the program needs no Node.
+# The built report page is committed, so that building the program does not need Node.js.
 embedded_sources += custom_target('page',
   command: [python, files('scripts/embed_page.py'), '@INPUT@',
     '@OUTPUT@'],
@@ -30,7 +30,7 @@ embedded_sources += custom_target('page',
   output: 'report_page.cpp',
 )
 
-# The lessons travel with the program as the gallery does.
+# The lessons are embedded in the program, like the built-in scenarios.
 embedded_sources += custom_target('course',
   command: [
     python,

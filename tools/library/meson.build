@@ -1,8 +1,8 @@
-# The simulator as a library, for tests in C++: one header, one static library, and what finds them,
-# for pkg-config and for CMake.
+# The simulator as a library for C++ tests: one header, one static library, and the pkg-config and
+# CMake files.
 
-# The gallery travels with the library and with the program; a scenario that is added or changed is
-# taken up by itself.
+# Embeds the built-in scenarios in the library and the program. The depfile tracks new and changed
+# scenarios.
 gallery_source = custom_target('gallery',
   command: [
     python,
@@ -53,7 +53,7 @@ import('pkgconfig').generate(odradek_library,
   libraries: [fmt_dep, dl_dep, threads_dep, re2_dep] + codec_deps,
 )
 
-# find_package(odradek) looks in LIBDIR/cmake/odradek, from where the prefix is so many folders up.
+# The relative path to the prefix from LIBDIR/cmake/odradek, where find_package(odradek) looks.
 to_prefix = '../..'
 foreach folder : get_option('libdir').split('/')
   to_prefix += '/..'
