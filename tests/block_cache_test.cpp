@@ -1,4 +1,5 @@
-// The program's operator new and delete (tools/cli/host/block_cache.cpp), linked into this one.
+// Tests the program's operator new and delete (tools/cli/host/block_cache.cpp), which are linked
+// into this executable.
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -11,7 +12,7 @@
 
 #include "sim/random/words.h"
 
-// clang++ 14 does not know of it by itself.
+// clang++ 14 does not declare sized deallocation by default.
 void operator delete(void* block, std::size_t size) noexcept;
 
 namespace odradek::tests::block_cache_test {
@@ -22,7 +23,7 @@ using Block = std::vector<std::uint8_t>;
 
 Block drawn_block(sim::Words& words)
 {
-    // Mostly of few sizes, so that blocks are used again; on both sides of the largest kept.
+    // Mostly a few small sizes, so that blocks are reused. The rest span the largest cached size.
     std::size_t const size = 1 + (words.below(4) == 0 ? words.below(600) : words.below(24));
     Block block(size);
     std::fill(block.begin(), block.end(), static_cast<std::uint8_t>(words.next()));
@@ -35,7 +36,7 @@ bool is_as_written(Block const& block)
                        [&](std::uint8_t byte) { return byte == block.front(); });
 }
 
-// Replaces blocks at random, and answers how many were not what had been written into them.
+// Replaces blocks at random, and returns the number whose contents were corrupted.
 int churn(std::vector<Block>& blocks, std::uint64_t seed)
 {
     sim::Words words(seed);
@@ -52,7 +53,7 @@ int churn(std::vector<Block>& blocks, std::uint64_t seed)
 
 TEST_CASE("a small block that was just freed is the next one of its size")
 {
-    ::operator delete(::operator new(8), 8);  // The first that a thread frees goes back.
+    ::operator delete(::operator new(8), 8);  // A thread's first freed block is not cached.
     for (std::size_t const size : {1U, 8U, 9U, 200U, 512U}) {
         CAPTURE(size);
         std::array<void*, 2> blocks{::operator new(size), ::operator new(size)};
@@ -74,7 +75,7 @@ TEST_CASE("no block in use is written to, also where threads free what others ha
         int spoilt = churn(blocks, seed);
         std::thread([&] { spoilt += churn(blocks, 100 + seed); }).join();
         CHECK(spoilt == 0);
-        blocks = std::vector<Block>(blocks.size());  // More at once than are kept.
+        blocks = std::vector<Block>(blocks.size());  // Frees more blocks than the cache holds.
     }
 }
 

@@ -1,9 +1,9 @@
-"""What holds with KRaft holds with ZooKeeper: the gallery's scenarios in both modes.
+"""Checks that the built-in scenarios that pass with KRaft also pass with ZooKeeper.
 
     both_modes_test.py [NAME...]
 
-Each scenario is run in Kafka 3.9 with an ensemble instead of its controllers. One that names a part
-of KRaft, or that does not hold in 3.9 with its controllers either, says nothing of ZooKeeper.
+Each scenario runs on Kafka 3.9 with an ensemble instead of its controllers. It is not compared if
+it depends on KRaft, or if it also fails on 3.9 with KRaft.
 NAME selects a scenario, such as replication/leader-crash.
 """
 
@@ -17,7 +17,7 @@ from launcher import SCENARIOS, call
 
 FOLDERS = ("controller", "directories", "groups", "producer", "replication", "storage",
            "transactions")
-# Where Kafka does otherwise with ZooKeeper: why the scenario comes out otherwise.
+# The scenarios in which Kafka behaves differently with ZooKeeper, each with the reason.
 OTHERWISE = {
     "controller/alterations-gone-after-a-restart":
         "a broker reads what was altered before it has threads to compare it with",
@@ -41,12 +41,12 @@ OTHERWISE = {
         "the controller is the follower that the leader cannot reach, and stays in the ISR",
 }
 NOT_A_SCENARIO = 65
-SESSION_TIMEOUT = 9000  # With KRaft; so a broker is missed as soon in both modes.
+SESSION_TIMEOUT = 9000  # KRaft's default, so that both modes detect a failure equally fast.
 SHORTEST_SESSION = 4000  # Two ticks of the ensemble.
 
 
 def of_ensemble(part: object) -> object:
-    """What is done to the controllers is done to those who keep the metadata."""
+    """Redirects the actions on the controllers to the ZooKeeper servers."""
     if isinstance(part, dict):
         return {key: of_ensemble(value) for key, value in part.items()}
     if isinstance(part, list):
@@ -55,7 +55,7 @@ def of_ensemble(part: object) -> object:
 
 
 def in_39(scenario: dict) -> dict:
-    """As it would be written for a cluster of 3.9, which has no other transactions and no ELR."""
+    """Adapts the scenario to Kafka 3.9, which has neither transaction version 2 nor ELR."""
     changed = {**scenario, "run": {**scenario["run"], "kafka": "3.9"}}
     changed["cluster"] = {key: value for key, value in scenario["cluster"].items()
                           if key != "features"}
@@ -67,7 +67,7 @@ def with_zookeeper(scenario: dict) -> dict:
     config = scenario["cluster"].get("config", {})
     session = max(SHORTEST_SESSION, int(config.get("broker.session.timeout.ms", SESSION_TIMEOUT)))
     changed = {**scenario, "timeline": of_ensemble(scenario.get("timeline", []))}
-    # A flaw that scenarios/zookeeper/written-and-not-heard.json is about.
+    # Fixes the bug that scenarios/zookeeper/written-and-not-heard.json reproduces.
     changed["protocol"] = {"written-isr-recognized": "on", **scenario.get("protocol", {})}
     changed["cluster"] = {**scenario["cluster"], "controllers": {"mode": "zookeeper"},
                           "config": {"zookeeper.session.timeout.ms": session, **config}}
@@ -75,7 +75,7 @@ def with_zookeeper(scenario: dict) -> dict:
 
 
 def compare(path: pathlib.Path) -> str:
-    """Says what is wrong, or why there is nothing to compare."""
+    """Returns the problem, or the reason why the scenario cannot be compared."""
     scenario = json.loads(path.read_text(encoding="utf-8"))
     if "extends" in scenario:
         return "is a part of another"

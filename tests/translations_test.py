@@ -1,10 +1,10 @@
-"""The course in other languages keeps to the English one, page for page.
+"""Checks that each translated page of the course matches the English one.
 
     translations_test.py
 
-The English pages are run by readme_test.py. A translation has the same commands and the same
-output, so it is compared instead of run. ODRADEK_UPDATE=1 takes over the blocks of the English
-page where only their lines differ.
+readme_test.py runs the English pages. A translation has the same commands and output, so it is
+compared instead of run. ODRADEK_UPDATE=1 copies the fenced blocks from the English page if only
+their contents differ.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ def parts(page: pathlib.Path) -> tuple[Block, list[Block]]:
 
 
 def outline(page: pathlib.Path) -> Block:
-    """What a page consists of, without its words: what `odradek course` finds its way by."""
+    """The page's structure without its text. `odradek course` navigates by it."""
     found: Block = []
     for line in parts(page)[0]:
         if line.startswith("|"):
@@ -65,7 +65,7 @@ def links(page: pathlib.Path) -> list[tuple[pathlib.Path, str]]:
 
 
 def take_over(page: pathlib.Path, blocks: list[Block]) -> None:
-    """Writes these blocks into the page, in the places of its own."""
+    """Replaces the page's fenced blocks."""
     prose = parts(page)[0]
     left = iter(blocks)
     lines = [line for text in prose for line in (next(left) if text == FENCE else [text])]
@@ -74,7 +74,7 @@ def take_over(page: pathlib.Path, blocks: list[Block]) -> None:
 
 class Translations(unittest.TestCase):
     def pairs(self) -> list[tuple[pathlib.Path, pathlib.Path]]:
-        """Each translation behind its English page; what has none is shown in English."""
+        """(English page, translation) pairs. An untranslated page is shown in English."""
         found = [(COURSE / page.name, page) for page in sorted(COURSE.glob("*/*.md"))]
         self.assertTrue(found)
         for english, page in found:

@@ -1,4 +1,4 @@
-// A lesson as a student has it: `odradek course` serves it, one reads, steps and changes something.
+// Tests a lesson that `odradek course` serves: reading, stepping and changing a setting.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { type Browser, chromium } from 'playwright-core';

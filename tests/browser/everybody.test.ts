@@ -1,5 +1,5 @@
-// A report is for everybody: by keyboard, with a screen reader, on a phone, on paper, without
-// JavaScript; and it does not keep anybody waiting.
+// Tests the report's load time and accessibility: by keyboard, with a screen reader, on a phone, in
+// print and without JavaScript.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -17,7 +17,7 @@ const sources = join(import.meta.dirname, '../../tools/cli/report/page');
 const axe = createRequire(join(sources, 'package.json')).resolve('axe-core/axe.min.js');
 
 async function barriers(page: Page): Promise<string[]> {
-  // The page's own policy lets nothing but itself run; a debugger may.
+  // The content security policy blocks other scripts, but not evaluation by the debugger.
   await page.evaluate(readFileSync(axe, 'utf8'));
   const found = await page.evaluate<AxeResults>('axe.run()');
   return found.violations.flatMap(({ id, nodes }) =>
@@ -64,7 +64,7 @@ test('paper shows the verdict, the lanes and the figures, in ink on white', asyn
     .not.toBe('rgb(255, 255, 255)');
 });
 
-/** How long the page was at work until all was drawn, whatever else this machine did meanwhile. */
+/** The page's busy time until it is fully drawn, independent of the machine's load. */
 async function workToOpen(report: Report): Promise<number> {
   const { page } = await open({ ...report, runs: [] });
   const filled = await open(report);

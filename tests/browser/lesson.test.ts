@@ -1,4 +1,4 @@
-// A lesson beside its run, with settings that a server of this machine runs again.
+// Tests a lesson beside its run, and reruns with other settings through a local server.
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,5 +1,4 @@
-// Reports as the program might write them, for tests of the page: made by a few rules, the same
-// each time.
+// Deterministic synthetic reports for tests of the page.
 import type { Log, Outage, Place, Report, Run, Step } from '../../tools/cli/report/page/src/report';
 import { chanceFrom, Cluster, second, type Size } from './made_cluster';
 

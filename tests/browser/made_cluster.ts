@@ -1,5 +1,4 @@
-// A cluster whose brokers crash one after the other, and what becomes of its partitions: a few rules
-// that make believable data, the same each time.
+// Generates plausible, deterministic partition histories for a cluster whose brokers crash in turn.
 import type {
   Fault,
   Log,
@@ -16,7 +15,7 @@ export interface Size {
   brokers: number;
   partitions: number;
   seconds: number;
-  /** On average, between one fault and the next. */
+  /** The mean interval between faults. */
   faultEvery: number;
 }
 

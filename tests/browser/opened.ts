@@ -33,12 +33,12 @@ export function filled(report: Report): string {
 
 export interface Opened {
   page: Page;
-  /** What the page asked for, apart from itself, and what went wrong in it. */
+  /** The page's errors, and its requests for other resources. */
   complaints: string[];
 }
 
 export interface Options extends BrowserContextOptions {
-  /** What the page puts off comes late, as on a machine that has other things to do. */
+  /** Delays the page's timers, to imitate a busy machine. */
   isBusy?: boolean;
 }
 
@@ -47,7 +47,7 @@ const lateTimers = `{
   window.setTimeout = (what, delay = 0, ...rest) => timely(what, delay + 400, ...rest);
 }`;
 
-/** A browser for the tests of a file; what it opens is closed after them. */
+/** One browser for the tests of a file. It is closed after them. */
 export function inBrowser(): (report: Report, options?: Options) => Promise<Opened> {
   let browser: Browser;
   const folder = mkdtempSync(join(tmpdir(), 'odradek-report-'));

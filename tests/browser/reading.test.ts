@@ -1,4 +1,4 @@
-// What somebody sees and does who opens a report.
+// Tests the contents and interactions of a report.
 import { describe, expect, test } from 'vitest';
 import { chaos, lostWrites, sweep } from './made';
 import { inBrowser } from './opened';

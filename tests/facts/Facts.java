@@ -1,6 +1,6 @@
-// Prints what a release of Kafka says of itself: every configuration key, every metadata.version,
-// the levels of its features. Of what the files named as arguments say already, which are those of
-// the releases before, only the difference: a fact that no longer holds has a "-" in front.
+// Prints a Kafka release's configuration keys, metadata versions and feature levels. The arguments
+// are the files of the earlier releases, and only the differences from them are printed. A leading
+// "-" marks a line that no longer applies.
 //
 //   java -cp "DIRECTORY OF KAFKA'S JARS/*" tests/facts/Facts.java tests/facts/*.tsv
 import java.io.IOException;
@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-// Kafka's classes are asked for by name: some have moved, and a linter needs none of them.
+// Uses reflection, because some classes moved between releases, and so that linting needs no jars.
 public class Facts {
-    // Who reads a key, and where Kafka keeps those keys.
+    // The scope, and the class and member that define its keys.
     private static final String[][] DEFINITIONS = {
         {"S", "org.apache.kafka.server.config.AbstractKafkaConfig", "CONFIG_DEF"},
         {"S", "org.apache.kafka.server.config.QuotaConfig", "brokerQuotaConfigs"},
@@ -38,7 +38,7 @@ public class Facts {
         {"org.apache.kafka.server.config.DynamicConfig$Broker", "BROKER_CONFIGS"},  // Since 4.3.
     };
 
-    private static Object required;  // Stands where a key has no default.
+    private static Object required;  // The sentinel for a key without a default.
 
     private static Object member(String type, String name) throws Exception {
         Class<?> owner;
@@ -77,11 +77,11 @@ public class Facts {
         return plain.isEmpty() ? "\"\"" : plain;
     }
 
-    // "[1,...]" as "1..", "[b, a]" as "{a,b}", as "~{a,b}" when capitals do not matter; what else
-    // there is says little.
+    // Formats "[1,...]" as "1.." and "[b, a]" as "{a,b}", or as "~{a,b}" if it is case-insensitive.
+    // Other validators have no useful description.
     private static String range(Object validator) {
         String all = String.valueOf(validator).replace(":PnDTnHnMn.nS", ":*");
-        if (all.equals("[1,...,9] or -1"))  // Of gzip's levels.
+        if (all.equals("[1,...,9] or -1"))  // The gzip levels.
             return "{-1,1,2,3,4,5,6,7,8,9}";
         String prefix = "(case insensitive) ";
         boolean anyCase = all.startsWith(prefix) || all.contains("batch_optimized");
@@ -94,7 +94,7 @@ public class Facts {
             return inside.replace(",...,", "..").replace(",...", "..").replace("...,", "..");
         return (anyCase ? "~{" : "{") +
                Arrays.stream(inside.split(", *"))
-                   .filter(value -> !value.equals("unknown"))  // Of 3.9, where it is no protocol.
+                   .filter(value -> !value.equals("unknown"))  // 3.9 lists it as a protocol.
                    .sorted()
                    .collect(Collectors.joining(",")) +
                "}";
@@ -103,13 +103,13 @@ public class Facts {
     private static void addKeys(List<String> facts) throws Exception {
         var synonyms = (Map<?, ?>) member(
             "org.apache.kafka.server.config.ServerTopicConfigSynonyms", "TOPIC_CONFIG_SYNONYMS");
-        var dynamic = new TreeSet<String>();  // What a server takes up while it runs.
+        var dynamic = new TreeSet<String>();  // Keys that can change at run time.
         for (String[] definition : DYNAMIC) {
             Object all = member(definition[0], definition[1]);
             if (all != null)
                 keysOf(all).keySet().forEach(name -> dynamic.add((String) name));
         }
-        var keys = new TreeMap<String, String>();  // What is said of a key -> who reads it.
+        var keys = new TreeMap<String, String>();  // From a key's row to its scopes.
         for (String[] definition : DEFINITIONS) {
             Object all = member(definition[1], definition[2]);
             if (all == null)
@@ -124,7 +124,7 @@ public class Facts {
                                          range(field(key, "validator")));
                 if (definition[0].equals("T") && synonyms.containsKey(name))
                     row += "\t=" + synonyms.get(name);
-                if ((boolean) field(key, "internalConfig"))  // Not told to who asks a broker.
+                if ((boolean) field(key, "internalConfig"))  // Hidden in DescribeConfigs.
                     row += "\tinternal";
                 if (definition[0].equals("S") && dynamic.contains(name))
                     row += "\tdynamic";
@@ -182,7 +182,7 @@ public class Facts {
                 changes.add(fact);
         for (String fact : known)
             changes.add("-" + fact);
-        if (earlier.length > 0)  // What has changed stands together, by its name.
+        if (earlier.length > 0)  // Sort by name, so that old and new lines are adjacent.
             changes.sort(Comparator.comparing((String fact) -> fact.split("\t")[2])
                              .thenComparing(Comparator.reverseOrder()));
         var release = new Properties();

@@ -17,7 +17,7 @@ using namespace odradek::kafka;
 
 namespace {
 
-constexpr std::int16_t message_set_version = 2;  // Of Produce.
+constexpr std::int16_t message_set_version = 2;  // Produce API versions.
 constexpr std::int16_t record_batch_version = 9;
 
 // Mutations rarely get a length and a checksum right, so these two functions add them.

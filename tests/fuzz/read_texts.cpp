@@ -1,7 +1,6 @@
-// No text crashes the readers of what people write, nor makes them read on for ever: scenarios,
-// what is set over them, histories, expressions over names. The first byte says which reader; the
-// rest is the file. As read_bytes.cpp, for libFuzzer or for the corpus that was kept
-// (tests/fuzz/texts).
+// Fuzzes the text parsers for crashes and hangs: scenarios, overrides, histories and name patterns.
+// The first byte selects the parser, and the rest is its input. Like read_bytes.cpp, it runs under
+// libFuzzer or on the saved corpus (tests/fuzz/texts).
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -17,7 +16,7 @@ using namespace odradek::kafka;
 
 namespace {
 
-// What comes of a text does not depend on where it was cut.
+// The result must not depend on how the input is split into chunks.
 void read_history(std::string_view text)
 {
     history::History in_pieces;
@@ -46,7 +45,7 @@ void read_as_scenario(std::string_view text, ReadOptions const& options)
         std::abort();
 }
 
-// Who reads an expression decides what is refused, not what it means.
+// Clients and brokers may accept different patterns, but must agree on their meaning.
 void read_pattern(std::string_view text)
 {
     NamePattern const of_client(text, NamePattern::ReadBy::client);

@@ -1,8 +1,8 @@
-"""Taken in by another project this one is fast, small and silent, whatever that one builds with.
+"""Checks that a subproject build is optimized, minimal and silent, whatever the parent's options.
 
     subproject_test.py
 
-Only configures: what would be built, tested and installed is what counts here.
+It only configures the build, and inspects the targets, tests and installed files.
 """
 
 import json

@@ -1,5 +1,4 @@
-// The metadata of a small cluster, for who looks things up in it: topics with a number of
-// partitions, all of which broker 2 leads.
+// A small metadata image for tests, in which broker 2 leads every partition.
 #pragma once
 
 #include <cstdint>
@@ -31,7 +30,7 @@ public:
     void add_topic(std::string name, TopicId id, std::int32_t partitions)
     {
         std::vector<MetadataRecord> records;
-        // Ids follow each other: topics that had those between are gone.
+        // Topic IDs are consecutive, so fill a gap with deleted topics.
         for (TopicId gone = is.next_topic_id(); gone < id; ++gone.value) {
             records.emplace_back(TopicRecord{"gone", gone});
             records.emplace_back(RemoveTopicRecord{gone});

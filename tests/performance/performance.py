@@ -76,7 +76,7 @@ class Figures(NamedTuple):
 
 
 def figures_of(line: str) -> Figures:
-    """Of the tool's last line: `... records/sec ..., 3 ms 50th, 4 ms 95th, 9 ms 99th, ...`."""
+    """Parses the tool's last line: `... records/sec ..., 3 ms 50th, 4 ms 95th, 9 ms 99th, ...`."""
     found = re.search(r"sent, ([\d.]+) records/sec.* ([\d.]+) ms 50th.* ([\d.]+) ms 99th", line)
     if not found:
         raise ValueError(f"not the last line of kafka-producer-perf-test: {line}")
@@ -84,7 +84,7 @@ def figures_of(line: str) -> Figures:
 
 
 def simulated(program: str, case: Case) -> Figures:
-    """As it was for real: broker and tool share two cores."""
+    """As in the real measurement, the broker and the tool share two cores."""
     sets = ["/cluster/brokers/count=1", '/cluster/brokers/machine={"cores":2,"host":"laptop"}',
             f"/cluster/config/num.partitions={case.partitions}",
             "/cluster/config/default.replication.factor=1", "/network/default/latency=15us"]
@@ -97,7 +97,7 @@ def simulated(program: str, case: Case) -> Figures:
 
 
 def measure(times: int) -> None:
-    """Of each case all runs are kept."""
+    """Keeps all runs of each case."""
     runs: dict[str, list[Figures]] = {case.name: [] for case in CASES}
     with RealBroker(RELEASE) as broker:
         for partitions in {case.partitions for case in CASES}:
@@ -131,7 +131,8 @@ def published(program: str, report: Report) -> str:
                                "json", "-q"], cwd=ROOT, capture_output=True, text=True, check=False)
         expectations = json.loads(done.stdout)["variants"][0]["runs"][0]["expectations"]
         measured = next(one["measured"] for one in expectations if one["kind"] == "metric")
-        # Times are in ns; records are counted over two seconds, or what they have left of 2.5 M.
+        # Times are in ns. Records are counted over two seconds; a consumer's metric is the unread
+        # part of 2.5 M records.
         value = measured / 1e6 if figure < 1000 else \
             (2_500_000 - measured if "consumer" in name else measured) / 2
         unit = "ms" if figure < 1000 else "records/s"
@@ -159,7 +160,7 @@ def span(values: list[float]) -> str:
 
 
 def beside(program: str, report: Report) -> str:
-    """Real runs differ among themselves: what lies near one of them could have been measured."""
+    """Real runs vary, so a simulated value passes if it is close to their range."""
     measured = json.loads(MEASURED.read_text()) if MEASURED.exists() else {}
     lines = ["| | records/s | p50 | p99 |", "|---|---|---|---|"]
 
@@ -174,7 +175,7 @@ def beside(program: str, report: Report) -> str:
             continue
         rates, p50s, p99s = (list(one) for one in zip(*measured[case.name], strict=True))
         here = simulated(program, case)
-        # The tool tells whole milliseconds.
+        # The tool prints whole milliseconds.
         lines.append(f"| {case.name} | {cell(rates, here.per_second, 1.2, 0, '')} | "
                      f"{cell(p50s, here.p50, 1.2, 1, ' ms')} | "
                      f"{cell(p99s, here.p99, 2, 1, ' ms')} |")

@@ -1,7 +1,7 @@
-"""One real broker on this machine, and Kafka's own tool that writes to it as fast as it can.
+"""Runs one real broker on this machine, and kafka-producer-perf-test against it.
 
-Needs Java and the published jars of two releases, which `odradek run FILE --real RELEASE` brings:
-the broker's, and 4.2 or newer for the tool, which leaves out a warm-up since then.
+Needs Java and the jars of two releases, which `odradek run FILE --real RELEASE` downloads: the
+broker's, and 4.2 or newer for the tool, because older ones cannot exclude a warm-up.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ JARS = pathlib.Path(os.environ.get("XDG_CACHE_HOME", pathlib.Path.home() / ".cac
                     "odradek", "kafka")
 TOOL_RELEASE = "4.4.0"
 PORT = int(os.environ.get("ODRADEK_KAFKA_PORT", "29092"))
-# As Kafka's start scripts have them.
+# The options of Kafka's start scripts.
 JVM = ["-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20",
        "-XX:InitiatingHeapOccupancyPercent=35", "-XX:+ExplicitGCInvokesConcurrent"]
 QUIET = "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"
@@ -34,7 +34,7 @@ def is_there(release: str) -> bool:
 
 
 class RealBroker:
-    """Broker and controller in one process; whatever ends the block ends it."""
+    """A combined broker and controller, as a context manager that always stops it."""
 
     def __init__(self, release: str) -> None:
         self.release = release
@@ -89,7 +89,7 @@ class RealBroker:
 
     @staticmethod
     def write(arguments: list[str], properties: list[str]) -> str:
-        """What kafka-producer-perf-test says last."""
+        """Returns the last line that kafka-producer-perf-test prints."""
         done = subprocess.run(
             java(TOOL_RELEASE, "org.apache.kafka.tools.ProducerPerformance", *arguments,
                  "--producer-props", f"bootstrap.servers=127.0.0.1:{PORT}", *properties,

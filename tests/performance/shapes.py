@@ -1,4 +1,4 @@
-"""Things that everybody sees who tunes a Kafka, each as a few simulated runs."""
+"""Well-known effects of Kafka tuning, each checked with a few simulated runs."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import subprocess
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-Row = dict[str, Any]  # Of `odradek tune --format json`.
+Row = dict[str, Any]  # A row of `odradek tune --format json`.
 
 BASE: dict[str, Any] = {
     "version": 1, "name": "shape",

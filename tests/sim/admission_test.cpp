@@ -1,4 +1,4 @@
-// Which connections a server takes when there are many, and what those feel that it does not.
+// Tests a server's connection limits, and their effect on the clients that it does not accept.
 #include <doctest/doctest.h>
 
 #include "tests/support/network_world.h"
@@ -58,7 +58,7 @@ TEST_CASE("where too many wait already, nobody answers who comes")
     world.connect(World::second);
     world.run_for(2_s);
     CHECK(world.seen.empty());
-    world.close();  // The neighbour takes its place, and leaves its own.
+    world.close();  // The neighbour is accepted, which frees its backlog slot.
     world.run_for(10_s);
     CHECK(world.seen.back().input.kind == Kind::connected);
     CHECK(world.seen.back().input.to == World::second);

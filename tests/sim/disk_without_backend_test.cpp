@@ -1,5 +1,5 @@
-// A disk over no backend works out what is durable for many appends at once. Beside it stands one
-// over a backend, which does so at each.
+// A disk without a backend computes durability for many appends at once. These tests compare it
+// with a disk that has a backend, and computes it for each append.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -35,7 +35,7 @@ std::string kept_of(Disk const& disk, FileId file)
     return disk.backend().exists(name) ? bytes : "(none)";
 }
 
-// Does what the seed says, and tells all that could be seen of it.
+// Performs random operations, and returns all observable results.
 std::vector<std::string> seen_of(Disk disk, std::uint64_t seed)
 {
     Words words(seed);
@@ -110,7 +110,7 @@ TEST_CASE("what a cut has taken away does not count as durable when its time to 
             now = now + 1_ms;
         }
         disk.truncate(now, chance, file, 3);
-        disk.flush(now, chance, disk.open("other"));  // The journal has the cut before the appends.
+        disk.flush(now, chance, disk.open("other"));  // Journals the truncation before the appends.
         std::vector<std::uint64_t> sizes;
         for (; now < Instant{} + 100_ms; now = now + 1_ms) {
             disk.settle(now);

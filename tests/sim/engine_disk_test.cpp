@@ -1,4 +1,4 @@
-// What the engine does with wishes to the disk, and with what is to be sent after them.
+// Tests how the engine executes disk effects, and the sends that follow them.
 #include <algorithm>
 #include <cstdint>
 
@@ -132,7 +132,7 @@ TEST_CASE("while a disk is stalled what depends on it waits, and a connection ke
         out.connect({NodeId{1}, 1});
         out.arm({1}, 10_ms);
     });
-    pair.send(pair.a, pair.b, "second");  // Has nothing to do with the disk, but comes after.
+    pair.send(pair.a, pair.b, "second");  // Independent of the disk, but queued behind it.
     pair.log(pair.a);
     pair.log(pair.b);
     pair.until(500_ms);
@@ -151,7 +151,7 @@ TEST_CASE("while a disk is stalled what depends on it waits, and a connection ke
         disk.add_fault(pair.engine.now(), {.gone = true});
         pair.engine.remove_disk_fault(host, stall);
         pair.until(1_s);
-        // A request is what depended on the disk; to connect does not.
+        // The request depended on the disk write, but the connection attempt did not.
         CHECK(pair.log(pair.a) == Log{"file 0: device gone", "connected 1", "response second"});
         CHECK(pair.log(pair.b) == Log{"request second"});
     }

@@ -1,4 +1,4 @@
-// What the engine promises a process of its timers, whatever happens to its clock.
+// Tests the engine's timer guarantees, also under clock faults.
 #include <cstdint>
 
 #include <doctest/doctest.h>
@@ -18,9 +18,9 @@ TEST_CASE("a timer fires once; arming again moves it, earlier or later; a cancel
     Pair pair;
     pair.log(pair.a);
     pair.has(pair.a, [](auto&, auto&, probe::Out& out) {
-        out.arm({1}, 100_ms);  // Moved away.
+        out.arm({1}, 100_ms);  // Rearmed for later.
         out.arm({1}, 300_ms);
-        out.arm({2}, 300_ms);  // Moved nearer.
+        out.arm({2}, 300_ms);  // Rearmed for earlier.
         out.arm({2}, 100_ms);
         out.arm({3, 7}, 50_ms);
         out.arm({4}, 50_ms);

@@ -1,4 +1,4 @@
-// What network cards and socket buffers do to messages.
+// Tests how network cards and socket buffers delay messages.
 #include <cstdint>
 #include <vector>
 
@@ -19,7 +19,7 @@ using sim::Window;
 
 constexpr std::uint64_t megabyte = 1'000'000;
 
-// When each request has arrived, of those sent to these servers at once.
+// Sends one request to each server simultaneously, and returns the arrival times.
 std::vector<std::int64_t> arrivals(World& world, std::vector<Peer> const& servers,
                                    std::uint64_t bytes)
 {
@@ -49,7 +49,7 @@ TEST_CASE("a card sends to all hosts at one speed, links have theirs beside it")
     card.network.set_card(World::here, {.sends = 100 * megabyte});
     CHECK(arrivals(card, both, megabyte) == std::vector<std::int64_t>{11, 21});
 
-    // What comes through a slow link is not delayed again by a card that is no slower.
+    // A card that is as fast as the link adds no delay.
     World same;
     same.network.set_default_quality({.latency = 1_ms, .bandwidth = 100 * megabyte});
     same.network.set_card(World::here, {.sends = 100 * megabyte, .receives = 1});
@@ -86,7 +86,7 @@ TEST_CASE("a small message does not wait until a large one has passed, but the l
 
 TEST_CASE("a connection moves its window in a round trip, over the world or next door")
 {
-    // 100 KB in 100 ms: 1 MB/s. What fits into the window leaves at once.
+    // 100 KB in 100 ms: 1 MB/s. Data that fits in the window is sent immediately.
     World far;
     far.network.set_default_quality({.latency = 50_ms});
     far.network.set_buffers(World::server, End::server, {.receive = 100'000});
@@ -121,9 +121,9 @@ TEST_CASE("of the next request only what fits into the buffer comes while the se
     world.connect();
     world.run_until(at(200_ms));
     world.seen.clear();
-    world.send(1, 300'000);  // Is there at 450 ms,
-    world.send(2, 300'000);  // as far as there is room,
-    world.send(3, 100'000);  // and this one whole.
+    world.send(1, 300'000);  // Arrives at 450 ms.
+    world.send(2, 300'000);  // Buffered only as far as it fits.
+    world.send(3, 100'000);  // Fits in the buffer entirely.
     world.run_until(at(2_s));
     REQUIRE(world.seen.size() == 1);
     CHECK(world.seen[0].at == at(450_ms));
@@ -143,7 +143,7 @@ TEST_CASE("buffers are those of the end and the channel that a connection is mad
     world.network.set_default_quality({.latency = 50_ms});
     world.network.set_buffers(World::client, End::client, {.send = 100'000});
     world.network.set_buffers(World::client, End::client, {.send = 1}, 1);
-    world.network.set_buffers(World::client, End::client, {.send = 0}, 1);  // The later one counts.
+    world.network.set_buffers(World::client, End::client, {.send = 0}, 1);  // The last value wins.
     world.network.set_buffers(World::client, End::server, {.send = 1, .receive = 1});
     std::vector<Peer> const channels{{World::server, 0}, {World::server, 1}};
     for (Peer const peer : channels)

@@ -1,4 +1,4 @@
-// What connections feel of the faults of a link: holds, slowness, loss and resets.
+// Tests the effects of link faults on connections: holds, delays, loss and resets.
 #include <doctest/doctest.h>
 
 #include "sim/ensure.h"

@@ -18,7 +18,7 @@ using sim::LongList;
 using sim::Ref;
 using test::ShortPacks;
 
-// Counts how many there are; those of an odd number do not pack.
+// A blob that counts its live instances. Those with an odd number cannot be packed.
 class Numbered final : public sim::Blob {
 public:
     static inline std::size_t alive = 0;

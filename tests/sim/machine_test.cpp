@@ -1,4 +1,5 @@
-// Processes whose work takes time: what the engine promises them and asks their machines.
+// Tests the engine's guarantees for processes whose work takes time, and its calls to their machine
+// models.
 #include "sim/engine/machine.h"
 
 #include <algorithm>
@@ -17,7 +18,7 @@ namespace {
 using namespace sim;
 using namespace sim::literals;
 
-// One thread that does one thing after the other, and one that sends.
+// A machine with one worker thread and one sender thread.
 struct Machine {
     Duration per_byte{1_ms};
     Duration per_sending{};
@@ -63,9 +64,9 @@ struct Machine {
     }
 };
 
-constexpr std::uint16_t flushes = 7;  // Such a timer does.
+constexpr std::uint16_t flushes = 7;  // The timer kind that triggers a flush.
 
-// As a probe, but it writes down when.
+// A probe that also records the time of each request.
 struct Process : probe::Process {
     std::vector<std::int64_t> times;
 
@@ -112,7 +113,7 @@ void ask(Engine& engine, NodeId from, std::vector<std::string> const& texts)
     });
 }
 
-// A server and two clients that are connected to it, on links of 1 ms; it is 100 ms.
+// A server and two clients, on links with 1 ms latency. begin() connects them and runs to 100 ms.
 Engine world(DiskQuality const& disk = {})
 {
     Engine engine(1);
@@ -166,7 +167,7 @@ TEST_CASE("processes that share cores know how busy the others are")
     begin(engine);
     ask(engine, other, {"12345"});
     ask(engine, client, {"1234567890"});
-    // The server has the rest to do when the first answer is there, at 107 ms.
+    // The server is still busy when the first response arrives, at 107 ms.
     run(engine, 200_ms);
     std::vector<std::string> const& told = engine.machine(other)->told;
     CHECK(std::find(told.begin(), told.end(), "1 beside") != told.end());
@@ -192,7 +193,7 @@ TEST_CASE("the end of a connection is not told before what came over it")
     engine.set_machine(client, {});
     begin(engine);
     ask(engine, client, {"12345"});
-    run(engine, 102_ms);  // The answer is there, and is worked on until 107 ms.
+    run(engine, 102_ms);  // The response has arrived, and is processed until 107 ms.
     engine.crash(server);
     run(engine, 200_ms);
     std::vector<std::string> const& log = engine.process(client).log;
@@ -271,7 +272,7 @@ TEST_CASE("a machine learns that its handler stands in a write or a flush")
     engine.call(server, "writes", [](Process&, Env const& env, probe::Out& out) {
         FileId const file = env.open("log");
         out.flush(file);
-        out.read(file, 0);  // Somebody else waits for that.
+        out.read(file, 0);  // A read does not block this thread.
     });
     CHECK(engine.machine(server)->told.back() == "file 0 blocks from 100 to 105 ms");
 }

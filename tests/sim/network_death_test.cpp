@@ -1,4 +1,4 @@
-// What becomes of connections and of what was sent when a process dies or its host loses power.
+// Tests connections and in-flight messages when a process dies or its host loses power.
 #include <doctest/doctest.h>
 
 #include "sim/network/network.h"
@@ -63,7 +63,7 @@ TEST_CASE("the event of a message that is never sent hurries nothing that is")
     world.open();
     world.send(1);
     world.run_for(5_ms);
-    world.reply(world.last_request(), 11, at(16_ms));  // Would be there at 17 ms.
+    world.reply(world.last_request(), 11, at(16_ms));  // Would arrive at 17 ms.
     world.network.set_default_quality({.latency = 5_ms});
     world.die(World::server);
     world.run_all();
@@ -165,7 +165,7 @@ TEST_CASE("what was sent to a host without power is reset by a retransmission")
     world.lose_power(World::there);
     world.run_until(at(300_ms));
     CHECK(world.story() == "");
-    world.network.host_has_power(World::there);  // Without the process.
+    world.network.host_has_power(World::there);  // The process stays down.
     world.run_all();
     CHECK(world.story() == "612 ms: 0 disconnected, reset\n");
     CHECK(world.dropped() == Handles{1});

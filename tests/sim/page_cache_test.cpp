@@ -1,4 +1,4 @@
-// What writers and readers feel of a page cache that is as large as a host's memory.
+// Tests the effect of a bounded page cache on write and read latency.
 #include "sim/disk/page_cache.h"
 
 #include <cstdint>
@@ -29,15 +29,15 @@ private:
     std::uint64_t size_;
 };
 
-// Its device moves 100 MB/s. Of 1,000 MB of memory the kernel lets 100 be dirty before it writes,
-// and slows writers down from 150 on.
+// The device transfers 100 MB/s, and the cache has 1,000 MB. Writeback starts at 100 MB of dirty
+// data, and writers are throttled from 150 MB.
 struct World {
     Chance chance{1};
     Disk disk{HostId{0}, {.bandwidth = 100 * megabyte}};
     FileId log{disk.open("log")};
 
     World() { disk.set_page_cache({.memory = 1'000 * megabyte}); }
-    // How long it takes.
+    // These return the operation's duration.
     Duration write(Instant now, std::uint64_t bytes)
     {
         return disk.append(now, chance, log, share<Bulk>(bytes)).at - now;
@@ -56,7 +56,7 @@ TEST_CASE("a burst is free until much is dirty, then who writes goes on as fast 
         CHECK(world.write(at(0_s), 10 * megabyte) == 0_s);
     CHECK(world.write(at(0_s), 10 * megabyte) == 100_ms);
     CHECK(world.write(at(0_s), 10 * megabyte) == 200_ms);
-    // Meanwhile the kernel has written what was beyond its first threshold, and no more.
+    // Meanwhile, writeback has reduced the dirty data to exactly the background threshold.
     CHECK(world.write(at(10_s), 10 * megabyte) == 0_s);
     CHECK(world.disk.dirty_bytes() == 110 * megabyte);
 }
@@ -119,9 +119,9 @@ TEST_CASE("what was written or read last is in the cache, older bytes come from 
     CHECK(world.load(at(30_s), 1'100 * megabyte, 10 * megabyte) == 0_s);
     Duration const cold = world.load(at(30_s), 500 * megabyte, 10 * megabyte);
     CHECK(cold >= 100_ms);
-    CHECK(cold < 103_ms);  // Read in whole pieces.
+    CHECK(cold < 103_ms);  // Reads are rounded up to whole chunks.
     CHECK(world.load(at(31_s), 500 * megabyte, 10 * megabyte) == 0_s);
-    // What is read pushes out what has not been used for longest.
+    // Reads evict the least recently used data.
     for (int i = 0; i < 10; ++i)
         world.load(at(40_s), i * 100 * megabyte, 100 * megabyte);
     CHECK(world.load(at(60_s), 1'500 * megabyte, megabyte) > 0_s);

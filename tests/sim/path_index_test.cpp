@@ -20,7 +20,7 @@ std::string path(std::uint64_t number)
     return "orders-" + std::to_string(number) + "/00000000000000000000.log";
 }
 
-// An index, and a map that is told the same.
+// Applies each operation to both an index and a reference map.
 struct Both {
     sim::FileTable files;
     sim::PathIndex index;
@@ -68,7 +68,7 @@ TEST_CASE("a path leads to the file that was put there last, whichever others ca
     }
 }
 
-// Among so many some have the same hash.
+// This many paths include hash collisions.
 TEST_CASE("each of very many paths leads to its own file")
 {
     constexpr std::uint32_t count = 250'000;

@@ -1,4 +1,4 @@
-// Two processes that do what a test tells them, and say what they were given.
+// Two processes that a test drives, and that log their inputs.
 #pragma once
 
 #include <string>
@@ -47,7 +47,7 @@ struct Pair {
     {
         has(from, [&](auto&, auto&, Out& out) { out.send({to, 0}, 0, text); });
     }
-    // What a process was given since the last time somebody asked.
+    // The process's inputs since the last call.
     std::vector<std::string> log(NodeId node)
     {
         return std::exchange(engine.process(node).log, {});

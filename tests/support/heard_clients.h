@@ -1,5 +1,5 @@
-// What the clients of a simulated cluster say, in the words of real ones: lines of JSON, of single
-// records. So all that judges a real run can be tried without one.
+// Converts the observations of simulated clients into the per-record JSON lines of real clients, so
+// that the checkers of real runs can be tested without real Kafka.
 #pragma once
 
 #include <vector>
@@ -14,7 +14,7 @@ class HeardClients {
 public:
     explicit HeardClients(kafka::Names const& names) : names_(names) {}
 
-    // Of the event that was handled last.
+    // The lines for the last event.
     std::vector<nlohmann::json> heard(kafka::Cluster& cluster) const;
 
 private:

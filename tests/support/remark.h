@@ -1,4 +1,4 @@
-// What a small process in a test has to say: its only fact is a text, made when somebody listens.
+// A trace event for test processes. Its text is formatted only if tracing is enabled.
 #pragma once
 
 #include <tuple>

@@ -1,4 +1,4 @@
-// While it lives, a list is long at eight items: a small test then puts away as much as a long run.
+// Makes lists spill at eight items while it exists, so that small tests exercise spilling.
 #pragma once
 
 #include <utility>

@@ -1,4 +1,4 @@
-"""What shells complete, asked as they are asked by who types."""
+"""Tests shell completions by invoking them as an interactive shell does."""
 
 import os
 import shutil

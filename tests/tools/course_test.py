@@ -1,4 +1,4 @@
-"""`odradek course`: the lessons in a browser's place, and in the terminal."""
+"""`odradek course`: the lessons over HTTP and in the terminal."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ class Served:
         self.process.communicate(timeout=60)
 
     def ask(self, address, body=None, **headers):
-        """Status and text of the answer."""
+        """Returns the status and text of the response."""
         data = None if body is None else body.encode()
         request = urllib.request.Request(address, data)
         if data is not None:
@@ -90,7 +90,7 @@ class Served:
                 return error.code, error.read().decode()
 
     def report(self, address):
-        """What the page holds."""
+        """Returns the report data embedded in the page."""
         status, page = self.ask(address)
         if status != 200:
             raise AssertionError(page)

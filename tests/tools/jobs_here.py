@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""kubectl for a cluster of one machine: jobs run here, one pod after the other, while it waits.
+"""A kubectl stub that runs a job's pods locally, sequentially and synchronously.
 
-Knows what tools/recipes/kubernetes.sh says. RESULTS is the folder that is the volume, JOBS the one
-where the jobs are remembered.
+It supports the commands of tools/recipes/kubernetes.sh. RESULTS names the folder that acts as the
+volume, and JOBS the folder that stores the jobs.
 """
 
 import json
@@ -30,7 +30,7 @@ def write(job):
 
 
 def run(job):
-    """Each pod until it succeeds, as often as the job allows it to fail."""
+    """Retries each pod until it succeeds or reaches the job's failure limit."""
     spec = job["spec"]
     container = spec["template"]["spec"]["containers"][0]
     words = [word.replace("/results", os.environ["RESULTS"])

@@ -1,4 +1,4 @@
-"""tools/odradek starts the fastest program that is of today's sources."""
+"""tools/odradek starts the fastest program that is up to date."""
 
 import os
 import pathlib
@@ -11,7 +11,7 @@ ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 
 
 class Launcher(unittest.TestCase):
-    """In a checkout whose programs only say which they are."""
+    """Uses a checkout with stub programs that print their own names."""
 
     def setUp(self) -> None:
         folder = tempfile.TemporaryDirectory()

@@ -1,6 +1,6 @@
-"""tools/lint says what is wrong with a file, in each language that has linters here.
+"""tools/lint reports errors in each language that it supports.
 
-Where a linter is not installed its case is left out; `tools/lint` itself installs them.
+A case is skipped if its linter is missing; `tools/lint` itself installs them.
 """
 
 import os

@@ -1,4 +1,4 @@
-"""Runs that put away more than the program keeps in memory."""
+"""Runs that spill more data than the program keeps in memory."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ LONG = ["run", os.path.join(HERE, "quiet.json"), "--format", "json",
 
 class Shelf(unittest.TestCase):
     def run_long(self, folder: str, limit: str = "unlimited") -> tuple[str, bool]:
-        """Its digest, and whether it had a file in that folder open."""
+        """Returns the digest, and whether the run had a file open in that folder."""
         had_file = False
         with subprocess.Popen(["sh", "-c", f'ulimit -f {limit}; exec "$@"', "sh", PROGRAM,
                                *LONG], env={**os.environ, "TMPDIR": folder},

@@ -1,6 +1,6 @@
-"""Every command that the help prints works as it is pasted, in a folder that is no checkout.
+"""Every example command in the help works verbatim, outside a checkout.
 
-Of thousands of runs it is only said what they would be.
+Commands with thousands of runs only print their plan or scenario.
 """
 
 import os
@@ -14,7 +14,7 @@ from harness import HERE, PROGRAM, main
 
 
 def examples(text):
-    """Lines that begin with a command, with what goes on behind a backslash."""
+    """Returns the command lines, with backslash continuations joined."""
     whole = re.sub(r" *\\\n *", " ", text)
     return re.findall(r"^  ((?:odradek|printf|echo) .*)$", whole, re.MULTILINE)
 

@@ -1,4 +1,4 @@
-"""What earlier releases have written and promised: tests/released/ was made by one of them."""
+"""Compatibility with the files in tests/released/, which an earlier release wrote."""
 
 import glob
 import json
@@ -22,7 +22,7 @@ def load(*path):
 
 
 def shape(value, path=""):
-    """Every field that is there, with its kind: "variants[].runs[].seed string"."""
+    """The path and type of every field: "variants[].runs[].seed string"."""
     if isinstance(value, dict):
         return {f"{path} object"}.union(*(shape(one, f"{path}.{name}")
                                           for name, one in value.items()))

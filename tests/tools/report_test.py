@@ -8,7 +8,7 @@ import tempfile
 
 from harness import HERE, Case, main
 
-# What each list of changes holds behind the time, in the order in which it stands there.
+# The number of values that follow the time in the entries of each list of changes.
 CHANGES = {"controller": 2, "leader": 2, "isr": 1, "replicas": 1, "state": 2, "owners": 1,
            "epochs": 2, "segments": 1}
 
@@ -35,7 +35,7 @@ class Reports(Case):
         return data_in(self.path("report.html"))
 
     def check_run(self, run):
-        """Every place points at something, and every list goes forwards in time."""
+        """Every index is valid, and every list is sorted by time."""
         partitions, processes = run["partitions"], run["processes"]
         lists = [("controller", run["controller"])]
         for partition in partitions:
@@ -125,7 +125,7 @@ class OfOneRun(Reports):
         self.assertGreater(compared, 100)
 
     def shown_at(self, scenario, looks):
-        """Start, end and high watermark by broker, as `debug` shows them behind these steps."""
+        """Start, end and high watermark by broker, as `debug` shows them after these steps."""
         with open(self.path("script"), "w", encoding="utf-8") as file:
             for step, partition in looks:
                 file.write(f"run #{step['event']}\nshow {partition['name']}\n")
@@ -234,7 +234,7 @@ class ForOtherPrograms(Reports):
                 flows |= {value for field, value in event if field == 47}
                 ends |= {value for field, value in event if field == 48}
         self.assertTrue(used <= set(described))
-        # Slices begin and end, steps are instants, figures are counters.
+        # Slices begin and end, steps are instants, and metrics are counters.
         self.assertEqual(kinds, {1, 2, 3, 4})
         self.assertEqual(flows, ends)
         self.assertGreater(len(flows), 10)
@@ -243,7 +243,7 @@ class ForOtherPrograms(Reports):
 
 
 def fields(message):
-    """Of a message of Protocol Buffers: number and value of each field."""
+    """Returns the number and value of each field of a Protocol Buffers message."""
     found, at = [], 0
 
     def varint():

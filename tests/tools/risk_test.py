@@ -1,4 +1,4 @@
-"""`odradek risk`: what an architect asks before a decision, and how sure the answer is."""
+"""`odradek risk`: comparisons of configurations, and their confidence intervals."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import subprocess
 
 from harness import HERE, PROGRAM, Case, main, unwrapped
 
-# A leader dies with what only it has.
+# A leader crashes with unreplicated records.
 LOSSY = ("risk", "lossy.json", "-q")
 # One crash never leads to an unclean election.
 TIED = ("risk", "lossy.json", "--try", "unclean.leader.election.enable=false,true",

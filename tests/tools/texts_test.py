@@ -1,11 +1,11 @@
-"""Files as people save them, and texts that they write into them."""
+"""File encodings, and control characters in user-supplied text."""
 
 import json
 import os
 
 from harness import HERE, Case, main, odradek
 
-# Colours, a bell, lines of their own, a turned direction of writing.
+# Colours, a bell, injected lines and a right-to-left override.
 RAW = "\u001b[31mRED\u001b[0m \u0007 one\n::error::two\r\n\u202etxt"
 
 SCENARIO = {
@@ -46,7 +46,7 @@ SCENARIO = {
 
 
 def hidden_in(text):
-    """What a terminal or the reader of a log would take for more than text."""
+    """The characters that a terminal or log viewer would interpret."""
     return [c for c in text
             if (ord(c) < 32 and c not in "\n\t") or 0x7F <= ord(c) < 0xA0 or c == "\u202e"]
 

@@ -35,7 +35,7 @@ class Tables(Case):
         self.assertEqual(rows[0]["settings"], {})
         self.assertTrue(all(len(row["settings"]) == 1 for row in rows[1:]))
         self.assertIn({"acks": "1"}, [row["settings"] for row in rows])
-        self.assertNotIn({"acks": "all"}, [row["settings"] for row in rows])  # So it is.
+        self.assertNotIn({"acks": "all"}, [row["settings"] for row in rows])  # The baseline.
 
     def test_each_host_is_told_and_a_row_can_be_run_alone(self):
         row = self.loads(0, *LIGHT, "--try", "partitions=3", "--format", "json")["rows"][0]

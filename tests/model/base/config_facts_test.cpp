@@ -1,5 +1,5 @@
-// The tables of keys and features against what each release of Kafka says of itself
-// (tests/facts/, read off its jars by Facts.java there).
+// Compares the key and feature tables with each Kafka release. Facts.java extracts the data in
+// tests/facts/ from the release's jars.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -20,7 +20,7 @@ namespace {
 
 using Lines = std::set<std::string>;
 
-// Each file has what has changed since the version before; what no longer holds has a '-'.
+// Each file lists the changes since the previous version. A leading '-' removes a line.
 Lines facts_of(KafkaVersion version, std::string_view kind)
 {
     Lines facts;
@@ -40,7 +40,7 @@ Lines facts_of(KafkaVersion version, std::string_view kind)
     return facts;
 }
 
-// "min..max" or "{a,b}"; what capitals do not matter for is in small ones.
+// "min..max" or "{a,b}". Case-insensitive values are in lower case.
 std::string valid_text(ConfigKey const& key, KafkaVersion version)
 {
     std::vector<std::string_view> values = key.values_in(version);

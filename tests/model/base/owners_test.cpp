@@ -1,4 +1,4 @@
-// Who of a process is given what happens to it.
+// Tests the routing of timers and channel events to the components of a process.
 #include <doctest/doctest.h>
 
 #include "model/base/network/channel_event.h"

@@ -1,4 +1,4 @@
-// What a running broker says to other numbers of threads: Kafka's words, as a 4.1 said them.
+// Tests the validation of dynamic thread counts against the error messages of Kafka 4.1.
 #include "model/base/config/reconfiguration.h"
 
 #include <string>
@@ -13,7 +13,7 @@ namespace {
 
 constexpr KafkaVersion v41{4, 1};
 
-// Empty: it agrees.
+// Returns the error message, or an empty string if the change is accepted.
 std::string says(ConfigMap const& now, ConfigMap const& then)
 {
     std::string const text = objection_to_change(v41, now, then);

@@ -1,4 +1,4 @@
-// A list of requests gives each to its handler.
+// Tests that a request list dispatches each request to its handler.
 #include <string>
 
 #include <doctest/doctest.h>

@@ -1,5 +1,5 @@
-// Laws of a ZooKeeper ensemble, on facts made by hand: each is broken once, and next to it stands
-// what looks like it and is allowed.
+// Tests the ZooKeeper ensemble invariants on synthetic observations. Each has one violating case
+// and a similar valid one.
 #include <string>
 #include <vector>
 
@@ -73,7 +73,7 @@ TEST_CASE("ensemble's laws: a leader has what was committed; what was not may be
     commit(court, 0, second);
     court.see(EnsembleLeaderEstablished{sim::NodeId{1}, 2, 0, {first, second, step(3)}});
     court.see(EnsembleLeaderEstablished{sim::NodeId{1}, 2, 1, {second, step(4)}});
-    CHECK(broken(court, "znodes-committed-kept") == 1);  // The third was the last leader's.
+    CHECK(broken(court, "znodes-committed-kept") == 1);  // The previous leader committed step 3.
     Court other;
     commit(other, 0, first);
     commit(other, 0, second);

@@ -1,4 +1,4 @@
-// Each law is declared once (model/base/catalog/laws.h), and whoever speaks of it reads that.
+// Tests that each invariant has one declaration (model/base/catalog/laws.h), which all code uses.
 #include <doctest/doctest.h>
 
 #include <set>

@@ -1,5 +1,4 @@
-// Laws of a cluster whose metadata are kept twice on the way from ZooKeeper to KRaft, on facts made
-// by hand.
+// Tests the dual-write invariants of a migration from ZooKeeper to KRaft on synthetic observations.
 #include <algorithm>
 #include <string>
 #include <utility>

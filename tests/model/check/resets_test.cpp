@@ -13,7 +13,7 @@ using check::test::stored;
 
 namespace {
 
-// A reader is given one record.
+// Delivers one record to a consumer.
 void give(Court& court, BatchRef const& batch)
 {
     court.sent(batch);
@@ -27,7 +27,7 @@ TEST_CASE("reset-skips-nothing: who reads already is put behind records that it 
     Judges::Options asked;
     asked.only = {"reset-skips-nothing"};
     Court court(asked);
-    // Where somebody begins for the first time it skips nothing, whatever was there.
+    // The initial reset never counts as a skip.
     court.see(OffsetReset{1, orders, Offset{3}, words::ResetReason::nothing_committed});
     give(court, stored(4, 3));
     CHECK(court.said().empty());

@@ -1,4 +1,4 @@
-// What a consumer does in one version of Kafka and not in another.
+// Tests consumer behaviour that differs between Kafka versions.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -42,7 +42,7 @@ std::vector<Duration> waits_between_heartbeats(KafkaVersion version)
                             return {test::metadata_of(1, 1)};
                         if (holds_alternative<FindCoordinatorRequest>(message))
                             return {FindCoordinatorResponse{Error::none, BrokerId{1}, NodeId{1}}};
-                        // Who is about to join never waits.
+                        // A joining member never backs off, so let it join first.
                         ConsumerGroupHeartbeatResponse response;
                         response.member_epoch = 1;
                         response.heartbeat_interval = 1_s;
@@ -66,7 +66,7 @@ std::vector<Duration> waits_between_heartbeats(KafkaVersion version)
     return waits;
 }
 
-// How many fetches a consumer sends while it works through what one partition of two held.
+// Counts the fetches that a consumer sends while it processes the records of one of two partitions.
 std::size_t fetches_while_it_works(KafkaVersion version)
 {
     ReaderWorkload load{.topics = {"orders"}};
@@ -120,7 +120,7 @@ TEST_CASE("a member of KIP-848 backs off after a failed heartbeat since 4.2 (KAF
 TEST_CASE("since 4.0 a broker is asked again when all that it sent is given out (KAFKA-17182)")
 {
     CHECK(fetches_while_it_works({4, 0}) == 1);
-    CHECK(fetches_while_it_works({3, 9}) == 2);  // The partition that was empty, once more.
+    CHECK(fetches_while_it_works({3, 9}) == 2);  // It fetches the empty partition again.
 }
 
 }  // namespace odradek::tests::client_versions_test

@@ -1,4 +1,4 @@
-// What clients say, for who does not know Kafka: by their names, and with what follows from it.
+// Tests that the clients' trace explanations for beginners include names and consequences.
 #include <algorithm>
 #include <functional>
 
@@ -26,7 +26,7 @@ bool decides_membership(sim::Note const* note)
     return note != nullptr && note->decides == decided(Matter::Kind::member, "billing[0]");
 }
 
-// Somebody says something that ends so.
+// Whether any trace line ends with `end`.
 bool hears(ProducerWorld const& w, std::string_view end)
 {
     return std::any_of(w.notes.begin(), w.notes.end(), [&](sim::Note const& note) {
@@ -34,7 +34,7 @@ bool hears(ProducerWorld const& w, std::string_view end)
     });
 }
 
-// Ten records; `produce` says what comes of each request.
+// A producer of ten records. `produce` decides the result of each request.
 ProducerWorld producer(std::function<Error(ProduceRequest const&)> produce,
                        ConfigMap const& config = {})
 {

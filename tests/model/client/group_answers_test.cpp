@@ -1,5 +1,5 @@
-// What a member of a group does after each error that its coordinator may answer, request by
-// request. Read in AbstractCoordinator, ConsumerCoordinator, AbstractHeartbeatRequestManager,
+// Tests a group member's reaction to each coordinator error, for each request type.
+// Source: AbstractCoordinator, ConsumerCoordinator, AbstractHeartbeatRequestManager,
 // ConsumerHeartbeatRequestManager and CommitRequestManager, 4.1.2.
 #include <doctest/doctest.h>
 
@@ -37,11 +37,11 @@ bool is_meant(Request const&)
 {
     return true;
 }
-// It has got its member id, and is in the group.
+// Selects the requests of a member that already has its ID or epoch.
 bool is_meant(JoinGroupRequest const& request) { return !request.member_id.empty(); }
 bool is_meant(ConsumerGroupHeartbeatRequest const& request) { return request.member_epoch > 0; }
 
-// Is it the same request again?
+// Whether the second request is a retry of the first.
 template <class Request>
 bool repeats(Request const&, Request const&)
 {
@@ -54,7 +54,7 @@ bool repeats(OffsetCommitRequest const& one, OffsetCommitRequest const& other)
     return one.partitions == other.partitions;
 }
 
-// The first such request is answered so. What follows within some seconds?
+// Responds to the first matching request with `answer`, and describes the next few seconds.
 template <class Request>
 std::string reaction(Member member, Message const& answer)
 {
@@ -81,7 +81,7 @@ std::string reaction(Member member, Message const& answer)
                 refused = request;
             continue;
         }
-        // Who has joined again may come to the same request by itself.
+        // After a rejoin, an identical request need not be a retry.
         again |= joins.empty() && request != nullptr && repeats(*refused, *request);
         looks_up |= holds_alternative<FindCoordinatorRequest>(message);
         if (auto const* join = get_if<JoinGroupRequest>(&message); join != nullptr && joins.empty())
@@ -219,7 +219,7 @@ TEST_CASE("after each error of OffsetCommit a member does what Kafka's does")
                                 {{Error::illegal_generation}, "joins again, has lost"},
                                 {{Error::unknown_member_id}, "joins anew, has lost"},
                                 {{Error::fenced_instance_id}, "throws"}});
-    // Only heartbeats tell it what becomes of its membership.
+    // Only heartbeat responses change the membership.
     check<OffsetCommitRequest>(
         "consumer", commit_refused,
         {{{Error::unknown_member_id, Error::stale_member_epoch}, "goes on"}});

@@ -1,4 +1,4 @@
-// A producer that looks at the records to come, and can send nothing: it has no producer id yet.
+// Tests the look-ahead of a producer that cannot send, because it has no producer ID yet.
 #include "model/client/producer/look_ahead.h"
 
 #include <doctest/doctest.h>
@@ -47,7 +47,7 @@ struct Waiting {
         env.reckons = reckons;
         return env;
     }
-    // send() is called for all that have come. False: buffer.memory is used up.
+    // Calls send() for all records that are due. Returns false if buffer.memory is exhausted.
     bool go_on_to(Instant when)
     {
         now = when;
@@ -101,7 +101,7 @@ TEST_CASE("a look that goes on where the last one ended finds what one from the 
             has_memory = producer.go_on_to(
                 producer.now + sim::Duration{static_cast<std::int64_t>(words.below(40'000'000))});
         }
-        CHECK_FALSE(has_memory);  // It has seen that coming, too.
+        CHECK_FALSE(has_memory);  // So the look-ahead also predicted the full buffer.
     }
 }
 

@@ -1,4 +1,4 @@
-// A consumer in a group, alone with a coordinator and leaders that answer as the test says.
+// A test fixture with one group consumer, and a scripted coordinator and partition leaders.
 #pragma once
 
 #include <algorithm>
@@ -29,20 +29,20 @@ using MemberWorld = ClientWorld<Reader>;
 inline constexpr TopicPartition orders_0{TopicId{1}, 0};
 inline constexpr TopicPartition orders_1{TopicId{1}, 1};
 
-// A group of one: node 1 coordinates it and leads both partitions, which never end.
+// A group with one member. Node 1 coordinates it and leads both partitions, which are infinite.
 struct Coordinator {
     std::int32_t generation{0};
     std::vector<TopicPartition> assigned{orders_0, orders_1};
     std::map<TopicPartition, Offset> committed;
     std::vector<OffsetCommitRequest> commits;
     std::vector<JoinGroupRequest> joins;
-    std::map<std::string, int> left;  // Members that have said so.
+    std::map<std::string, int> left;  // Members that have left the group.
     Error next_commit{Error::none};
     Error next_heartbeat{Error::none};
     bool answers_lookups{true};
-    bool markers{false};  // Behind each batch that it gives.
+    bool markers{false};  // Adds a transaction marker after each fetched batch.
     std::vector<std::string> topics{"orders"};
-    std::function<std::optional<Message>(Message const&)> trouble;  // What it answers instead.
+    std::function<std::optional<Message>(Message const&)> trouble;  // Overrides the response.
 
     Answer operator()(NodeId, Message const& message)
     {

@@ -1,6 +1,7 @@
-// What producers and consumers do after each error that the leader of a partition may answer,
-// request by request. Read in Sender and TransactionManager.canRetry, FetchCollector,
-// OffsetFetcherUtils and OffsetsForLeaderEpochUtils, 4.1.2.
+// Tests the reaction of producers and consumers to each error from a partition leader, for each
+// request type.
+// Source: Sender and TransactionManager.canRetry, FetchCollector, OffsetFetcherUtils and
+// OffsetsForLeaderEpochUtils, 4.1.2.
 #include <doctest/doctest.h>
 
 #include <optional>
@@ -37,7 +38,7 @@ struct Row {
 };
 
 // -- Producers -----------------------------------------------------------------------------------
-// Leaders and coordinators that refuse the first batch, and take all others.
+// A leader and coordinator that rejects the first batch and accepts the rest.
 struct Refusing {
     Error error;
     std::int16_t epoch{0};
@@ -59,7 +60,7 @@ struct Refusing {
         ProducePartitionResponse answer;
         answer.partition = orders_0;
         answer.error = batches++ == 0 ? error : Error::none;
-        // Retention has been here: nobody knows this producer any more.
+        // Retention has removed the producer's state.
         answer.log_start_offset = Offset{100};
         answer.base_offset = answer.error == Error::none ? Offset{100 + batches} : no_offset;
         ProduceResponse response;
@@ -113,7 +114,7 @@ std::string producer_reaction(Error error, ConfigMap const& config)
 }
 
 // -- Consumers -----------------------------------------------------------------------------------
-// A leader of an endless log that answers the requests of one kind so for a while, from 2 s on.
+// The leader of an infinite log. It fails the requests of one kind between 2 s and 4 s.
 struct Troubled {
     enum class Kind { fetch, offsets, epochs, topic, partition } kind;
     Error error;
@@ -189,7 +190,7 @@ test::ClientWorld<Reader> reading(Troubled trouble, Instant start = {})
     return w;
 }
 
-// When it has asked, from 2 s on until all is well again.
+// The send times of the requests during the failure period.
 template <class Request>
 std::vector<Instant> times(test::ClientWorld<Reader> const& w)
 {
@@ -251,7 +252,7 @@ TEST_CASE("after each error of Produce a transactional producer does what Kafka'
     std::vector<Row> const rows{
         {{Error::not_leader_or_follower, Error::unknown_topic_id},
          "asks for metadata, sends again"},
-        // What retention took with the producer's state can be written from sequence 0 on.
+        // If retention removed the producer's state, the batch is retried with sequence 0.
         {{Error::not_enough_replicas, Error::concurrent_transactions, Error::unknown_producer_id},
          "sends again"},
         {{Error::duplicate_sequence_number}, "takes it for written"},
@@ -278,7 +279,7 @@ TEST_CASE("after each error of Fetch a consumer does what Kafka's does")
         for (Error const error : row.errors) {
             CAPTURE(to_string(error));
             auto const w = reading({Troubled::Kind::fetch, error});
-            // Once for its age.
+            // One metadata request is the periodic refresh.
             std::string const did = w.client.statistics().resets > 1       ? "resets its position"
                                     : times<MetadataRequest>(w).size() > 2 ? "asks for metadata"
                                                                            : "asks again";

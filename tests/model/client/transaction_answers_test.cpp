@@ -1,6 +1,5 @@
-// What a transactional producer does after each error that a coordinator may answer, request by
-// request. Read in the classes of TransactionManager that extend TxnRequestHandler, 4.1.2
-// and 4.4.0.
+// Tests a transactional producer's reaction to each coordinator error, for each request type.
+// Source: the subclasses of TransactionManager.TxnRequestHandler, 4.1.2 and 4.4.0.
 #include "model/base/messages/groups/find_coordinator.h"
 #include "model/base/messages/groups/offset_commit.h"
 #include "model/base/messages/transactions/add_offsets_to_txn.h"
@@ -53,7 +52,7 @@ Message answer_of(Asked asked, Error error)
     return EndTxnResponse{error, no_producer, -1};
 }
 
-// A producer of transaction.version 1, which asks for everything itself.
+// A producer with transaction.version 1, which adds partitions and offsets explicitly.
 struct Clerk {
     TransactionManager manager{{.transactional_id = "clerk"}};
     Env env;
@@ -80,7 +79,7 @@ struct Clerk {
         asks();
         is_told(asked);
     }
-    // Up to where it has sent that request.
+    // Advances the producer until it has sent that request.
     void go_to(Asked asked)
     {
         manager.init(TransactionVersion::tv1);
@@ -108,7 +107,6 @@ struct Clerk {
     }
 };
 
-// What follows.
 std::string reaction(Asked asked, Error error)
 {
     Clerk clerk;
@@ -131,7 +129,7 @@ std::vector<Error> all_errors()
     return errors;
 }
 
-// Whose exceptions are RetriableExceptions.
+// Whether Kafka maps the error to a RetriableException.
 bool may_be_tried_again(Error error)
 {
     constexpr int codes[] = {2,  3,  5,  6,  7,  9,  13, 14, 15, 16,  19,  20,  41,  51,  56, 70,
@@ -153,7 +151,7 @@ TEST_CASE("after each error of a coordinator a producer does what Kafka's does")
 {
     std::vector<Error> const other{Error::coordinator_not_available, Error::not_coordinator};
     std::vector<Error> const fenced{Error::invalid_producer_epoch, Error::producer_fenced};
-    // In AddPartitionsToTxn what is not expected is an error of a partition only.
+    // AddPartitionsToTxn treats an unexpected error as affecting only the partition.
     std::vector<Error> partitions;
     for (Error const error : all_errors())
         if (!may_be_tried_again(error) && error != Error::invalid_txn_state &&

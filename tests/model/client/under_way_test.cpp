@@ -50,7 +50,7 @@ struct Client {
         return happens({ChannelEvent::Kind::response, peer, correlation, &message});
     }
 
-    // -- Who is told
+    // -- Response handlers
     void answered(Lookup const& asked, FindCoordinatorResponse const& answer) const
     {
         told.push_back("found " + asked.group + " at " + std::to_string(answer.coordinator.value));

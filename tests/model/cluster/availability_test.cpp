@@ -1,5 +1,4 @@
-// What the users of a cluster wait for, with KRaft and with ZooKeeper (the table that a run of both
-// ends with).
+// Tests the availability metrics that a comparison of KRaft and ZooKeeper mode prints.
 #include <doctest/doctest.h>
 
 #include <string>
@@ -35,7 +34,7 @@ TEST_CASE("availability: with ZooKeeper a deletion is over when the topic is gon
     REQUIRE(zookeeper.requests.size() == 2);
     REQUIRE(kraft.requests.size() == 2);
     CHECK(zookeeper.requests[1].what == "delete topic big");
-    CHECK(zookeeper.requests[1].took > second);  // Each partition's nodes, one after the other.
+    CHECK(zookeeper.requests[1].took > second);  // The znodes are deleted sequentially.
     CHECK(kraft.requests[1].took < second);
 }
 
@@ -50,7 +49,7 @@ TEST_CASE("availability: a controller that stands still, or cannot reach ZooKeep
         with_zookeeper, R"({ "at": "30s", "do": "crash", "target": "zookeepers", "for": "10s" })");
     CHECK(alone.without_controller >= second * 10);
     CHECK(alone.without_controller < second * 20);
-    CHECK(alone.without_leader == sim::Duration{});  // Who leads goes on.
+    CHECK(alone.without_leader == sim::Duration{});  // Existing leaders keep serving.
 }
 
 }  // namespace odradek::kafka::test

@@ -1,5 +1,4 @@
-// The limits of chaos, seen by what a cluster still has while random faults strike far more often
-// than they allow.
+// Tests the chaos budget by scheduling far more random faults than it allows.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -18,14 +17,14 @@ std::string controllers(int count)
     return R"(/cluster/controllers={ "mode": "kraft", "count": )" + std::to_string(count) + " }";
 }
 
-// Every two seconds something is done to some of them that lasts for twenty.
+// Injects a 20 s fault every 2 s.
 std::string chaos(std::string const& verb, std::string const& target, std::string const& budget)
 {
     return R"(/chaos={"from":"10s","faults":[{"every":"2s","do":")" + verb + R"(","target":")" +
            target + R"(","for":"20s"}],"budget":{)" + budget + "}}";
 }
 
-// How many of them do their work, at the worst moment before all is healed.
+// The minimum number of running nodes before the faults are healed.
 std::size_t fewest_at_work(ModelCluster& cluster, std::vector<NodeId> const& of)
 {
     std::size_t fewest = of.size();
@@ -126,7 +125,7 @@ TEST_CASE("power is taken only while somebody in sync remembers everything, if c
     ModelCluster open({chaos("power-loss", all_at_once, "")});
     CHECK(open.finish().verdict == RunResult::Verdict::violated);
 
-    // One after the other is within it, as soon as the last one is back in sync.
+    // The budget allows a power loss once the previous victim is back in sync.
     ModelCluster each({chaos("power-loss", "broker:*(1)", R"("keepInSync":1)")}, 3);
     RunResult const survived = each.finish();
     CHECK(survived.power_losses > 0);

@@ -1,4 +1,4 @@
-// Conditions by themselves: what counts for one, and when it comes true.
+// Unit tests for conditions: which events match, and when a condition becomes true.
 #include <doctest/doctest.h>
 
 #include <optional>
@@ -37,7 +37,7 @@ Names names()
 
 std::optional<std::int64_t> no_metric(MetricCondition const& /*condition*/) { return std::nullopt; }
 
-// Does that fact make that condition true?
+// Whether the observation makes the condition true.
 bool counts(Condition const& condition, Observation const& fact)
 {
     ConditionState state(condition);

@@ -1,4 +1,4 @@
-// What consumers and their applications do when the cluster changes around them.
+// Tests how consumers and their applications react to changes in the cluster.
 #include <doctest/doctest.h>
 
 #include <string>
@@ -11,7 +11,7 @@ namespace odradek::kafka::test {
 
 namespace {
 
-// Without racks, faults or steps, and with a group "billing" that reads orders; more set.
+// Overrides that add the group "billing" to the base scenario, followed by `more`.
 std::vector<std::string> group(std::string const& member, std::vector<std::string> const& more = {})
 {
     std::vector<std::string> set{"/workloads/billing=" + member};
@@ -45,7 +45,7 @@ TEST_CASE(
             std::uint64_t const fetches = cluster.reader("billing[0]").statistics().fetches;
             std::uint64_t const before = read_by(cluster);
             cluster.run_until(26);
-            // It does not ask again and again for what is not there.
+            // The consumer does not busy-loop on the missing topic.
             if (again == "26s")
                 CHECK(cluster.reader("billing[0]").statistics().fetches < fetches + 200);
             cluster.run_until(59);

@@ -1,4 +1,4 @@
-// Judges see facts later than they are stated, many at once. Nobody can tell.
+// Tests that the batched delivery of observations to checkers does not change their results.
 #include <cstddef>
 #include <string>
 #include <vector>
@@ -12,7 +12,7 @@ namespace odradek::tests::docket_test {
 using kafka::check::Violation;
 using kafka::test::ModelCluster;
 
-// What only the leader has is acknowledged, and then another one leads and gives out other records.
+// A leader acknowledges unreplicated records, and its successor serves different ones.
 std::vector<std::string> losing()
 {
     return {R"(/timeline=[{"at":"8s","do":"partition","between":["broker:1","broker:[2-3]"],

@@ -1,4 +1,4 @@
-// What is done to processes and links, and that each thing ends when its last reason does.
+// Tests process and link faults. An effect lasts until the last overlapping fault ends.
 #include <doctest/doctest.h>
 
 #include <vector>
@@ -78,8 +78,8 @@ TEST_CASE("a link that two steps have cut is whole when both are over, or somebo
     CHECK_FALSE(engine.network().is_blocked(a, b));
     CHECK(engine.network().is_blocked(b, a));
     links.heal(engine, {}, std::nullopt);
-    engine.network().block(a, b);  // Somebody else does.
-    links.end(engine, third);      // It was over before its time.
+    engine.network().block(a, b);  // An unrelated block.
+    links.end(engine, third);      // Already healed.
     links.end(engine, fourth);
     CHECK(engine.network().is_blocked(a, b));
 }
@@ -106,7 +106,7 @@ TEST_CASE("of the sides of a cut all but the largest count as impaired")
     std::vector<NodeId> const large{cluster.controller(), cluster.broker(1), cluster.broker(2)};
 
     Impact const impact = impact_of(action(Verb::partition), {}, {large, small}, roster);
-    CHECK(impact.impaired == std::vector<NodeId>{cluster.broker(3)});  // A client is no server.
+    CHECK(impact.impaired == std::vector<NodeId>{cluster.broker(3)});  // Only servers count.
     CHECK(impact.touched.size() == 5);
 }
 

@@ -1,4 +1,5 @@
-// Logs, files and judges put away what is old (sim/containers/long_list.h). No run can tell.
+// Tests that spilling the old entries of logs, files and checkers (sim/containers/long_list.h) does
+// not change a run.
 #include <string>
 #include <vector>
 
@@ -12,7 +13,7 @@ namespace odradek::tests::long_logs_test {
 
 using kafka::test::ModelCluster;
 
-// All that is said of it, and what its judges have looked at.
+// The run's digest, trace, violations and invariant counts.
 std::string told(std::vector<std::string> const& set, bool is_put_away)
 {
     ModelCluster cluster(set);

@@ -1,4 +1,4 @@
-// A cluster with ZooKeeper that goes to KRaft while it works, and what holds it up on the way.
+// Tests a live migration from ZooKeeper to KRaft, and the faults that delay it.
 #include <doctest/doctest.h>
 
 #include <optional>
@@ -21,7 +21,6 @@ ModelCluster migrating(std::string const& timeline, std::string const& duration 
                          "/timeline=[" + timeline + "]"});
 }
 
-// Who leads the quorum.
 std::optional<NodeId> leader_of_quorum(ModelCluster& cluster)
 {
     for (NodeId const node : cluster.is.controllers())
@@ -39,7 +38,7 @@ std::optional<State> state_of_driver(ModelCluster& cluster)
     return driver != nullptr ? std::optional(driver->state()) : std::nullopt;
 }
 
-// The metadata that it has committed are half of what ZooKeeper has.
+// Whether the controller has committed only part of the metadata from ZooKeeper.
 bool is_copying(ModelCluster& cluster)
 {
     std::optional<NodeId> const leader = leader_of_quorum(cluster);
@@ -110,7 +109,7 @@ TEST_CASE("a controller that dies in the middle of the copy is followed by one t
     cluster.is.crash(leader_of_quorum(cluster).value());
     CHECK(cluster.run_until(150, [&] { return state_of_driver(cluster) == State::dual_write; }));
     CHECK(times(cluster.story(), "aborting in-progress metadata transaction") == 1);
-    // Nothing is broken; but who stays away cannot be restarted without ZooKeeper.
+    // No invariant is violated, but the node that stays down cannot be restarted in KRaft mode.
     CHECK(cluster.finish().verdict == RunResult::Verdict::inconclusive);
 }
 

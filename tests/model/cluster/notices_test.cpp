@@ -1,5 +1,5 @@
-// What was set up and did not happen leaves a run inconclusive, and says why; what somebody never
-// got is counted, by its reason.
+// Tests notices. A planned step that does not happen makes the run inconclusive, with a reason.
+// Records that a consumer never received are counted by cause.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -98,7 +98,7 @@ TEST_CASE(
 
 TEST_CASE("a step about somebody who is not there has not happened")
 {
-    // One replica, and its broker is gone: nobody leads.
+    // The only replica's broker is down, so the partition has no leader.
     RunResult const result = run_with({R"(/topics/orders={ "assignment": { "0": [2] } })",
                                        R"(/timeline=[
         { "at": "10s", "do": "crash", "target": "broker:2", "for": "20s" },
@@ -146,7 +146,7 @@ TEST_CASE("what a reader never got is counted by its reason: what was there befo
 
 TEST_CASE("lag is against what a group has committed, as Kafka's tool counts it")
 {
-    // It works on everything at once and commits nothing but every 20 s.
+    // The consumer processes records immediately, but commits only every 20 s.
     RunResult const result = run_with({"/workloads/billing={ " + billing +
                                        R"(, "config": { "auto.offset.reset": "earliest",
                                                    "auto.commit.interval.ms": 20000 } })"});
@@ -173,7 +173,7 @@ TEST_CASE("records are counted, not offsets: what compaction has taken nobody ha
     ReceiptResult const receipt_of_group = receipt(result, "billing");
     GroupResult const billed = group(result, "billing");
     CHECK(billed.records == receipt_of_group.received);
-    CHECK(billed.records < 2000);  // Of 4500.
+    CHECK(billed.records < 2000);  // Out of 4500.
     CHECK(receipt_of_group.missed.at(Why::compacted) > 2000);
 }
 

@@ -1,5 +1,4 @@
-// For how long a partition had no leader, too few replicas in sync, or took no write: what an
-// operator is asked after an incident.
+// Tests how long partitions are reported as leaderless, below min.insync.replicas or unwritable.
 #include <doctest/doctest.h>
 
 #include <string>
@@ -114,7 +113,7 @@ TEST_CASE("outages: bounds of their metrics hold where nothing happened, and see
 
 TEST_CASE("outages: a step may wait until a partition has been unwritable for so long")
 {
-    // What waits for followers is only answered when somebody writes again.
+    // A request that waits for followers completes only after another write.
     AvailabilityResult const found = after(R"(
         { "at": "20s", "do": "crash", "target": ["broker:2", "broker:3"], "for": "60s" },
         { "when": { "metric": "partition.unwritable.time", "op": ">=", "value": "12s" },

@@ -1,4 +1,4 @@
-// Quotas of clients in a whole cluster: who is held back, by how much, and who is not.
+// Tests client quotas in a whole cluster: which clients are throttled, and by how much.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -37,7 +37,7 @@ ClientResult client(RunResult const& result, std::string const& name)
                          [&](ClientResult const& one) { return one.name == name; });
 }
 
-// Of values, from 5 s on until it has sent all that waited in its memory.
+// The acknowledged value bytes, from 5 s until the producer's buffer has drained.
 std::uint64_t sent(RunResult const& result, std::string const& name)
 {
     ClientResult const is = client(result, name);
@@ -67,7 +67,7 @@ TEST_CASE("a producer is held to its quota, and its neighbour does not notice")
                                .finish();
     CHECK(holds(held));
     CHECK(find_law(held, "client-quota-held").exercised > 100);
-    // What it may send at once, and then a megabyte each second, until 70 s at most.
+    // The initial burst, and then 1 MB/s until 70 s at most.
     CHECK(sent(held, "greedy[0]") > 50 * megabyte);
     CHECK(sent(held, "greedy[0]") < 75 * megabyte);
     CHECK(client(held, "greedy[0]").throttled > sim::Duration{10'000'000'000});
@@ -77,8 +77,8 @@ TEST_CASE("a producer is held to its quota, and its neighbour does not notice")
           client(free, "payments[0]").records_acknowledged);
 }
 
-// A Kafka 4.1.2 took 1,029 such records within 5 s, and 2,181 within 20 s: a burst, a rest, another
-// burst when the first has left the windows.
+// Kafka 4.1.2 accepted 1,029 such records within 5 s, and 2,181 within 20 s: a burst, a pause, and
+// another burst once the first had left the quota windows.
 TEST_CASE("a quota lets through what a real broker was measured to let through")
 {
     ModelCluster cluster({"/run/kafka=4.1", "/run/duration=40s",
@@ -94,7 +94,7 @@ TEST_CASE("a quota lets through what a real broker was measured to let through")
     CHECK(taken_by(25) == doctest::Approx(2181).epsilon(0.1));
 }
 
-// A Kafka 4.1.2 took 6,184 records from one within two minutes, and 7,327 from eight.
+// Within two minutes, Kafka 4.1.2 accepted 6,184 records from one producer, and 7,327 from eight.
 TEST_CASE("producers that share a quota get as much more than it as from a real broker")
 {
     auto const taken_from = [](int producers) {
@@ -141,7 +141,7 @@ TEST_CASE("clients with the same client.id share its quota, those with a default
 
 TEST_CASE("of several quotas the one that says most about the client counts")
 {
-    // A million bytes a second are allowed by the one that counts, a tenth by the others.
+    // The quota with precedence allows 1 MB/s, and the others a tenth of that.
     for (std::string const quotas :
          {R"([{"user": "alice", "clientId": "greedy", "config": {"producer_byte_rate": 1000000}},
               {"user": "alice", "config": {"producer_byte_rate": 100000}},
@@ -191,7 +191,7 @@ TEST_CASE("a consumer is given no more than its quota, and all of it in the end"
     cluster.run_until(20);
     std::uint64_t const early = cluster.reader().statistics().records;
     CHECK(early > 1'000);
-    CHECK(early < 3'000);  // Of 3,750: 5 MB at once, then half a megabyte a second.
+    CHECK(early < 3'000);  // Out of 3,750: a burst of 5 MB, then 0.5 MB/s.
     RunResult const result = cluster.finish();
     CHECK(holds(result));
     CHECK(client(result, "audit[0]").quota == "consumer_byte_rate of client-id audit");
@@ -200,7 +200,7 @@ TEST_CASE("a consumer is given no more than its quota, and all of it in the end"
               client(result, "payments[0]").records_acknowledged);
 }
 
-// What it was to wait for is forgotten with its connection.
+// Closing a connection discards its remaining throttle time.
 TEST_CASE("a client that always connects anew gets beyond its quota, and the judges tell")
 {
     RunResult const result =

@@ -1,4 +1,4 @@
-// What is reckoned comes to the same as what is done one by one: the outcome digest says so.
+// Tests that the outcome digest is the same with and without fast-forwarding.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -109,7 +109,7 @@ TEST_CASE(
              {},
              // Records wait for a poll, and their partitions leave the session meanwhile.
              {R"(/run/kafka="3.9")", of + "processing=40ms", of + "config/max.poll.records=2"},
-             // It is sent to a follower, for two seconds each time.
+             // The consumer is redirected to a follower, for two seconds each time.
              {of + "rack=b", of + "config/metadata.max.age.ms=2000",
               R"(/cluster/config={"replica.selector.class":
                   "org.apache.kafka.common.replica.RackAwareReplicaSelector"})"},
@@ -125,7 +125,7 @@ TEST_CASE(
     }
 }
 
-// 100 a second from 5 s on, which linger: the producer wakes for hardly any of them.
+// 100 records per second from 5 s on, with a long linger.ms, so the producer rarely wakes.
 std::vector<std::string> lingering(std::string const& timeline)
 {
     return {"/workloads/payments/config/batch.size=1000000",

@@ -1,5 +1,5 @@
-// A producer wakes only for the records that change something. Where nothing is reckoned each of
-// the others has an event too, and would show there what the look-ahead has missed.
+// Tests the producer's look-ahead, which wakes it only for records that change its state. Without
+// fast-forwarding every record has an event, so a comparison reveals a missed wake-up.
 #include <cstdint>
 #include <initializer_list>
 #include <string>
@@ -22,7 +22,7 @@ using Settings = std::vector<std::string>;
 constexpr std::string_view six_partitions = R"(/topics/orders={"partitions":6,
                                                                "replicationFactor":3})";
 
-// Those without a slash in front are of the producer.
+// Settings without a leading slash are relative to the producer's workload.
 Settings with(Settings const& settings)
 {
     Settings all{"/run/duration=20s", "/run/settle=5s"};
@@ -69,7 +69,7 @@ TEST_CASE("producers that wake at one moment keep their turns when each record h
 
 TEST_CASE("a record that cannot be sent fails at its delivery timeout, though nothing else happens")
 {
-    // From 6 s on it reaches nobody: the next record waits for a connection, or for its answer.
+    // The producer is isolated at 6.5 s, so the next record waits for a connection or a response.
     Settings const cut_off{
         "rate=1/s", "config/request.timeout.ms=1000", "config/delivery.timeout.ms=2000",
         R"(/timeline=[{"at":"6500ms","do":"isolate","target":"clients","for":"12s"}])"};
@@ -121,7 +121,7 @@ TEST_CASE("a rate that is set while its producer is paused counts from the end o
     CHECK(cluster.producer().statistics().records_acknowledged == 100);
 }
 
-// A producer, and two things that go wrong.
+// Draws random producer settings and two faults.
 Settings drawn_producer(sim::Words& words)
 {
     Settings settings{std::string(six_partitions), "records=1000", "config/request.timeout.ms=1000",

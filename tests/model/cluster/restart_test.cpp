@@ -1,4 +1,4 @@
-// Servers restarted in order, one or one after the other; and a `restart`, which kills.
+// Tests clean and rolling restarts, and the `restart` action, which kills the process.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -70,7 +70,7 @@ TEST_CASE("clean-restart: a leader hands its partition over, is gone for its tim
     cluster.run_until(20);
     REQUIRE(cluster.run_until(30, [&] { return !cluster.running(1); }));
     double const gone = static_cast<double>(cluster.is.now().ns) / 1e9;
-    CHECK(gone < 25);  // It waits for nobody's session.
+    CHECK(gone < 25);  // No session has to expire.
     CHECK(cluster.leader() != 1);
     CHECK(cluster.leader() != -1);
     cluster.run_until(gone + 2.9);
@@ -94,7 +94,7 @@ TEST_CASE("rolling-restart: all brokers, each when the one before it is back in 
             most_down = std::max(most_down, servers_down(cluster));
             for (std::int32_t const id : {1, 2, 3})
                 if (!cluster.running(id) && (order.empty() || order.back() != id)) {
-                    // Those before it are in sync again.
+                    // The brokers that restarted earlier are back in sync.
                     CHECK(cluster.isr().size() >= 2);
                     order.push_back(id);
                 }
@@ -161,7 +161,7 @@ TEST_CASE("restart: a server that runs is killed, and the result counts it")
         with_steps(R"({ "at": "20s", "do": "restart", "target": "leader:orders-0" })");
     cluster.listen();
     cluster.run_until(21);
-    CHECK(cluster.leader() == 1);  // Nobody was told.
+    CHECK(cluster.leader() == 1);  // The controller has not noticed yet.
     CHECK(cluster.story().find("broker-1 is killed and restarted") != std::string::npos);
     CHECK(cluster.finish().process_crashes == 1);
 }

@@ -1,4 +1,4 @@
-// Who is who in a cluster.
+// Tests the roles and numbering of a cluster's processes.
 #include <doctest/doctest.h>
 
 #include <utility>

@@ -1,4 +1,4 @@
-// Whom selectors mean.
+// Tests the resolution of selectors to nodes.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// What steps set of workloads, over what the scenario says of them.
+// Tests the workload settings that steps override.
 #include <doctest/doctest.h>
 
 #include "model/cluster/steps/settings.h"

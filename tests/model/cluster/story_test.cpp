@@ -1,4 +1,4 @@
-// What is said of what is done to a cluster.
+// Tests the trace lines of actions.
 #include <doctest/doctest.h>
 
 #include <string>

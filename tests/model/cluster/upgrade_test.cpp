@@ -46,8 +46,8 @@ TEST_CASE("a cluster is upgraded server by server, and its metadata.version when
         { "after": "brokers", "delay": "5s", "do": "update-features",
           "with": { "features": { "metadata.version": "4.4-IV2" } } })");
     CHECK(cluster.run_until(200, [&] { return metadata_level_of(cluster, 1) == 33; }));
-    CHECK(metadata_level_of(cluster, 3) == 21);     // Two versions in one cluster,
-    CHECK(metadata_version(cluster) == "3.9-IV0");  // which speaks as the older one.
+    CHECK(metadata_level_of(cluster, 3) == 21);     // The cluster has mixed versions,
+    CHECK(metadata_version(cluster) == "3.9-IV0");  // and uses the older metadata version.
     RunResult const result = cluster.finish();
     CHECK(result.verdict == RunResult::Verdict::held);
     CHECK(metadata_version(cluster) == "4.4-IV2");

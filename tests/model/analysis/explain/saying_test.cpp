@@ -23,7 +23,7 @@ TEST_CASE("where the headline names a partition, a saying goes on behind its nam
     Saying const plain = saying_of(note_on(Kind::group, "billing", "Stable -> Empty", "is empty"));
     CHECK(plain.words == "billing: is empty");
     CHECK(plain.words.substr(plain.heading) == "is empty");
-    // A sentence that names it in its midst stays whole.
+    // A sentence that names its subject in the middle has no heading.
     sim::Note whole = note_on(Kind::partition, "orders-0", "high watermark 3 -> 5");
     whole.plain = "more of orders-0 is committed";
     CHECK(saying_of(whole).heading == 0);

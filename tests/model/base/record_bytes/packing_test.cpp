@@ -33,7 +33,7 @@ TEST_CASE("a batch that was put away is the same to the byte, whichever came bef
         batches.insert(batches.end(), {batch, plain});
     batches.insert(batches.end(), kinds.begin(), kinds.end());
     batches.push_back(sim::share<kafka::RecordBatch>(kafka::test::made({.cardinality = 0})));
-    // Each goes on where the one before has ended: soon, or late.
+    // Each batch continues the previous one, after a short or long gap in time.
     for (std::int64_t const later_ms : {0, 1, 5, 4294, 4295, 70'000, -1}) {
         kafka::RecordBatch next = *batches.back();
         kafka::RecordBatch const& last = *batches.back();

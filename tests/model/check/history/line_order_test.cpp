@@ -1,4 +1,4 @@
-// A history is judged by when things happened, wherever their lines stand.
+// Tests that a history is checked in event order, regardless of the order of its lines.
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -15,8 +15,8 @@ namespace odradek::kafka::history::test {
 namespace {
 
 struct Judged {
-    std::string said;   // "2:1 what; what would be right"
-    std::string found;  // Without lines of operations.
+    std::string said;   // "2:1 problem; remedy"
+    std::string found;  // The anomalies, without the operations' lines.
 };
 
 Judged judged(std::string const& text)
@@ -119,7 +119,7 @@ TEST_CASE("who says neither an order nor times for lines out of order is asked f
 
 TEST_CASE("an index for each operation, and not for each line, leaves lines where they are")
 {
-    // Two operations at once: had each ended before the other began, b would have to come first.
+    // Two concurrent operations. If they were sequential, b would have to come first.
     std::string const text = begun(0, R"("index":0)", "a") + begun(1, R"("index":1)", "b") +
                              sent(0, R"("index":0)", "a", 1) + sent(1, R"("index":1)", "b", 0) +
                              polled(2, R"("index":2)", "b", 0);
@@ -128,7 +128,7 @@ TEST_CASE("an index for each operation, and not for each line, leaves lines wher
 
 TEST_CASE("what happened within one tick of a coarse clock counts as concurrent")
 {
-    // The reader's line stands first, and nobody can tell that it read before it was written.
+    // The read's line comes first, but equal timestamps do not prove that it preceded the write.
     std::string const read = polled(1, R"("time":5)", "a", 0);
     std::string const write = begun(0, R"("time":5)", "a") + sent(0, R"("time":5)", "a", 0);
     std::string const later = begun(2, R"("time":4)", "b") + sent(2, R"("time":4)", "b", 1);

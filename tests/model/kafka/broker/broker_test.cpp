@@ -1,5 +1,5 @@
-// A broker knows no kind of cluster: whoever has it tells it who it is, what the metadata says and
-// when to stop.
+// Tests the broker independently of KRaft and ZooKeeper. Its owner supplies its identity and
+// metadata, and stops it.
 #include <doctest/doctest.h>
 
 #include "model/base/messages/produce.h"
@@ -28,7 +28,7 @@ Broker::Config config(ConfigMap server = {})
     return config;
 }
 
-// The test is the broker's cluster: neither a quorum nor a controller is there.
+// The test replaces the quorum and the controller.
 struct Member : test::Bench {
     explicit Member(ConfigMap server = {}) : broker(config(std::move(server)))
     {
@@ -49,7 +49,7 @@ struct Member : test::Bench {
         broker.on_metadata(env(), metadata.is, MetadataDelta::between(before, metadata.is), out);
         carry_out();
     }
-    // Returns the number of the request.
+    // Returns the correlation ID.
     std::int32_t produce()
     {
         RequestId request;

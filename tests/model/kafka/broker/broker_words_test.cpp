@@ -1,4 +1,4 @@
-// What a broker says of itself and of its connections, for readers of a story and for learners.
+// Tests the trace lines and beginner explanations for a broker's lifecycle and connections.
 #include <doctest/doctest.h>
 
 #include "model/base/words/broker.h"

@@ -1,4 +1,4 @@
-// A server gives each request to the role that answers it.
+// Tests that a server dispatches each request to the right role.
 #include <doctest/doctest.h>
 
 #include "model/base/messages/fetch.h"
@@ -13,7 +13,7 @@ using namespace odradek::kafka;
 
 namespace {
 
-// A controller that is alone in its quorum, on node 0, and has no broker beside it.
+// A dedicated controller on node 0, which is the only voter.
 struct ControllerAlone : test::Bench {
     ControllerAlone()
         : server(RaftClient(raft()),
@@ -35,7 +35,7 @@ struct ControllerAlone : test::Bench {
         config.voters = {{config.self, NodeId{0}, 0, 1}};
         return config;
     }
-    // The number of the request.
+    // Returns the correlation ID.
     std::int32_t ask(Message const& message)
     {
         RequestId request;

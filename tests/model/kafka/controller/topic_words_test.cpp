@@ -1,4 +1,4 @@
-// What the controller decides of topics, in the words of stories and explanations.
+// Tests the trace lines and explanations for the controller's decisions about topics.
 #include <doctest/doctest.h>
 
 #include "model/base/words/matter.h"

@@ -1,4 +1,4 @@
-// What the controller's decisions are said to be, for readers of a story and for learners.
+// Tests the trace lines and beginner explanations for the controller's decisions.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -62,7 +62,7 @@ TEST_CASE("controller's words: who is fenced, why, and that this decides its reg
     CHECK(note.line == "fences broker-2: no heartbeat for 9.125 s (session timeout 9 s)");
     CHECK(note.plain == "broker-2 is fenced: no heartbeat for 9.125 s (session timeout 9 s)");
     CHECK(note.decides == subject(Matter::Kind::registration, "broker-2"));
-    // Who is fenced already does not become so: nothing will be stated.
+    // The broker is already fenced, so no observation follows.
     CHECK_FALSE(said(words::SessionOver{.broker = BrokerId{2}, .was_fenced = true}).decides);
 }
 
@@ -133,13 +133,13 @@ TEST_CASE("controller's words: a partition that nobody can lead says who is wait
                              .contest = {}};
     CHECK(said(lost).plain == "orders-0 no longer has a leader; only broker-2 can lead it again");
     CHECK(said(lost).decides == orders_0);
-    // Looked for in vain, nothing changes.
+    // An election without a candidate changes nothing.
     lost.before.leader = no_broker;
     sim::Note const still = said(lost);
     CHECK(still.plain == "orders-0 still has no leader; only broker-2 can lead it again");
     CHECK_FALSE(still.decides);
     CHECK(still.about == std::vector{orders_0});
-    // Who remains is news even where neither leader nor ISR changes.
+    // The remaining candidates are reported even if the leader and ISR are unchanged.
     Brokers const nobody{};
     CHECK(said(words::InSyncChanged{orders.partition, orders.with(no_broker, nobody, 5),
                                     orders.with(no_broker, nobody, 5)})

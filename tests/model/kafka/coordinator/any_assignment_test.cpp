@@ -1,4 +1,4 @@
-// What holds of assignments whoever the members are: hundreds of groups by chance.
+// Property tests of the assignors on hundreds of random groups.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -12,7 +12,7 @@ namespace odradek::kafka {
 
 namespace {
 
-// A small generator of its own: the same cases on every machine.
+// A local generator, so that every platform tests the same cases.
 struct Random {
     std::uint64_t state;
     int below(int n)
@@ -96,7 +96,7 @@ TEST_CASE("whatever the members are, every partition has one owner who subscribe
             }
             CHECK(most - least <= 1);
         }
-        // Somebody leaves: the others keep what they had, as far as balance allows.
+        // A member leaves. The others keep their partitions, as far as balance allows.
         for (std::size_t m = 0; m < input.members.size(); ++m) {
             input.members[m].owned = first.members[m];
             input.members[m].generation = 1;
@@ -112,7 +112,7 @@ TEST_CASE("whatever the members are, every partition has one owner who subscribe
                 for (TopicPartition const kept : input.members[m].owned)
                     CHECK(std::find(second.members[m].begin(), second.members[m].end(), kept) !=
                           second.members[m].end());
-        // The rounds of a cooperative group come to rest. Racks can cause a second revocation.
+        // Cooperative rebalances converge. Racks can cause a second revocation.
         AssignorInput next = input;
         Assignment now = round;
         bool settled = false;

@@ -1,4 +1,4 @@
-// Groups of KIP-848 on the group coordinator's bench.
+// A test fixture for KIP-848 groups, based on that of the group coordinator.
 #pragma once
 
 #include <initializer_list>

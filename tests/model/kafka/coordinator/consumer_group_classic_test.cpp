@@ -1,5 +1,5 @@
-// Members of the classic protocol in groups of KIP-848, and groups that go from one protocol to the
-// other. Rules of Kafka's GroupMetadataManagerTest in our words.
+// Tests classic members in KIP-848 groups, and the conversion of groups between the protocols. The
+// cases restate rules from Kafka's GroupMetadataManagerTest.
 #include <doctest/doctest.h>
 
 #include "tests/model/kafka/coordinator/consumer_group_bench.h"
@@ -31,7 +31,7 @@ TEST_CASE("a classic group goes over to KIP-848 with the first such member")
     CHECK_FALSE(members.is_classic());
     CHECK(members.group().classic_members() == 2);
 
-    // A classic member hears that it must join again, and gets its part at once: nobody leads.
+    // A classic member must rejoin, and gets its assignment at once, without a group leader.
     CHECK(members.heartbeat(leader, 1) == Error::rebalance_in_progress);
     auto again = members.join_of("x", leader);
     again.protocols.front().metadata.owned = members.group().member(leader)->has.assigned;

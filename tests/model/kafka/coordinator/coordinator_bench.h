@@ -1,5 +1,5 @@
-// A coordinator that gathers what it decides (CoordinatorRuntime), on a bench: the test is its log,
-// the metadata, whoever asks, and the clock.
+// A test fixture for a coordinator that batches its writes (CoordinatorRuntime). The test supplies
+// the log, the metadata, the requests and the clock.
 #pragma once
 
 #include <cstdint>
@@ -30,7 +30,7 @@ struct CoordinatorBench : Bench, CoordinatorBroker {
         here = env();
         return {BrokerId{1}, release, config, switches, metadata.is, *this, here, out};
     }
-    // It leads its only partition from here on, and has read it.
+    // Elects the coordinator for its only partition, and completes the load.
     void elect(Epoch epoch)
     {
         coordinator.on_election(at(), 0, epoch);
@@ -39,7 +39,7 @@ struct CoordinatorBench : Bench, CoordinatorBroker {
         carry_out();
     }
 
-    // The log takes it, or says at once that it does not.
+    // If set, appends fail immediately with this error.
     Error refuses{Error::none};
     Offset replicated;
     Error append(TopicPartition, BatchRef batch, Duration, std::uint64_t ticket) override
@@ -65,7 +65,7 @@ struct CoordinatorBench : Bench, CoordinatorBroker {
     Instant started_at() const override { return {}; }
     std::optional<ProducerId> next_producer_id() override { return std::nullopt; }
 
-    // Everything that was decided is written and replicated, or is not.
+    // Completes all pending writes with the given result.
     void replicate(Error error = Error::none)
     {
         pass(config.group_append_linger);

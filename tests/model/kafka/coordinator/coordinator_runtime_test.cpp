@@ -1,5 +1,4 @@
-// What every coordinator that gathers its decisions can rely on, shown with one of the simplest
-// kind.
+// Tests the guarantees of CoordinatorRuntime with a minimal coordinator.
 #include <doctest/doctest.h>
 
 #include <map>
@@ -33,7 +32,7 @@ struct Known {
     Counts replicated;
 };
 
-// Counts how often it was asked for each name.
+// Counts the requests for each name.
 class Counter final : public CoordinatorOf<CoordinatorRuntime, Known> {
 public:
     Counter()

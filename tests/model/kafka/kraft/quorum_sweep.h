@@ -34,7 +34,7 @@ void sweep(std::vector<Size> const& sizes, std::uint64_t seeds, Body&& body)
             }
 }
 
-// Begun, led, and something is committed.
+// A running quorum with a leader and committed records.
 struct Warm : QuorumWorld {
     explicit Warm(Options options) : QuorumWorld(std::move(options))
     {

@@ -19,7 +19,7 @@ QuorumWorld::Options dynamic(QuorumWorld::Options options)
 
 ReplicaKey voter(QuorumWorld const& world, int i) { return world.node(i).raft.key(); }
 
-// Asks the leader until it says yes.
+// Retries the request until the leader accepts it.
 template <class Request>
 void change_voters(QuorumWorld& world, int i)
 {
@@ -65,7 +65,7 @@ TEST_CASE("voters are added one by one, and then count")
                     return false;
             return true;
         });
-        // A majority of the new ones is needed, and enough.
+        // A majority of the new voter set is necessary and sufficient.
         int const old = world.leader();
         world.lose_power(old);
         Offset const target = plus(world.highest(), 20);

@@ -1,4 +1,4 @@
-// What a node of the metadata quorum decides, in the words of stories and explanations.
+// Tests the trace lines and explanations of the metadata quorum.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 

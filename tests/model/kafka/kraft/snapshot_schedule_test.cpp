@@ -11,7 +11,7 @@ TEST_CASE("a snapshot is due after enough bytes, or in time if anything was comm
     SnapshotSchedule schedule(100, 60_s);
     Instant const begin = Instant{} + 10_s;
     schedule.begin(begin);
-    CHECK_FALSE(schedule.is_due(begin + 90_s));  // There is nothing new to be in it.
+    CHECK_FALSE(schedule.is_due(begin + 90_s));  // No records were committed.
     CHECK(schedule.due() == Instant::never());
     schedule.committed(99);
     CHECK_FALSE(schedule.is_due(begin + 59_s));

@@ -1,5 +1,5 @@
-// What a broker's threads take, by arithmetic alone: requests come, and the machine says when they
-// are done.
+// Tests the completion times that a broker's machine model computes for requests, without a
+// cluster.
 #include "model/kafka/machine/broker_machine.h"
 
 #include <doctest/doctest.h>
@@ -29,7 +29,7 @@ struct Server {
                          .replica_socket_receive_buffer_bytes = -1};
 };
 
-// So many records of 1 KB in a batch of each partition.
+// One batch per partition, each with `records` records of 1 KB.
 Message produce(std::vector<std::int32_t> const& partitions, std::int32_t records = 1)
 {
     ProduceRequest request;
@@ -50,7 +50,7 @@ public:
         machine_.begin_life({});
     }
 
-    // When the request is worked on that comes over that connection.
+    // Returns the time at which the request is processed.
     Instant take(Instant at, std::uint32_t connection, Message const& message)
     {
         Arriving input;
@@ -60,13 +60,13 @@ public:
         input.bytes = wire_size(message);
         return machine_.takes(at, input);
     }
-    // When its answer is written.
+    // Returns the time at which the response is written.
     Instant answer(Instant at, std::uint32_t connection)
     {
         Message const message{ProduceResponse{}};
         return machine_.sends(at, {true, {}, {connection, 1, 0, NodeId{9}}, message, 60});
     }
-    // One after the other over one connection, as many as there are; how long for each.
+    // Sends `count` requests sequentially on one connection, and returns their mean duration.
     Duration one_by_one(std::uint32_t connection, Message const& message, std::int64_t count = 100)
     {
         Instant now;
@@ -74,7 +74,7 @@ public:
             now = answer(take(now, connection, message), connection);
         return (now - Instant{}) / count;
     }
-    // All at once, each over a connection of its own: when the last is done.
+    // Sends all requests at once on separate connections, and returns the time until the last ends.
     Duration at_once(std::vector<Message> const& messages)
     {
         Instant last;
@@ -114,7 +114,7 @@ TEST_CASE("a machine of half the speed takes twice as long")
     slow.spec.speed_thousandths = 500;
     Duration const usual = Broker().one_by_one(1, produce({0}, 16));
     Duration const twice = Broker(slow).one_by_one(1, produce({0}, 16));
-    CHECK(twice > usual * 5 / 3);  // Waking up takes as long.
+    CHECK(twice > usual * 5 / 3);  // The wake-up latency does not scale.
     CHECK(twice <= usual * 2);
 }
 
@@ -126,7 +126,7 @@ TEST_CASE("appends to one partition follow one another, however many handlers th
     more.threads.num_io_threads = 32;
     Duration const one = Broker(usual).at_once(requests(32, true));
     CHECK(Broker(more).at_once(requests(32, true)) == one);
-    // Each has a lock of its own.
+    // Each partition has its own lock.
     Duration const few = Broker(usual).at_once(requests(32, false));
     CHECK(Broker(more).at_once(requests(32, false)) < few);
     CHECK(few < one);
@@ -146,7 +146,7 @@ TEST_CASE("when the request queue is full, the connections of a network thread w
     narrow.threads.num_io_threads = 1;
     Server full = narrow;
     full.threads.queued_max_requests = 1;
-    // An answer for a stranger is written by a thread that stands at the queue.
+    // Another connection's response needs a network thread that is blocked on the full queue.
     auto const answered = [](Server const& server) {
         Broker broker(server);
         broker.at_once(std::vector<Message>(20, produce({0, 1, 2, 3, 4, 5})));
@@ -159,7 +159,7 @@ TEST_CASE("with queued.max.request.bytes a request is read when there is memory 
 {
     Server tight;
     tight.threads.queued_max_request_bytes = 60'000;
-    // One after the other, where there could have been many at a time.
+    // The memory limit serializes requests that could otherwise run in parallel.
     CHECK(Broker(tight).at_once(requests(20, false)) > Broker().at_once(requests(20, false)) * 2);
 }
 
@@ -187,7 +187,7 @@ TEST_CASE(
     Server one;
     one.threads.num_io_threads = 1;
     BrokerMachine machine(one.spec, one.threads, 1);
-    // Each to a partition of its own: no lock keeps them.
+    // Separate partitions avoid lock contention.
     std::vector<Message> const messages = requests(4, false);
     Arriving input;
     input.kind = sim::InputKind::request;

@@ -1,4 +1,4 @@
-// Pauses of garbage collection: how often by traffic and heap, how long by the collector.
+// Tests GC pauses. Traffic and heap size determine their frequency, and the collector their length.
 #include "model/kafka/machine/collector.h"
 
 #include <doctest/doctest.h>
@@ -18,7 +18,7 @@ MachineSpec machine(std::int64_t heap_gib, std::int32_t cores = 4)
     return {.cores = cores, .heap_bytes = heap_gib << 30};
 }
 
-// Of ten minutes in which so many megabytes a second are allocated, in order.
+// The sorted pauses during ten minutes of allocating `megabytes` per second.
 std::vector<Duration> pauses(MachineSpec const& spec, std::int64_t megabytes)
 {
     GarbageCollector collector(spec, 7);
@@ -86,7 +86,7 @@ TEST_CASE("pauses that are set by hand come as they are said, whatever the traff
             stood += 1_ms;
     CHECK(stood >= 1'990_ms);
     CHECK(stood <= 2'010_ms);
-    // Work that takes longer than from one to the next meets each of them.
+    // Work that spans several pauses is delayed by each of them.
     Duration const took = collector.done({}, 98_s) - Instant{};
     CHECK(took >= 99'800_ms);
     CHECK(took <= 100_s);

@@ -1,4 +1,4 @@
-// What fetches take of a broker's threads: those that it answers, and those of its own fetchers.
+// Tests the thread time that a broker spends on serving fetches and on its replica fetchers.
 #include <doctest/doctest.h>
 
 #include <vector>
@@ -26,7 +26,7 @@ BatchRef batch(std::int64_t bytes)
 
 TopicPartition partition(std::int32_t number) { return {TopicId{2}, number}; }
 
-// One batch of each.
+// One batch per partition.
 Message fetched(std::vector<std::int32_t> const& partitions, std::int64_t bytes)
 {
     FetchResponse response;
@@ -58,7 +58,7 @@ struct Server {
         threads.num_replica_fetchers = fetchers;
         return threads;
     }
-    // When a request is done.
+    // Returns the request's completion time.
     Instant take(Instant at, std::uint32_t connection, Message const& message)
     {
         return machine.takes(at, {.kind = sim::InputKind::request,
@@ -67,7 +67,7 @@ struct Server {
                                   .bytes = 100,
                                   .begun = at});
     }
-    // When what the leader has sent is in the logs.
+    // Returns the time at which the fetched records are appended.
     Instant append(Instant at, Message const& response)
     {
         return machine.takes(at, {.kind = sim::InputKind::response,
@@ -75,7 +75,7 @@ struct Server {
                                   .message = &response,
                                   .bytes = 1'000});
     }
-    // When the answer has left.
+    // Returns the time at which the response is sent.
     Instant answer(Instant at, std::uint32_t connection, Message const& message,
                    std::uint64_t bytes)
     {

@@ -1,4 +1,4 @@
-// What a broker's machine does when its heap gets full, and when it is given other threads.
+// Tests a broker's machine model under heap pressure, and when its thread pools are resized.
 #include <doctest/doctest.h>
 
 #include <optional>
@@ -27,7 +27,7 @@ struct Server {
                          .replica_socket_receive_buffer_bytes = -1};
     BrokerMachine machine{{.cores = 2, .heap_bytes = 256 * megabyte}, threads, 1};
 
-    // When a request of that size is done that comes over that connection.
+    // Returns the completion time of a produce request of that size.
     Instant take(Instant at, std::uint32_t connection, std::int64_t bytes,
                  std::optional<Instant> begun = {})
     {
@@ -49,7 +49,7 @@ struct Server {
     }
 };
 
-// In ten seconds of small requests.
+// Counts the collections during ten seconds of small requests.
 std::int64_t collections(std::int64_t kept)
 {
     Server server;
@@ -101,7 +101,7 @@ TEST_CASE("who finds no room takes a network thread with it; the process and the
     CHECK(server.take(Instant{} + 5_s, 3, 1'000) < Instant{} + 6_s);
     // The fourth connection has the first one's thread.
     CHECK(server.take(Instant{} + 10_s, 4, 1'000) > later);
-    // It tries again, and everybody stands still meanwhile.
+    // The allocation is retried, which pauses all threads.
     CHECK(server.machine.out_of_memory() == 2);
     CHECK(server.take(Instant{} + 10_s, 2, 1'000) > Instant{} + 10'300_ms);
 
@@ -130,7 +130,7 @@ TEST_CASE("what comes in slowly takes its room from its first byte on")
     limited.threads.queued_max_request_bytes = 40 * megabyte;
     limited.machine = BrokerMachine({.cores = 2, .heap_bytes = 256 * megabyte}, limited.threads, 1);
     limited.machine.keep(150 * megabyte);
-    // One after the other is there, each after a second on its way.
+    // The requests arrive in turn, each after a transfer of one second.
     for (Server* const one : {&server, &limited})
         for (std::uint32_t connection = 1; connection < 4; ++connection)
             one->take(Instant{} + 1_s + connection * 300_ms, connection, 45 * megabyte,

@@ -1,5 +1,5 @@
-// What a whole chain takes when everybody has a machine, from send() through leader and followers
-// and back, against what was measured of real ones.
+// Compares the machine model with measurements of real clusters, from send() through replication to
+// the acknowledgement.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -19,7 +19,7 @@ namespace {
 
 struct Load {
     std::string machine;
-    std::string latency{"50us"};  // Of every link.
+    std::string latency{"50us"};  // For every link.
     std::int32_t partitions{1};
     std::int32_t replicas{3};
     std::string rate{"unlimited"};
@@ -27,10 +27,10 @@ struct Load {
     std::int32_t value_bytes{1'000};
     std::string config;
     std::string reader_starts{"7900ms"};
-    std::string metrics{"[]"};  // What is expected.
+    std::string metrics{"[]"};  // The expected bounds.
 };
 
-// Three brokers that are there, a producer, and somebody who reads what it sends.
+// Runs three brokers, a producer and a consumer.
 RunResult run(Load const& load)
 {
     std::vector<std::string> const set{
@@ -60,12 +60,12 @@ ClientResult producer(Load const& load)
     return is;
 }
 
-// Of requests with one batch, over a connection that never rests.
+// The mean duration of single-batch requests on a saturated connection.
 double request_ms(std::int32_t kib, std::int32_t replicas)
 {
     Load load;
     load.replicas = replicas;
-    load.records = 1'000 * std::max(kib / 2, 1);  // So many that the first do not matter.
+    load.records = 1'000 * std::max(kib / 2, 1);  // Enough to make the warm-up negligible.
     // Brokers and producer shared two virtual cores.
     load.machine = R"({"speed": 0.57})";
     load.config = fmt::format(R"({{"acks": "all", "linger.ms": 0, "batch.size": {}}})",
@@ -74,9 +74,8 @@ double request_ms(std::int32_t kib, std::int32_t replicas)
     return static_cast<double>(is.sending.us()) / 1e3 / static_cast<double>(is.produce_requests);
 }
 
-// LinkedIn's three servers of 2014, as scenarios/performance/linkedin-2014.json has them: six
-// cores, one Gigabit, of which TCP leaves 941 Mbit/s. A record of 100 bytes took 126 in the format
-// of then.
+// LinkedIn's three servers of 2014, as in scenarios/performance/linkedin-2014.json: six cores and
+// Gigabit Ethernet (941 Mbit/s over TCP). A 100-byte record took 126 bytes in that message format.
 Load linkedin(std::int32_t replicas)
 {
     Load load;

@@ -1,4 +1,4 @@
-// What a quota allows, and whose it is.
+// Tests quota arithmetic and the names of quota entities.
 #include <doctest/doctest.h>
 
 #include <string>
@@ -47,7 +47,7 @@ TEST_CASE("a client beyond its quota waits until the rate of the windows is down
         quota.now = quota.now + 1_s;
     }
     quota.now = quota.now + 500_ms;
-    // 4000 + 2300 in 10.5 s are 600 a second: a fifth too many.
+    // 4000 + 2300 bytes in 10.5 s are 600 per second, which is 20% over the quota.
     CHECK(quota.record(2'300) == 2'100_ms);
     quota.now = quota.now + 12_s;
     CHECK(quota.record(0) == Duration{});

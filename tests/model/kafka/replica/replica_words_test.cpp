@@ -1,5 +1,5 @@
-// What brokers say of their replicas: what decides something is a sentence for learners, and is
-// known to have decided it.
+// Tests the trace events of replicas. Each decision has a beginner explanation and names its
+// subject.
 #include <doctest/doctest.h>
 
 #include <string>
@@ -79,7 +79,7 @@ TEST_CASE("replicas' words: a truncation says from where to where, why, and what
     CHECK(said(is).plain == "orders-0: truncates its log from offset 12 to 9, where it diverges "
                             "from the leader's log; its high watermark was 10");
     CHECK(said(is).decides == subject(Matter::Kind::log, orders));
-    // Before the leader's epochs were asked for.
+    // The behaviour before truncation by leader epoch.
     is.to = Offset{10};
     is.why = Why::leader_may_differ;
     CHECK(said(is).plain == "orders-0: truncates its log from offset 12 to 10, its high watermark, "
@@ -100,7 +100,7 @@ TEST_CASE("replicas' words: a failed disk names the replicas that are gone with 
                                     .partitions = {"orders-0", "orders-2"}});
     CHECK(note.plain == "data/a has failed (I/O error): until this broker restarts, it cannot read "
                         "or write its replicas of orders-0 and orders-2");
-    // Who asks about one of them is told.
+    // Filtering the trace by either partition finds the line.
     CHECK(note.about == std::vector{subject(Matter::Kind::partition, "orders-0"),
                                     subject(Matter::Kind::partition, "orders-2")});
 }

@@ -122,14 +122,14 @@ void KafkaServerBench::start_again()
     start();
 }
 
-// Of all that was said to ZooKeeper, and by it. False: nothing was.
+// Delivers the pending messages to and from ZooKeeper. Returns false if there were none.
 bool KafkaServerBench::step()
 {
     carry_out();
     bool any = false;
     Peer const peer{service_node, zookeeper_channel};
     for (Peer const to : std::exchange(connects, {})) {
-        bool const refused = to != peer || cut_;  // Nobody else is there.
+        bool const refused = to != peer || cut_;  // ZooKeeper is the only peer.
         if (to == peer) {
             ++connection_;
             connected_ = !cut_;
@@ -218,7 +218,7 @@ std::int32_t KafkaServerBench::ask(Message message)
     return request.correlation;
 }
 
-// -- As its controller ----------------------------------------------------------------------------
+// -- Controller requests --------------------------------------------------------------------------
 ControllerHeader KafkaServerBench::header() const
 {
     return {BrokerId{1}, controller_epoch, broker().epoch()};

@@ -1,5 +1,5 @@
-// A broker with ZooKeeper on a bench, and a real ZooKeeper server beside it; the test is the
-// controller of the cluster, and its clients.
+// A test fixture with a ZooKeeper-mode broker and the model's ZooKeeper server. The test acts as
+// the controller and the clients.
 #pragma once
 
 #include <cstdint>
@@ -16,14 +16,14 @@ namespace odradek::kafka::test {
 
 inline constexpr NodeId service_node{0};
 
-// ZooKeeper, whose disk is done at once.
+// A ZooKeeper server whose disk operations complete immediately.
 struct ServiceBench : Bench {
     ServiceBench();
     void ask(RequestId request, Message const& message);
     void pass(Timer timer);
-    // What it has said since the last time, in its order.
+    // The messages that it has sent since the last call, in order.
     std::vector<std::pair<RequestId, Message>> take_said();
-    // As another client, whose session lasts.
+    // These act as another client, whose session never expires.
     void write(std::string const& path, zookeeper::ContentsRef const& data);
     void remove(std::string path);
     zookeeper::Znode const* find(std::string_view path) const { return service.tree().find(path); }
@@ -46,24 +46,25 @@ struct KafkaServerBench : Bench {
     KafkaServerBench() : KafkaServerBench(Options{}) {}
     explicit KafkaServerBench(Options options);
 
-    // Its process begins; nothing is under way afterwards but what waits for time.
+    // Starts the process, and runs it until only timers are pending.
     void start();
-    void start_again();  // After a crash: its session is still there.
+    void start_again();  // After a crash, while the old session still exists.
     void settle();
     void pass(Duration time);
-    // The network between it and ZooKeeper.
+    // Cut and restore the link to ZooKeeper.
     void cut();
     void heal();
     void shut_down();
 
-    // Sends it a request; the answer is the last of its number. Nothing: it hung up, or waits.
+    // Sends a request and returns its correlation ID. No reply means that the broker closed the
+    // connection or is still waiting.
     std::int32_t ask(Message message);
     template <class Request>
     typename Request::Response answer(Request request);
     bool answered(std::int32_t number) const { return replies.contains(number); }
 
-    // -- As its controller
-    ControllerHeader header() const;  // With the epochs that are right now.
+    // -- Controller requests
+    ControllerHeader header() const;  // With the current epochs.
     LeaderAndIsrRequest leadership(std::string topic, TopicId id, std::int32_t partition,
                                    BrokerId leader, std::int32_t leader_epoch) const;
     UpdateMetadataRequest metadata(std::vector<LeaderAndIsrRequest> const& of) const;
@@ -74,7 +75,7 @@ struct KafkaServerBench : Bench {
         return broker().replicas().partition(id);
     }
 
-    // What ZooKeeper says comes to the broker so: for what only a flaw of ZooKeeper's own can say.
+    // Rewrites ZooKeeper's messages to the broker, to simulate bugs in ZooKeeper.
     std::function<void(Message&)> heard_as{};
 
     Options options;

@@ -1,5 +1,5 @@
-// How a broker with ZooKeeper comes into its cluster, what it believes a controller, and how it
-// leaves. Compared with a real 3.9.1.
+// Tests a ZooKeeper-mode broker's registration, handling of controller requests, and shutdown.
+// Compared with real Kafka 3.9.1.
 #include <doctest/doctest.h>
 
 #include "model/base/messages/metadata.h"
@@ -29,7 +29,7 @@ struct Cluster : KafkaServerBench {
     }
     Error lead(std::int32_t epoch) { return tell(leadership("orders", orders, 0, self, epoch)); }
     Error follow(std::int32_t epoch) { return tell(leadership("orders", orders, 0, other, epoch)); }
-    // Of the request, or of its partition.
+    // Returns the top-level error, or else the partition's.
     Error tell(LeaderAndIsrRequest const& request)
     {
         LeaderAndIsrResponse const said = answer(request);
@@ -55,20 +55,20 @@ struct Cluster : KafkaServerBench {
     {
         REQUIRE(answer(metadata({leadership("orders", orders, 0, self, 0)})).error == Error::none);
     }
-    // As somebody else.
+    // Writes as another ZooKeeper client.
     template <class Fields>
     void write(std::string path, Fields fields)
     {
         zookeeper.write(std::move(path), znode(std::move(fields)));
         settle();
     }
-    // Everybody knows everybody.
+    // Sends the list of live brokers.
     void introduce() { REQUIRE(answer(metadata({})).error == Error::none); }
 };
 
 }  // namespace
 
-// -- Life -----------------------------------------------------------------------------------------
+// -- Lifecycle ------------------------------------------------------------------------------------
 TEST_CASE("server: it registers when its logs are open; what made its znode is its broker epoch")
 {
     KafkaServerBench broker;
@@ -135,7 +135,7 @@ TEST_CASE("stops-without-zookeeper off: a broker does not stop while ZooKeeper i
     }
 }
 
-// -- What a controller says -----------------------------------------------------------------------
+// -- Controller requests --------------------------------------------------------------------------
 TEST_CASE("server: its logs are configured as ZooKeeper has it, and by change nodes from then on")
 {
     Cluster broker;
@@ -294,7 +294,7 @@ TEST_CASE("epoch-taken-with-log off: an epoch without a log is never told again"
     }
 }
 
-// ZOOKEEPER-2985: what the session has left is still there when the next one has begun.
+// ZOOKEEPER-2985: an expired session's ephemeral znode still exists when the next session starts.
 TEST_CASE("registers-over-former-session off: a broker runs, and is not registered")
 {
     for (bool const rule : {true, false}) {

@@ -1,4 +1,5 @@
-// What breaks when a rule of the controller with ZooKeeper is turned back, and does not with it.
+// Tests each protocol switch of the ZooKeeper-mode controller: its failure occurs only when the
+// switch is off.
 #include "tests/model/kafka/zk/zk_controller/controller_world.h"
 
 #include <algorithm>
@@ -45,7 +46,7 @@ void reassign(ControllerWorld& world, std::initializer_list<int> replicas)
     world.settle();
 }
 
-// Somebody has deleted /controller, as operators do to have another one.
+// Deletes /controller, as an operator does to force an election.
 void depose(ControllerWorld& world)
 {
     int const before = world.controller();
@@ -67,7 +68,7 @@ TEST_CASE("controller-writes-fenced: what a deposed controller writes is refused
         world.create_topic("orders", {{1, 2, 3}});
         world.settle();
         int const zombie = world.controller();
-        // It is heard, and hears nothing.
+        // The controller can send to ZooKeeper, but receives nothing from it.
         sim::Network& network = world.engine.network();
         network.block(world.engine.host_of(world.id(0)), world.engine.host_of(world.id(zombie)));
         world.write_by(follower_of(world),
@@ -127,7 +128,7 @@ TEST_CASE("quick-restart-noticed: a broker that is back at once is told what it 
         int const bounces = follower_of(world);
         world.create_topic("orders", {{bounces, world.controller()}});
         world.settle();
-        // The controller is busy meanwhile, and looks when all is over.
+        // Keep the controller busy, so that it sees the change only after the restart.
         world.create_topic("large", std::vector<std::vector<int>>(500, {world.controller()}));
         world.crash(bounces);
         world.start(bounces);

@@ -1,5 +1,5 @@
-// The controller of a ZooKeeper cluster: who it is, what it does when brokers come and go, and what
-// becomes of a deposed one.
+// Tests the ZooKeeper-mode controller: its election, broker failures and restarts, and the fencing
+// of a deposed controller.
 #include "tests/model/kafka/zk/zk_controller/controller_world.h"
 
 #include <algorithm>
@@ -131,7 +131,7 @@ TEST_CASE("when the controller dies another one is elected, and goes on from wha
         CHECK(world.state("orders", partition)->isr.size() == 2);
         CHECK(world.state("orders", partition)->controller_epoch == Epoch{2});
     }
-    // Led by the dead one: nobody first, then the next.
+    // The dead broker's partition first becomes leaderless, and then gets a new leader.
     CHECK(world.state("orders", dead - 1)->leader_epoch == Epoch{2});
 }
 
@@ -141,8 +141,8 @@ TEST_CASE("a controller that was deposed without hearing it writes nothing any m
     world.create_topic("orders", on_all);
     world.settle();
     int const deposed = world.controller();
-    // Its session lives on, and somebody has deleted /controller: others are elected before it
-    // hears. What it does then meets a later epoch.
+    // A successor is elected before the isolated controller notices. Its later writes then conflict
+    // with the higher controller epoch.
     world.cut_off(deposed);
     world.until("there is another one",
                 [&] { return world.controller() != 0 && world.controller() != deposed; });
@@ -174,7 +174,7 @@ TEST_CASE("a broker that asks to shut down leads nothing any more, and is told i
         CHECK(world.state("orders", partition)->isr.size() == 2);
     }
     CHECK(world.state("alone", 0)->leader == BrokerId{leaves});
-    // Of what it led; it was stopped where it followed.
+    // Check the partition that it led. Its follower replicas were stopped.
     CHECK(world.broker(leaves).hosted.at({TopicId{1}, leaves - 1}).leader != BrokerId{leaves});
 
     Message const stale =

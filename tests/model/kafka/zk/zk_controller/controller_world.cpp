@@ -16,8 +16,7 @@ using namespace sim::literals;
 using zookeeper::Operation;
 using zookeeper::Verb;
 
-// -- A broker
-// ----------------------------------------------------------------------------------------
+// -- A broker -------------------------------------------------------------------------------------
 
 ControlledBroker::ControlledBroker(BrokerId id, NodeId ensemble, ControllerConfig const& config,
                                    ProtocolSwitches switches)
@@ -178,8 +177,7 @@ void ControlledBroker::obey(RequestId request, UpdateMetadataRequest const& mess
     out.reply(request, UpdateMetadataResponse{});
 }
 
-// -- A process
-// ---------------------------------------------------------------------------------------
+// -- A process ------------------------------------------------------------------------------------
 
 void ControllerNode::on_start(Env const& env, Out& out)
 {
@@ -227,8 +225,7 @@ void ControllerNode::on_shutdown(Env const& env, Out& out)
     std::visit([&](auto& one) { one.on_shutdown(env, out); }, is);
 }
 
-// -- The world
-// ---------------------------------------------------------------------------------------
+// -- The world ------------------------------------------------------------------------------------
 
 ControllerWorld::ControllerWorld(Options options) : engine(options.seed)
 {

@@ -1,5 +1,5 @@
-// A ZooKeeper server and some brokers that consist of nothing but their controller: each registers,
-// does what it is told at once, and remembers it.
+// A test fixture with a ZooKeeper server and stub brokers that contain only a controller. Each stub
+// registers, and immediately applies and records the controller's requests.
 #pragma once
 
 #include <cstdint>
@@ -40,15 +40,15 @@ public:
     zookeeper::Client zookeeper;
     BrokerEpoch epoch{no_broker_epoch};
 
-    // -- What it was told
+    // -- State received from the controller
     std::map<TopicPartition, LeaderAndIsrPartition> hosted;
     std::map<TopicPartition, UpdateMetadataPartition> metadata;
     std::vector<LiveBroker> live;
     std::vector<std::string> told;  // "LeaderAndIsr 3", "UpdateMetadata 0", "StopReplica 3".
     std::set<TopicPartition> deleted;
     std::set<TopicPartition> broken;  // In a log directory that has failed.
-    bool deletes_nothing{false};      // It says that it cannot.
-    std::vector<Message> answers;     // To what it has asked.
+    bool deletes_nothing{false};      // Deletion requests fail.
+    std::vector<Message> answers;     // The responses to ask().
 
 private:
     void obey(RequestId request, LeaderAndIsrRequest const& message, Out& out);
@@ -104,7 +104,7 @@ public:
         std::uint64_t seed{1};
         ConfigMap config{};
         std::function<void(ProtocolSwitches&)> change{};
-        bool starts{true};  // All at once, until all know of each other.
+        bool starts{true};  // Starts all brokers, and waits until they know each other.
     };
     explicit ControllerWorld(Options options);
     ControllerWorld() : ControllerWorld(Options{}) {}
@@ -113,7 +113,7 @@ public:
     std::vector<std::string> story;
     std::vector<Observation> facts;
 
-    // -- Who. Brokers are 1, 2, ...; the ZooKeeper server is 0.
+    // -- Nodes. Brokers are 1, 2, ...; the ZooKeeper server is 0.
     ControlledBroker const& broker(int i) const
     {
         return std::get<ControlledBroker>(engine.process(id(i)).is);
@@ -123,11 +123,11 @@ public:
     {
         return std::get<zookeeper::Server>(engine.process(id(0)).is).tree();
     }
-    // The one that has /controller and is done with its failover; 0: none.
+    // The broker that owns /controller and has finished its failover; 0 if there is none.
     int controller() const;
     ControllerContext const& context() const { return broker(controller()).controller.context(); }
 
-    // -- What ZooKeeper has
+    // -- ZooKeeper's state
     template <class Fields>
     Fields const* find(std::string const& path) const
     {
@@ -141,22 +141,22 @@ public:
     // "leader 1 epoch 0 isr [1, 2]"; "none".
     std::string said(std::string const& topic, int partition) const;
 
-    // -- What is done
+    // -- Actions
     void start(int i) { engine.start(id(i)); }
     void crash(int i) { engine.crash(id(i)); }
     void create_topic(std::string const& name, std::vector<std::vector<int>> const& replicas);
     void write(std::vector<zookeeper::Operation> operations);
     void write_by(int i, std::vector<zookeeper::Operation> operations);
-    void tell(int i, Message message);  // Another broker does, and waits for no answer.
+    void tell(int i, Message message);  // Sends from another broker, without waiting.
     Message ask_controller(Message message);
-    // Of its traffic with the ZooKeeper server.
+    // Cut and restore a broker's link to ZooKeeper.
     void cut_off(int i);
     void heal(int i);
 
     void until(std::string_view what, std::function<bool()> const& is_so,
                Duration at_most = Duration{60'000'000'000});
     void run_for(Duration time);
-    void settle();  // Nobody has anything to do for a moment.
+    void settle();  // Runs until all nodes are idle.
 
     static NodeId id(int i) { return NodeId{static_cast<std::uint16_t>(i)}; }
 

@@ -1,5 +1,5 @@
-// What a controller with ZooKeeper does of single partitions: ISRs, reassignments, elections by
-// wish, failed directories; and its blocks of producer ids.
+// Tests the ZooKeeper-mode controller's ISR changes, reassignments, requested elections, log
+// directory failures and producer ID blocks.
 #include "tests/model/kafka/zk/zk_controller/controller_world.h"
 
 #include <doctest/doctest.h>
@@ -68,10 +68,10 @@ TEST_CASE("a leader changes its ISR by compare-and-set, and is told why not")
     CHECK(world.said("orders", 0) == "leader 1 epoch 0 isr [1, 2]");
     CHECK(world.broker(3).metadata.at(orders_0).isr == brokers({1, 2}));
 
-    // Said again, because the answer was lost (KAFKA-14144).
+    // A retry after a lost response (KAFKA-14144).
     CHECK(world.propose({1, 2}, 0, 0).error == Error::none);
     CHECK(world.propose({1}, 0, 0).error == Error::invalid_update_version);
-    // Who knows more has it from a later controller (KAFKA-14154).
+    // A higher epoch can only come from a newer controller (KAFKA-14154).
     CHECK(world.propose({1}, 0, 7).error == Error::not_controller);
     CHECK(world.propose({1}, 4, 1).error == Error::not_controller);
     CHECK(world.propose({1, 2, 9}, 0, 1).error == Error::ineligible_replica);
@@ -106,7 +106,7 @@ TEST_CASE("a reassignment ends when all targets are in sync, and deletes who is 
         CHECK(world.broker(1).deleted.count(orders_0) == 1);
         CHECK(world.broker(3).deleted.count(orders_0) == 1);
         CHECK(world.broker(4).deleted.empty());
-        // Who goes counts for nothing from the moment on in which the leader stops waiting for it.
+        // A removed replica leaves the ISR no later than the assignment.
         for (Observation const& fact : world.facts)
             if (auto const* change = get_if<PartitionChanged>(&fact))
                 CHECK(without(change->isr, change->replicas).empty());
@@ -141,7 +141,7 @@ TEST_CASE("preferred leaders come back when an operator asks, and every five min
     Orders world;
     int const controller = world.controller();
     if (controller == 1)
-        return;  // With it the first replica would go.
+        return;  // Crashing the first replica would also crash the controller.
     world.crash(1);
     world.until("another one leads",
                 [&] { return world.state("orders", 0)->leader != BrokerId{1}; });

@@ -1,4 +1,4 @@
-// What Kafka keeps in ZooKeeper: its text, and what a reader gets back.
+// Tests the JSON text and the typed contents of Kafka's znodes.
 #include "model/kafka/metadata/zk_data.h"
 
 #include <doctest/doctest.h>

@@ -1,5 +1,4 @@
-// Whatever happens to an ensemble and its clients, its laws hold, and what was acknowledged is
-// there in the end.
+// Tests that an ensemble keeps its invariants and all acknowledged writes under random faults.
 #include <map>
 #include <set>
 
@@ -43,7 +42,7 @@ public:
         world.until(
             "somebody leads", [&] { return world.leader() != -1; }, 120_s);
         world.run_for(12_s);  // A leader that was replaced has noticed.
-        // Who was alone for long asks the others less and less often.
+        // A server that was isolated for long has a long election backoff.
         world.until(
             "all serve", [&] { return all_serve(); }, 120_s);
         for (int client = 0; client < 3; ++client)
@@ -58,7 +57,7 @@ public:
 private:
     std::uint64_t below(std::uint64_t n) { return world.engine.chance().below(chaos_site, 0, n); }
 
-    // New znodes, of which each client knows what was acknowledged; some ephemeral, some together.
+    // Creates znodes, some ephemeral and some in multi requests, and tracks the persistent ones.
     void ask()
     {
         int const client = static_cast<int>(below(3));
@@ -116,7 +115,7 @@ private:
             resume();
             break;
         case 6:
-            // All at once, in the middle of their work: only what is on disks is left.
+            // All servers lose power while busy, so only flushed data survives.
             world.run_for(sim::Duration{static_cast<std::int64_t>(below(60)) * 1'000'000});
             for (int i = 0; i < servers_; ++i)
                 if (world.engine.running(world.server_node(i)))

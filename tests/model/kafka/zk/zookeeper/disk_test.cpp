@@ -1,4 +1,4 @@
-// What a server of an ensemble has on its disk, and what it does when that fails.
+// Tests a ZooKeeper server's files and its reaction to disk failures.
 #include <string>
 
 #include <doctest/doctest.h>

@@ -1,4 +1,4 @@
-// Three servers as one: who leads, what outlives whom, and what clients notice.
+// Tests a three-server ensemble: elections, durability, and the effects of failures on clients.
 #include <doctest/doctest.h>
 
 #include "tests/model/kafka/zk/zookeeper/ensemble_world.h"

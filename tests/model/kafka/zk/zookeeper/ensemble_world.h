@@ -1,4 +1,4 @@
-// A world of nothing but a ZooKeeper ensemble and its clients, each on a host of its own.
+// A test fixture with only a ZooKeeper ensemble and its clients, each on its own host.
 #pragma once
 
 #include <cstdint>
@@ -25,7 +25,7 @@ using kafka::Message;
 using kafka::Peer;
 using kafka::RequestId;
 
-// Does what the test says, and remembers what it is told.
+// A client that the test drives. It records the events that it receives.
 class ClientProcess {
 public:
     explicit ClientProcess(Client::Config config) : client(std::move(config)) {}
@@ -83,7 +83,7 @@ public:
         std::uint64_t seed{1};
         Duration session_timeout{18'000'000'000};
         std::function<void(ServerConfig&)> change{};
-        Duration flush{2'000'000};  // An fsync takes about so long.
+        Duration flush{2'000'000};  // The approximate duration of an fsync.
     };
     explicit EnsembleWorld(Options options);
 
@@ -103,10 +103,10 @@ public:
     {
         return std::get<ClientProcess>(engine.process(client_node(i)).is);
     }
-    int leader() const;  // That serves; -1: none.
+    int leader() const;  // The serving leader, or -1.
 
-    // Asks, and waits for the answer; again when the connection is lost, so it may have been done
-    // before. Fails the test when none comes.
+    // Sends a request and waits for the response, or fails the test. It retries after a connection
+    // loss, so the request may already have been applied.
     ClientResponse ask(int client, std::vector<Operation> request);
     // "OK", "NONODE".
     std::string code(int client, Operation operation);
@@ -114,10 +114,10 @@ public:
                        bool sequential = false);
     std::string set(int client, std::string path, std::string data, std::int32_t version = -1);
     std::string remove(int client, std::string path, std::int32_t version = -1);
-    // What is in it, or the code.
+    // Returns the data, or the error code.
     std::string get(int client, std::string path, bool watch = false);
     std::string children(int client, std::string path, bool watch = false);
-    // What it was told since the last time.
+    // The client's events since the last call.
     std::string told(int client);
     std::uint32_t send(int client, std::vector<Operation> request);
 
@@ -125,14 +125,14 @@ public:
                Duration at_most = Duration{60'000'000'000});
     bool within(Duration time, std::function<bool()> const& is_so);
     void run_for(Duration time);
-    // And has it again at once; the server is down.
+    // Power returns immediately, but the server stays down.
     void lose_power(int server, std::optional<sim::PowerLoss> model = {});
 
-    // Laws that were broken, each with what has broken it first.
+    // The violated invariants, each with its first violation.
     std::string broken() const;
 
     kafka::check::Verdicts verdicts;
-    std::string plainly;  // The story, a line each, when the engine listens.
+    std::string plainly;  // The trace, if the engine has tracing enabled.
 
 private:
     void judge();

@@ -1,4 +1,4 @@
-// What the servers of an ensemble and its clients tell of themselves.
+// Tests the trace lines of ZooKeeper servers and clients.
 #include <string>
 
 #include <doctest/doctest.h>

@@ -1,4 +1,4 @@
-// What a client can do with znodes, and what it is told of them.
+// Tests znode operations and watches.
 #include <doctest/doctest.h>
 
 #include "tests/model/kafka/zk/zookeeper/ensemble_world.h"
@@ -28,7 +28,7 @@ TEST_CASE("znodes: what was written is read, and versions count its changes")
     CHECK(world.remove(0, "/a", 0) == "BADVERSION");
     CHECK(world.remove(0, "/a", 1) == "OK");
     CHECK(world.get(0, "/a") == "NONODE");
-    // It begins anew.
+    // A recreated znode starts at version 0.
     CHECK(world.create(0, "/a") == "/a");
     CHECK(world.ask(0, {read_op(Verb::exists, "/a")}).results[0].stat.version == 0);
 }
@@ -90,7 +90,7 @@ TEST_CASE("sessions: ephemeral znodes go when their client is not heard from, or
     world.create(0, "/crashes", "", true);
     world.create(1, "/closes", "", true);
     CHECK(world.create(0, "/crashes/child") == "NOCHILDRENFOREPHEMERALS");
-    world.run_for(60_s);  // Pings keep them.
+    world.run_for(60_s);  // Pings keep the sessions alive.
     CHECK(world.children(2, "/") == "closes crashes");
     world.engine.shut_down(world.client_node(1));
     world.run_for(1_s);
