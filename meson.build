@@ -21,7 +21,7 @@ add_project_arguments(
     '-ffp-contract=off',
     # arm64 has an unsigned char by default, which would change comparisons and hashes of bytes.
     '-fsigned-char',
-    # Makes a read of an uninitialized variable fail reproducibly.
+    # Gives uninitialized variables a fixed value, so that a bug that reads one is reproducible.
     '-ftrivial-auto-var-init=pattern',
     # An index past the end stops the run in release builds too. Newer mesons do this themselves.
     '-U_GLIBCXX_ASSERTIONS',
@@ -49,7 +49,8 @@ jumbo_args = jumbo ? ['-w'] : []
 if jumbo and cxx.get_id() == 'gcc'
   jumbo_args += '--param=ggc-min-heapsize=1000000'
   # g++ would clear a structure of a few hundred bytes with an instruction that has a high startup
-  # cost. Other builds omit this option, because clang-based tools read their commands.
+  # cost. Other builds omit this option, because the clang-based tools that read their compile
+  # commands do not know it.
   jumbo_args += cxx.get_supported_arguments('-mstringop-strategy=libcall')
 endif
 

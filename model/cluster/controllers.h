@@ -22,6 +22,7 @@ public:
     Controllers(Engine const& engine, Roster const& roster) : engine_(engine), roster_(roster) {}
 
     // If several nodes consider themselves active, returns the one with the highest epoch.
+    // Returns nullopt if none does.
     std::optional<NodeId> active() const;
     // Whether an active controller is running and not paused. In ZooKeeper mode, it must also have
     // loaded the metadata and be connected to the ensemble.
@@ -44,7 +45,8 @@ public:
     std::int16_t kraft_version() const;
     // The node ID and directory ID that identify the node in the quorum.
     ReplicaKey key_of(NodeId node) const;
-    // The error message if a controller does not support this feature level; otherwise empty.
+    // The error message if a standby controller does not support this feature level. Empty if all
+    // support it, or if the active controller will reject the request itself.
     std::string objection_to(std::string const& feature, std::int16_t level) const;
     // The committed metadata log of the node with the highest high watermark. Empty in ZooKeeper
     // mode.

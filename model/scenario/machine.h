@@ -27,7 +27,7 @@ struct Sysctl {
     std::int64_t dirty_ratio{20};
     std::int64_t dirty_expire_centisecs{3'000};
     std::int64_t max_map_count{65'530};
-    std::int64_t rmem_max{212'992};  // The largest socket buffer, in bytes.
+    std::int64_t rmem_max{212'992};  // The largest buffer that a socket may request, in bytes.
     std::int64_t wmem_max{212'992};
 
     bool operator==(Sysctl const&) const = default;
@@ -45,7 +45,7 @@ struct MachineSpec {
     std::optional<GcPauses> pauses;
     bool exit_on_out_of_memory{
         false};       // -XX:+ExitOnOutOfMemoryError; Kafka's scripts leave it out.
-    bool warm{true};  // The JVM's code is already JIT-compiled in the first incarnation.
+    bool warm{true};  // The JVM's code is already JIT-compiled at the first start.
     Bandwidth network{10'000'000'000};  // The network card's speed in each direction.
     std::int64_t open_files{100'000};
     Sysctl sysctl;

@@ -94,7 +94,7 @@ public class Facts {
             return inside.replace(",...,", "..").replace(",...", "..").replace("...,", "..");
         return (anyCase ? "~{" : "{") +
                Arrays.stream(inside.split(", *"))
-                   .filter(value -> !value.equals("unknown"))  // 3.9 lists it as a protocol.
+                   .filter(value -> !value.equals("unknown"))  // In 3.9; not a real protocol.
                    .sorted()
                    .collect(Collectors.joining(",")) +
                "}";

@@ -97,7 +97,7 @@ def simulated(program: str, case: Case) -> Figures:
 
 
 def measure(times: int) -> None:
-    """Keeps all runs of each case."""
+    """Measures each case on a real broker, and keeps the results of all runs."""
     runs: dict[str, list[Figures]] = {case.name: [] for case in CASES}
     with RealBroker(RELEASE) as broker:
         for partitions in {case.partitions for case in CASES}:

@@ -18,7 +18,7 @@ using sim::LongList;
 using sim::Ref;
 using test::ShortPacks;
 
-// A blob that counts its live instances. Those with an odd number cannot be packed.
+// A blob that counts its live instances. Odd-numbered blobs cannot be packed.
 class Numbered final : public sim::Blob {
 public:
     static inline std::size_t alive = 0;

@@ -71,7 +71,7 @@ private:
 
     Readers<Polls> polls_;
     std::map<TopicId, FirstKeys> sent_to_;
-    std::set<TopicId> spread_;  // Topics in which a key has changed partitions, or will.
+    std::set<TopicId> spread_;  // Topics in which a key has changed partitions, or may.
     std::map<TopicId, std::int32_t> partitions_;
     bool checks_every_key_{false};
 };

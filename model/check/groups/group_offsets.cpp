@@ -260,8 +260,8 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
 {
     Progress& progress = progress_[now.group][now.partition];
     if (now.record_end != no_offset) {
-        // A new coordinator reports its predecessor's commits again. A record that replaced one of
-        // them in the log would have a later epoch.
+        // A new coordinator reports its predecessor's commits again, so skip those. A record that
+        // replaced one of them in the log would have a later epoch.
         std::pair const record{now.record_epoch, now.record_end};
         if (record <= progress.record)
             return;

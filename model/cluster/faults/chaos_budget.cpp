@@ -159,7 +159,7 @@ bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, ServerHeal
 // A partition survives power losses if the controller's ISR has replicas that kept their data and
 // are able to lead. Replicas that lost data remain in the ISR until they register again. The
 // controllers must also stay healthy meanwhile: a new controller fences the brokers that miss their
-// heartbeats one by one, and the last one fenced remains in the ISR.
+// heartbeats one by one, and the last one remains as the whole ISR, even if it has lost data.
 bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
                                 std::vector<ActiveFault> const& active,
                                 ServerHealth const& health) const

@@ -180,7 +180,7 @@ void give_machines(Engine& engine, Scenario const& scenario, std::uint64_t seed,
     share_hosts(engine, scenario, roster);
 }
 
-// An idle broker has 400 memory maps (measured). Each connection uses one more file descriptor.
+// An idle broker has 400 memory maps (measured). Connections count as open files.
 sim::Ref<BrokerConfig> with_limits(sim::Ref<BrokerConfig> const& config, Scenario const& scenario,
                                    MachineSpec const* machine)
 {
@@ -200,7 +200,7 @@ sim::Ref<BrokerConfig> with_limits(sim::Ref<BrokerConfig> const& config, Scenari
 }
 
 // A producer at full speed competes for cores with its sender thread, one thread of each server on
-// the same host, and the JIT compiler.
+// the same host, and, unless its JVM is warm, the JIT compiler.
 std::optional<sim::Duration> time_of_send(Scenario const& scenario, Workload const& workload,
                                           ProducerConfig const& config, ValueSpec const& value)
 {

@@ -1,4 +1,4 @@
-// Assigns machine models to processes. A process without one computes in zero time.
+// Assigns machine models to processes. Without one, computation takes no simulated time.
 #pragma once
 
 #include <cstdint>

@@ -27,7 +27,7 @@ std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Nam
 // they were deleted, compacted or are still in the log.
 std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& judges,
                                            check::ClusterEnd const& end, Situation const& cluster);
-// Input for the overload below, which also supports real clusters.
+// Input for the overload below, which also supports real clusters. List only started clients.
 struct StartedClient {
     std::uint32_t number{0};
     Workload const* workload{nullptr};

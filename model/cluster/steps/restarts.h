@@ -45,7 +45,7 @@ public:
         CleanRestartDetails how;
         // The migration step whose configuration the servers restart with.
         std::optional<MigrationStep> migrates{};
-        bool waits{false};  // Waits for MigrationPhases::may_begin().
+        bool waits{false};  // Waits until the migration is ready for this step.
         Phase phase{Phase::due};
         Offset metadata{0};  // The metadata offset that a restarted server must reach.
         Reconciliation reconciliation{};

@@ -33,8 +33,8 @@ private:
     std::uint32_t step_{0};
     std::optional<NodeId> there_;
     std::optional<std::uint32_t> requester_;
-    std::vector<NodeId> minority_;  // A minority of both brokers and controllers.
-    std::vector<NodeId> majority_;  // The remaining nodes.
+    std::vector<NodeId> minority_;  // A minority of the brokers, and one of the quorum.
+    std::vector<NodeId> majority_;  // The remaining servers.
 };
 
 // The inverse of resolve(): names each node, or uses the collective term for all nodes of a kind.

@@ -60,8 +60,8 @@ private:
     std::vector<Awaited> awaited_;  // By step.
     std::vector<Counted> counted_;
     std::vector<bool> kinds_;  // The observation types that any condition depends on.
-    // Whether all conditions need an observation to become true, and whether one has arrived since
-    // the last check.
+    // Whether all conditions need an observation or a WorldEvent to become true, and whether one
+    // has arrived since the last check.
     bool only_events_{true};
     bool has_news_{false};
     std::optional<sim::Instant> recheck_at_;  // The time of the scheduled recheck event.

@@ -195,7 +195,8 @@ Duration ClientQuotaManager::record(Env const& env, Sensor& sensor, std::int64_t
                                           : sensor.used.time_over(env.wall, sensor.per_second);
 }
 
-// Unlike Kafka: a token bucket, like KIP-599's for the controller. Returns how long it stays empty.
+// Used only with the switch shared-quota-is-owed, a fix that Kafka does not have: a token bucket,
+// like KIP-599's for the controller. Returns how long the bucket stays empty.
 Duration ClientQuotaManager::owe(Env const& env, Sensor& sensor, std::int64_t bytes) const
 {
     if (sensor.per_second == unlimited)

@@ -70,7 +70,8 @@ bool is_written(kafka::Topic const& topic, kafka::Scenario const& scenario)
         [&](kafka::Workload const& workload) { return writes_to(workload, topic.name); });
 }
 
-// The JSON pointers to `field` in each topic that is written to. A range such as "t-[0-3]" has one.
+// The JSON pointers to `field` in each topic that is written to. The topics of a range such as
+// "t-[0-3]" share one pointer.
 template <class IsMeant>
 std::vector<std::string> places_of_topics(kafka::Scenario const& scenario, std::string_view field,
                                           IsMeant const& is_meant)

@@ -141,8 +141,8 @@ TEST_CASE("a controller that was deposed without hearing it writes nothing any m
     world.create_topic("orders", on_all);
     world.settle();
     int const deposed = world.controller();
-    // A successor is elected before the isolated controller notices. Its later writes then conflict
-    // with the higher controller epoch.
+    // A successor is elected before the isolated controller notices. Once it reconnects, it must
+    // resign without overwriting the state of the higher controller epoch.
     world.cut_off(deposed);
     world.until("there is another one",
                 [&] { return world.controller() != 0 && world.controller() != deposed; });

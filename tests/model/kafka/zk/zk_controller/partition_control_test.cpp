@@ -106,7 +106,7 @@ TEST_CASE("a reassignment ends when all targets are in sync, and deletes who is 
         CHECK(world.broker(1).deleted.count(orders_0) == 1);
         CHECK(world.broker(3).deleted.count(orders_0) == 1);
         CHECK(world.broker(4).deleted.empty());
-        // A removed replica leaves the ISR no later than the assignment.
+        // The ISR never contains a replica that has been removed from the assignment.
         for (Observation const& fact : world.facts)
             if (auto const* change = get_if<PartitionChanged>(&fact))
                 CHECK(without(change->isr, change->replicas).empty());

@@ -1,4 +1,4 @@
-// Shows a lesson beside its run, with settings that a local server can rerun it with.
+// Shows a lesson beside its run, and lets a local server repeat the run with other settings.
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lesson, Report, Setting } from './report';
 

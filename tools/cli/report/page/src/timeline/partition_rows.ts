@@ -157,7 +157,8 @@ function replicaRows(run: Run, partition: Partition, place: Place): Row[] {
     }));
 }
 
-/** Ranks partitions by findings, then leaderless periods, then elections. */
+/** Ranks partitions by findings, then by weighted counts of leader losses, elections and ISR
+ * changes. Internal topics rank lower. */
 export function byInterest(run: Run): Place[] {
   const found = new Set((run.findings ?? []).map(({ about }) => about));
   return (run.partitions ?? [])
