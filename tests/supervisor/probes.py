@@ -2,6 +2,7 @@
 and prints the values that must repeat. Port 7 echoes, port 8 refuses, and port 9 closes at once."""
 
 import contextlib
+import ctypes
 import errno
 import os
 import select
@@ -277,6 +278,21 @@ def work_after_polling():
         time.sleep(0.001)
         readings = [time.monotonic() for _ in range(1000)]
     assert readings[-1] - readings[0] < 0.002, readings[-1] - readings[0]
+
+
+def idle_event_loop():
+    epoll, events = select.epoll(), ctypes.create_string_buffer(16)
+    wait = ctypes.CDLL(None).epoll_pwait
+
+    def tick():
+        start = time.monotonic()
+        wait(epoll.fileno(), events, 1, 1, None)
+        return round((time.monotonic() - start) * 1000)
+
+    ticks = [tick() for _ in range(1050)]
+    assert set(ticks[:1000]) == {1} and max(ticks) == ticks[-1] == 21, ticks
+    os.getpid()
+    assert tick() == 1
 
 
 def spin():

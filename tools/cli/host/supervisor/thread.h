@@ -62,6 +62,8 @@ struct Thread {
     std::optional<Wait> wait{};
     Time cpu_time{};        // The sum of its earlier slices.
     Address exit_futex{0};  // See set_tid_address(2).
+    std::int64_t short_polls{0};  // Its epoll calls that waited with a timeout of 1 ms.
+    std::int64_t idle_polls{0};   // Those since its last other system call.
 };
 
 }  // namespace odradek::supervisor

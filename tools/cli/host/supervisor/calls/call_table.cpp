@@ -71,6 +71,8 @@ void handle_call(Machine& machine, Thread& thread)
 {
     static CallTable const table;
     Call call(machine, thread);
+    if (call.number() != SYS_epoll_pwait)
+        thread.idle_polls = 0;
     Outcome outcome = table.dispatch(call);
     if (long const* const result = std::get_if<long>(&outcome))
         thread.finish(*result);

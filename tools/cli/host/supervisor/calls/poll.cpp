@@ -1,4 +1,5 @@
 // poll, select and epoll. The kernel reports readiness; we keep the timeouts.
+#include <algorithm>
 #include <utility>
 
 #include <poll.h>
@@ -43,6 +44,19 @@ Outcome on_ppoll(Call& call)
     return wait_for_polled_files(call, call.timespec_argument(2));
 }
 
+// KafkaJS always has a timer of 1 ms, which would take most of a run's CPU time. So the timers of
+// such an event loop become late while it is idle, as on a busy machine. Events wake it at once.
+Time idle_loop_delay(Thread& thread, Time timeout)
+{
+    constexpr std::int64_t exact_at_start = 1000;
+    constexpr std::int64_t exact_after_work = 4;
+    constexpr std::int64_t max_steps = 10;
+    constexpr std::chrono::milliseconds step{2};
+    if (thread.wait || timeout != millisecond_timeout(1) || ++thread.short_polls <= exact_at_start)
+        return {};
+    return step * std::clamp<std::int64_t>(++thread.idle_polls - exact_after_work, 0, max_steps);
+}
+
 Outcome on_epoll_wait(Call& call)
 {
     Time const timeout = millisecond_timeout(call.integer(3));
@@ -52,7 +66,8 @@ Outcome on_epoll_wait(Call& call)
         return *result;
     if (call.number() == SYS_epoll_pwait)
         expect_signal(call, call.argument(4));
-    return call.wait({Wait::Kind::any_file, call.deadline_after(timeout), 0});
+    Time const delay = idle_loop_delay(call.thread, timeout);
+    return call.wait({Wait::Kind::any_file, call.deadline_after(timeout + delay), 0});
 }
 
 Outcome on_select(Call& call)
