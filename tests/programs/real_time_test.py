@@ -5,6 +5,7 @@ import select
 import shlex
 import signal
 import subprocess
+import time
 import unittest
 from unittest import mock
 
@@ -50,10 +51,27 @@ class SurvivorTest(ProgramTest):
     def assert_no_survivor(self):
         self.assertEqual(self.read_fifo(), b"", "a process still has the FIFO open")
 
-    def test_sigkill_ends_the_programs_and_the_next_run_removes_their_files(self):
-        self.start("--", *self.tree("wait")).kill()
-        self.assert_no_survivor()
+    def assert_nothing_remains_after(self, *signals):
+        process = self.start("--", *self.tree("wait"))
         self.assertTrue(list(self.directory.glob("odradek-programs-*")))
+        for number in signals:
+            process.send_signal(number)
+        self.assert_no_survivor()
+        deadline = time.monotonic() + 60
+        while list(self.directory.glob("odradek-programs-*")):
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.1)
+
+    def test_sigkill_leaves_no_program_and_no_file(self):
+        self.assert_nothing_remains_after(signal.SIGKILL)
+
+    def test_a_second_interrupt_leaves_no_program_and_no_file(self):
+        self.assert_nothing_remains_after(
+            signal.SIGSTOP, signal.SIGINT, signal.SIGTERM, signal.SIGCONT)
+
+    def test_the_next_run_removes_abandoned_files(self):
+        (self.directory / "odradek-programs-old").mkdir()
+        (self.directory / "odradek-programs-old/scratch.lock").touch()
         self.run_test(driver_cases.scenario(), "--real-time", "--seed", 2, command=["true"])
         self.assertFalse(list(self.directory.glob("odradek-programs-*")))
 

@@ -2,6 +2,7 @@ sources += files(
   'cpu_limit.cpp',
   'program_executor.cpp',
   'rerun_difference.cpp',
+  'scratch_cleaner.cpp',
   'test.cpp',
 )
 subdir('starter')

@@ -9,6 +9,7 @@
 
 #include "model/scenario/passwords.h"
 #include "tools/cli/commands/test/program_executor.h"
+#include "tools/cli/commands/test/scratch_cleaner.h"
 #include "tools/cli/commands/test/starter/starter_scenario.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/supervisor/supervisor.h"
@@ -120,6 +121,7 @@ ExitCode test_programs(TestArguments const& typed)
     SweepArguments given = typed;
     read_output_options(given);
     catch_interrupts();
+    ScratchCleaner const cleaner;
     given.set = with_security_settings(given.set, typed.security);
     if (typed.schema_registry)
         given.set.emplace_back(schema_registry_setting);
