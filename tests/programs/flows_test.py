@@ -138,6 +138,12 @@ class StageTest(FlowCase):
         others = [{"name": "bill", "output": BILLED}]
         self.violates(script, "output-missing", "^order 2 .*another flow, bill 1 ", others=others)
 
+    def test_an_input_that_misses_two_outputs_counts_once(self):
+        script = "orders(1, 2, 3); invoices(1); print('billed 1')"
+        self.violates(script, "output-missing", "another flow", others=[{"output": BILLED}])
+        self.assertEqual([flow["missing"] for flow in self.summary["flows"]], [2, 2])
+        self.assertEqual(self.result["violations"][0]["count"], 2)
+
 
 class StorageTest(FlowCase):
     def setUp(self):

@@ -124,6 +124,14 @@ void RecordNotices::notice_producers()
                    fmt::format("none of the {} that {} sent was acknowledged{}",
                                records(sum.records_sent), workload.name, why),
                    true);
+        } else if (sum.records_unsettled != 0 &&
+                   std::holds_alternative<ExternalWorkload>(workload.is)) {
+            // Its requests do not show whether it has given up.
+            notice("no-outcome", workload.name,
+                   fmt::format("{} of the {} that {} sent got a retriable error or no result; "
+                               "without idempotence, each retry counts as another record",
+                               sum.records_unsettled, records(sum.records_sent), workload.name),
+                   false);
         } else if (sum.records_unsettled != 0) {
             notice(
                 "no-outcome", workload.name,

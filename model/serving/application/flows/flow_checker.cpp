@@ -355,9 +355,12 @@ void FlowChecker::finish(Names const& names, Findings& findings) const
     totals_.clear();
     histories_.clear();
     inconclusive_reason_.clear();
+    std::set<FlowItem const*> missing_inputs;
     for (TrackedFlow const& tracked : flows_) {
         FlowReview review = new_review(tracked, names, findings);
+        review.missing_inputs.swap(missing_inputs);
         review_flow(review);
+        review.missing_inputs.swap(missing_inputs);
         InputHistory& history =
             histories_.emplace_back(review.history(check::InputOutcome::unknown));
         if (!review.inconclusive_reason.empty())

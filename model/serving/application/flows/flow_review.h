@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -29,6 +30,7 @@ struct FlowReview {
     std::vector<std::pair<ItemStream const*, ItemStream const*>> dead_letter_sharers{};
     // By ID, for the inputs that the checks have found to be repeated, skipped or lost.
     std::map<std::string, check::InputOutcome> outcomes{};
+    std::set<FlowItem const*> missing_inputs{};  // Including those of the earlier flows.
     FlowTotals totals{};
     std::uint64_t unreadable_outputs{0};  // Committed, but without an ID.
     std::string inconclusive_reason{};

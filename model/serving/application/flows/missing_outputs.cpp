@@ -205,14 +205,22 @@ void report_missing_outputs(FlowReview& review, FlowReview::Items const& inputs)
     parts.title.insert(0, review.name(first) + " ");
     (parts.detail.empty() ? parts.title : parts.detail) +=
         fmt::format(", {} {}", is_passed || !first.is_record() ? "but" : "and", output.what);
+    // An input that misses several outputs is counted and listed once.
+    std::size_t const known = review.missing_inputs.size();
+    review.missing_inputs.insert(inputs.begin(), inputs.end());
+    bool const is_merged =
+        review.findings.verdicts.find(law("output-missing"), first.partition) != nullptr;
+    std::size_t const count = is_merged ? review.missing_inputs.size() - known : inputs.size();
     check::Violation violation =
-        review.violation(inputs, output.at.time != sim::Instant{} ? output.at : last_seen, parts);
+        review.violation(count == 0 ? FlowReview::Items{&first} : inputs,
+                         output.at.time != sim::Instant{} ? output.at : last_seen, parts);
+    violation.count = count;
     if (is_passed && output.at.time == sim::Instant{} && review.mismatch_hint().empty())
         add_clause(violation, missing_output_hint(review, inputs));
     if (review.unreadable_outputs != 0)
         add_clause(violation, fmt::format("outputs without an ID can explain at most {} of them",
                                           review.unreadable_outputs));
-    if (first.is_record())
+    if (first.is_record() && count != 0)
         violation.missing.push_back(
             {review.name(first), first.offset,
              first.key ? std::optional{flow_id_text(*first.key)} : std::nullopt});
