@@ -6,10 +6,10 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "model/base/record_bytes/schema_reader.h"
 #include "model/scenario/json.h"
-#include "tools/cli/importer/input/pattern.h"
 
 namespace odradek::cli {
 
@@ -44,6 +44,35 @@ std::vector<std::string> secret_encodings(std::string const& value)
     return forms;
 }
 
+std::string literal_pattern(std::string_view bytes)
+{
+    std::string pattern;
+    for (char const c : bytes)
+        pattern += fmt::format("\\x{:02x}", static_cast<unsigned char>(c));
+    return pattern;
+}
+
+// Libraries differ in the characters that they escape for JSON and URLs, so each may have any form.
+std::string mixed_spelling_pattern(std::string_view value)
+{
+    static importer::Pattern const next(R"((?s)(\w+)|.[\x80-\xbf]*)");
+    std::string pattern;
+    while (auto const found = next.consume(value)) {
+        std::string const part{(*found)[0]};
+        if (!(*found)[1].empty()) {
+            pattern += part;
+            continue;
+        }
+        std::string const json =
+            nlohmann::json(part).dump(-1, ' ', true, nlohmann::json::error_handler_t::replace);
+        pattern += fmt::format(
+            R"((?:(?i:{}|(?:%|\\u00){:02x}|{})|\\?{}{}))", literal_pattern(url_escaped(part)),
+            static_cast<unsigned char>(part[0]), literal_pattern(json.substr(1, json.size() - 2)),
+            literal_pattern(part), part == " " ? R"(|\+)" : "");
+    }
+    return pattern;
+}
+
 struct KnownEnvSecrets {
     std::mutex mutex;
     std::vector<EnvSecret> all;
@@ -67,6 +96,15 @@ EnvSecret::EnvSecret(std::string variable, std::string value, bool is_common)
             spellings_.push_back(form);
     if (!needs_label_)
         encodings_ = secret_encodings(value_);
+    constexpr std::size_t longest_pattern = 1000;
+    if (value_.size() <= longest_pattern && !std::ranges::all_of(value_, is_secret_word_byte))
+        mixed_spellings_.emplace(mixed_spelling_pattern(value_));
+}
+
+bool EnvSecret::operator==(EnvSecret const& other) const
+{
+    return variable_ == other.variable_ && value_ == other.value_ &&
+           needs_label_ == other.needs_label_;
 }
 
 bool EnvSecret::is_found_anywhere() const
@@ -100,6 +138,15 @@ void EnvSecret::find(std::string_view text, std::vector<SecretPlace>& places) co
                 if (forms == &encodings_ || is_found_anywhere() ||
                     is_credential_at(text, at, form.size()))
                     places.push_back({at, form.size(), variable_});
+    if (!mixed_spellings_)
+        return;
+    for (std::string_view rest = text; auto const found = mixed_spellings_->consume(rest);) {
+        std::string_view const form = (*found)[0];
+        auto const at = static_cast<std::size_t>(form.data() - text.data());
+        if (std::ranges::count(spellings_, form) == 0 &&
+            (is_found_anywhere() || is_credential_at(text, at, form.size())))
+            places.push_back({at, form.size(), variable_});
+    }
 }
 
 bool EnvSecret::occurs_in(std::string_view text) const

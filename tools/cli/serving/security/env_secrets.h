@@ -2,9 +2,12 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "tools/cli/importer/input/pattern.h"
 
 namespace odradek::cli {
 
@@ -23,7 +26,7 @@ public:
     void find(std::string_view text, std::vector<SecretPlace>& places) const;
     bool occurs_in(std::string_view text) const;
     bool is_found_anywhere() const;  // Even within a word.
-    bool operator==(EnvSecret const&) const = default;
+    bool operator==(EnvSecret const& other) const;
 
 private:
     bool is_credential_at(std::string_view text, std::size_t at, std::size_t size) const;
@@ -33,6 +36,7 @@ private:
     bool needs_label_;
     std::vector<std::string> spellings_;  // Plain, and escaped for JSON and URLs.
     std::vector<std::string> encodings_;  // In base64 and hexadecimal.
+    std::optional<importer::Pattern> mixed_spellings_;
 };
 
 // These share one list for the whole process.
