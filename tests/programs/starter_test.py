@@ -9,6 +9,8 @@ import socket
 import struct
 import subprocess
 import sys
+import urllib.parse
+import venv
 
 from harness import PROGRAM, ProgramTest, fixture, main
 
@@ -133,6 +135,34 @@ class Repository(StarterCase):
         self.assertEqual([one["command"] for one in scenario["workloads"].values()],
                          [["./api"], ["./.venv/bin/celery"]])
 
+    def test_reloaders_are_removed(self):
+        commands = {"nodemon -L a.js": "node a.js", "node --watch a.js": "node a.js",
+                    "uvicorn a:app --reload": "uvicorn a:app",
+                    "python manage.py runserver": "python manage.py runserver --noreload"}
+        services = {f"p{i}": {"build": ".", "command": text} for i, text in enumerate(commands)}
+        self.write({"compose.yaml": json.dumps({"services": services}), "a.js": "", "manage.py": "",
+                    "Dockerfile": "FROM debian\nWORKDIR /app\nCOPY . .",
+                    **{f"bin/{name}": SLEEPER for name in ("node", "uvicorn", "python")}})
+        scenario, _ = self.start("compose.yaml", "--allow-programs")
+        self.assertEqual([" ".join(one["command"]) for one in scenario["workloads"].values()],
+                         ["./bin/" + text for text in commands.values()])
+
+    def test_scripts_find_the_tools_of_a_venv(self):
+        self.write({".venv/bin/own-tool": '#!/bin/sh\necho "found $1"',
+                    "start.sh": '#!/bin/sh\nown-tool "$1"'})
+        _, output = self.start("--program", "a=true && own-tool a", "--program", "b=./start.sh b")
+        self.assertIn("| found a", output)
+        self.assertIn("| found b", output)
+
+    def test_packages_without_bytecode_are_compiled_once(self):
+        venv.create(self.directory / ".venv", symlinks=True)
+        packages, = self.directory.glob(".venv/lib/python*/site-packages")
+        self.write({packages / "shop/__init__.py": "", packages / "shop/invalid.py": "("})
+        for is_first in True, False:
+            done = self.odradek("test", "--program", "app=python -c 'import shop'")
+            self.assertEqual((done.returncode, "compiling" in done.stderr), (2, is_first), done)
+            self.assertEqual(len([*packages.rglob("__init__.*.pyc")]), 1)
+
     def test_secrets_reach_the_program_but_no_output(self):
         self.write(REPOSITORY)
         self.write({"api/check": '[ "$URL $API_SECRET" = "db://me:first-canary@db second-canary" ]'
@@ -165,6 +195,25 @@ class Example(StarterCase):
         self.assertIn("ID is not in them: counted.", output)
         self.assertIn("15 of 30 inputs reached the topic some", output)
         self.assertIn("topic early does not hold without faults", output)
+
+    def test_the_parameter_of_a_query_that_is_published_gets_marked(self):
+        scenario, _ = self.start("--request", "curl 'localhost:8000/notes?size=1&lang=en&text=hi'",
+                                 "--", *fixture("small_shop", "orders"))
+        self.assertEqual(scenario["workloads"]["caller"]["path"],
+                         "/notes?size=1&lang=en&text={uuid}")
+        flow, = scenario["application"]["flows"]
+        self.assertEqual(flow["output"], {"topic": "orders", "id": "value"})
+
+    def test_a_consumer_is_checked_only_by_a_flow_to_its_own_output(self):
+        programs = {"api": fixture("small_shop", "orders")}
+        for topic, value in ("bills", "value"), ("mails", "b'sent'"):
+            programs[topic] = fixture(
+                "small_worker", f"kafka.produce('{topic}', 0, [(None, {value})])", topic)
+        scenario, output = self.start(
+            "--request", "curl 'localhost:8000/notes?text={uuid}'",
+            *(f"--program={name}={shlex.join(words)}" for name, words in programs.items()))
+        self.assertEqual(len(scenario["application"]["flows"]), 2)
+        self.assertIn("No flow checks the processing in mails, because", output)
 
     def test_a_rejected_request_shows_its_response(self):
         scenario, output = self.start("--request", "curl localhost:8000/carts", "--",
@@ -202,6 +251,11 @@ class Outputs(StarterCase):
                            "orders.DLT")
         self.assertEqual(flow["output"], {"line": "billed {id} in"})
         self.assertEqual(flow["deadLetter"], {"topic": "orders.DLT", "id": "key"})
+
+    def test_the_starter_waits_for_a_slow_consumer(self):
+        flow, = self.flows("import time; time.sleep(3); kafka.produce('bills', 0, [(key, value)])",
+                           "bills")
+        self.assertEqual(flow["output"]["topic"], "bills")
 
     def test_protobuf_messages_are_chosen_by_their_fields_and_names(self):
         self.write({"proto/shop.proto": """syntax = "proto3";
@@ -268,7 +322,7 @@ def mutated(data, draws, pieces):
 
 
 class Fuzzing(StarterCase):
-    """ODRADEK_MUTATIONS sets the number of inputs. No program has permission to start."""
+    """ODRADEK_MUTATIONS sets the number of inputs. No damaged command is started."""
 
     def test_damaged_repositories_and_requests_get_an_ordinary_error(self):
         pieces = [*"\"'\\\n ${}[]:=-/.*é", "${", "[]", "--from=0 ", "\nFROM x\n", "9" * 30]
@@ -285,6 +339,64 @@ services:
             done = self.odradek("test", "compose.yaml", "--request=" + files["request"])
             self.assertIn(done.returncode, (64, 65, 74), (seed, files[name], done))
             self.assertNotIn("canary", done.stdout + done.stderr, seed)
+
+    def test_damaged_commands_and_env_files_get_an_ordinary_error(self):
+        pieces = [*"\"'\\\n ${}[]:=-/.*#&;é\0", "${", " -- ", "sh -c ", "exec ", "npm run "]
+        commands = ["A=1 exec dumb-init -- nodemon -L a.js", "npm run dev", "./start.sh",
+                    '["sh", "-c", "java $JAVA_OPTS -jar /app/*.jar"]', "uvicorn a:b --reload",
+                    "./wait-for-it.sh db:1 -- python manage.py runserver", "node --watch a.js"]
+        env = ('export A="x\\n${B:-y}" # z\nURL=db://me:first-canary@db\nB=\'two\nlines\'\n'
+               "DSN=user=me;password=second-canary\n")
+        self.write({"compose.yaml": "services: { a: { build: ., env_file: .env } }", "a.js": "",
+                    "start.sh": "", "manage.py": "", "a.jar": "", ".venv/bin/uvicorn": ""})
+        for seed in range(MUTATIONS):
+            draws = random.Random(seed)
+            texts = [draws.choice(commands), draws.choice(commands), env]
+            texts[seed % 3] = mutated(texts[seed % 3], draws, pieces)
+            start = "npm run dev" if seed % 3 == 1 else texts[0]
+            self.write({"Dockerfile": f"FROM node\nWORKDIR /app\nCOPY . .\nCMD {start}",
+                        "package.json": json.dumps({"scripts": {"dev": texts[1]}}),
+                        ".env": texts[2]})
+            done = self.odradek("test", "compose.yaml")
+            self.assertIn(done.returncode, (64, 65, 74), (seed, texts, done))
+            self.assertNotIn("canary", done.stdout + done.stderr, seed)
+
+    def test_damaged_examples_are_marked_or_refused(self):
+        pieces = [*'"\\{}[]$=&%/~@é\x01\udcff', "{id}", "${API_KEY}", "\\u0001", "9" * 30]
+        bodies = ['{"id": 1, "email": "a@b", "a/~": [{"orderId": "7", "text": "x y"}]}',
+                  "name=a&key=long-canary&b=%20c", '"text"']
+        self.write({".env": "API_KEY=long-canary"})
+        for seed in range(MUTATIONS // 10):
+            draws = random.Random(seed)
+            text = mutated(draws.choice(bodies), draws, pieces)
+            example = draws.choice([
+                "--record=orders=" + text,
+                "--request=" + shlex.join(["curl", "app:80/orders?" + text]),
+                "--request=" + shlex.join(["curl", "app:80/orders", "-d", text])])
+            done = self.odradek("test", example, "--", "true", errors="replace")
+            self.assertIn(done.returncode, (2, 64, 65, 74), (seed, done))
+            for file in self.directory.glob("starter*"):
+                self.assertNotIn("long-canary", str(json.loads(file.read_text())), seed)
+                file.unlink()
+
+    def test_random_secrets_are_hidden_in_every_encoding(self):
+        encoders = [base64.b64encode, base64.urlsafe_b64encode, base64.b16encode, bytes,
+                    lambda data: urllib.parse.quote(data, safe="").encode(),
+                    lambda data: urllib.parse.quote_plus(data).encode(),
+                    lambda data: urllib.parse.quote(data).encode(),
+                    lambda data: json.dumps(data.decode()).encode()]
+        draws = random.Random(0)
+        secrets = [f"K{i:04}" + mutated("abcdefghij", draws, [*'"\\ /+?>~%&$#=é€']) + "Z9z"
+                   for i in range(MUTATIONS)]
+        self.write({".env": "".join(f"S{i}_SECRET='{text}'\n" for i, text in enumerate(secrets))})
+        lines = [encode(("x" * draws.randrange(3) + text + "y" * draws.randrange(3)).encode())
+                 for text in secrets for encode in encoders]
+        (self.directory / "lines").write_bytes(b"\n".join(lines) + b"\n")
+        self.start("--", "true")
+        self.odradek("test", "starter.json", "--seed", 1, "--", "cat", "lines")
+        log = next(self.directory.glob("out/**/app-0.log")).read_bytes()
+        self.assertEqual([line for line in lines if line in log], [])
+        self.assertEqual(sum(b"********" in line for line in log.splitlines()), len(lines))
 
     def test_damaged_mongodb_responses_get_an_ordinary_error(self):
         def document(elements):

@@ -119,8 +119,11 @@ private:
     // A development server watches its files, and stays up when the program in it has crashed.
     void remove_reloader()
     {
-        if (words_.size() == 2 && words_[0] == "nodemon" && words_[1].ends_with("js"))
-            words_[0] = "node";
+        static Pattern const nodemon(R"((?:npx\s)?nodemon(?:\s-L|\s--legacy-watch)?\s\S+js)");
+        if (nodemon.matches(fmt::format("{}", fmt::join(words_, " "))))
+            words_ = {"node", words_.back()};
+        else if (words_.size() > 2 && words_[0] == "node" && words_[1] == "--watch")
+            words_.erase(words_.begin() + 1);
         else if (std::ranges::count(words_, "uvicorn") != 0)
             std::erase(words_, "--reload");
         else if (std::ranges::count(words_, "runserver") != 0 &&
@@ -266,6 +269,25 @@ std::string find_project_tool(std::string const& name, std::filesystem::path con
             if (is_present(parent / folder / name))
                 return "./" + path_from_directory(parent / folder / name, directory);
     return name == "python" && !is_installed(name) ? "python3" : name;
+}
+
+Words with_project_path(Words words, std::filesystem::path const& directory,
+                        std::filesystem::path const& root)
+{
+    static Pattern const shell(R"((?:.*/)?(?:ba)?sh|.*\.sh)");
+    std::string folders;
+    for (auto const& parent : {directory, root})
+        for (char const* const folder : {".venv/bin", "venv/bin", "node_modules/.bin"})
+            if (std::string const entry =
+                    "$PWD/" + path_from_directory(parent / folder, directory) + ":";
+                is_folder(parent / folder) && folders.find(entry) == std::string::npos)
+                folders += entry;
+    if (folders.empty() || words.empty() || !shell.matches(words[0]))
+        return words;
+    if (words.size() < 3 || words[1] != "-c")
+        words.insert(words.begin(), {"sh", "-c", R"(exec "$0" "$@")"});
+    words[2].insert(0, fmt::format(R"(PATH="{}$PATH"; )", folders));
+    return words;
 }
 
 HostCommand host_command(ContainerFiles const& files, Origin const& origin)

@@ -17,6 +17,10 @@ struct HostCommand {
 std::string find_project_tool(std::string const& name, std::filesystem::path const& directory,
                               std::filesystem::path const& root);
 
+// Lets a shell script find those tools too. Any other command is unchanged.
+Words with_project_path(Words words, std::filesystem::path const& directory,
+                        std::filesystem::path const& root);
+
 // Paths in the result are relative to its directory.
 HostCommand host_command(ContainerFiles const& files, Origin const& origin);
 

@@ -5,7 +5,9 @@
 #include <fmt/format.h>
 
 #include "model/scenario/shapes.h"
+#include "tools/cli/host/whole_file.h"
 #include "tools/cli/importer/application/container_files.h"
+#include "tools/cli/importer/application/host_command.h"
 #include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/programs/services/schema_files.h"
 
@@ -84,6 +86,11 @@ bool add_database_logins(ScenarioDraft& draft, Probe const& probe)
                 has_changed |= services[service].emplace(first, name).second ||
                                add_once(services[service][others], name);
     };
+    // A schema must go into the programs' database, and the image's default one always exists.
+    for (auto const& [service, name] : probe.unknown_databases)
+        if (services.contains(service) && !services[service].contains("schema") &&
+            services[service].value("database", "") == "postgres")
+            services[service].erase("database");
     add(probe.unknown_databases, "database", "otherDatabases");
     add(probe.unknown_users, "user", "otherUsers");
     return has_changed;
@@ -104,6 +111,55 @@ void find_migrations(std::filesystem::path const& folder, int depth, std::set<st
         }
 }
 
+// A README may ask the user to run such a file, whatever its name.
+void find_table_scripts(std::filesystem::path const& folder, int depth,
+                        std::set<std::string>& found)
+{
+    static importer::Pattern const creation(R"((?i)\bcreate\s+table\b)");
+    for (auto const& entry : source_paths(folder, depth))
+        if (entry.extension() == ".sql" && importer::is_present(entry) &&
+            !importer::is_folder(entry) && creation.occurs_in(read_file(entry)))
+            found.insert(entry);
+}
+
+// Empty unless the program uses Django or Alembic.
+importer::Words migration_command(DraftJson const& program, ScenarioDraft const& draft)
+{
+    std::filesystem::path const folder = program.value("cwd", ".");
+    std::string const python = importer::find_project_tool("python", folder, draft.root);
+    importer::Words words = program.value("command", importer::Words{});
+    words.emplace_back("manage.py");
+    for (std::string const& word : words)
+        if (word.ends_with("manage.py") && importer::is_present(folder / word))
+            return {python, word, "migrate"};
+    if (importer::is_present(folder / "alembic.ini"))
+        return {python, "-m", "alembic", "upgrade", "head"};
+    return {};
+}
+
+// It runs once with the variables of a client of the database, before all those clients.
+bool add_migration_program(ScenarioDraft& draft, std::string const& service,
+                           std::vector<std::string> const& clients)
+{
+    DraftJson& programs = draft.json["workloads"];
+    std::string const name = "migrate-" + service;
+    for (std::string const& client : clients) {
+        importer::Words const command = migration_command(programs[client], draft);
+        if (command.empty() || programs.contains(name))
+            continue;
+        DraftJson migration{{"type", "program"}, {"command", command}, {"runsOnce", true}};
+        for (char const* const field : {"cwd", "env", "envFile"})
+            if (programs[client].contains(field))
+                migration[field] = programs[client][field];
+        programs[name] = migration;
+        for (std::string const& other : clients)
+            add_once(programs[other]["dependsOn"], name);
+        draft.remark(fmt::format("{} had no tables, so {} was added.", service, name));
+        return true;
+    }
+    return false;
+}
+
 // Only a database without tables gets them, because many programs apply their own migrations.
 bool add_migrations(ScenarioDraft& draft, Probe const& probe, std::string const& name,
                     ProgramArguments const& arguments)
@@ -115,14 +171,18 @@ bool add_migrations(ScenarioDraft& draft, Probe const& probe, std::string const&
         std::ranges::count(probe.stores, name, &ProbedStore::service) != 0)
         return false;
     std::set<std::string> found;
-    bool is_used = false;
+    std::vector<std::string> clients;
     for (auto const& [program, seen] : probe.programs)
         if (seen.servers.contains(name) && draft.json["workloads"].contains(program)) {
             find_migrations(draft.json["workloads"][program].value("cwd", "."), depth, found);
-            is_used = true;
+            clients.push_back(program);
         }
-    if (is_used && found.empty())
+    if (found.empty() && arguments.allow_programs && add_migration_program(draft, name, clients))
+        return true;
+    if (!clients.empty() && found.empty())
         find_migrations(draft.root, 1, found);
+    if (!clients.empty() && found.empty())
+        find_table_scripts(draft.root, depth, found);
     if (std::ranges::any_of(found, importer::is_folder))  // A file beside them is often their dump.
         std::erase_if(found, [](std::string const& path) { return !importer::is_folder(path); });
     for (std::string const& path : found)

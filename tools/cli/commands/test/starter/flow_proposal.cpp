@@ -106,30 +106,61 @@ DraftJson topic_endpoint(ProbedStore const& topic, std::string const& field, Fie
     return endpoint;
 }
 
-// A consumer may only update a row that the receiver of the input has inserted. Returns the column
-// and its first value, if all inputs or their records have a state that their rows have left.
-std::optional<std::pair<std::string, std::string>>
-initial_row_state(ProbedStore const& table, FlowInput const& input, Probe const& probe)
+// A consumer may only update a row that the receiver of the input has inserted.
+struct RowState {
+    std::string column;
+    std::string value;
+    bool is_final{false};  // Rows must reach it, instead of leaving it.
+};
+
+bool is_state_column(std::string const& name)
 {
     static importer::Pattern const state(R"((?i)\w*(?:status|state))");
+    return state.matches(name);
+}
+
+bool is_initial_state(std::string const& value)
+{
     static importer::Pattern const initial(
         R"((?i)\w*(?:pending|new|created|placed|received|queued|submitted|initiated|processing))");
+    return initial.matches(value);
+}
+
+// A state of the inputs or their records that all their rows have left.
+std::optional<RowState> initial_row_state(ProbedStore const& table, FlowInput const& input,
+                                          Probe const& probe)
+{
     std::vector<ItemFields> earlier = input.items;
     for (ProbedStore const& topic : probe.stores)
         if (topic.service.empty())
             earlier.insert(earlier.end(), topic.items.begin(), topic.items.end());
     for (auto const& [field, values] : values_by_field(earlier))
         for (auto const& [column, query] : table.queries) {
-            if (!state.matches(column) || plain_field_name(column) != plain_field_name(field))
+            if (!is_state_column(column) || plain_field_name(column) != plain_field_name(field))
                 continue;
             for (std::string const& value : values) {
                 std::size_t changed = 0;
                 for (ItemFields const& row : table.items)
                     changed += row.contains(column) && row.at(column) != value ? 1 : 0;
-                if (initial.matches(value) && changed >= input.items.size())
-                    return std::pair{column, value};
+                if (is_initial_state(value) && changed >= input.items.size())
+                    return RowState{column, value};
             }
         }
+    return std::nullopt;
+}
+
+// The first state may be a column's default, which no input or record shows.
+std::optional<RowState> final_row_state(ProbedStore const& table, FlowInput const& input,
+                                        Probe const& probe)
+{
+    static importer::Pattern const word(R"([A-Za-z_]{3,})");
+    std::map<std::pair<std::string, std::string>, std::size_t> counts;
+    for (ItemFields const& row : table.items)
+        for (auto const& [column, value] : row)
+            if (++counts[{column, value}] == input.items.size() && is_state_column(column) &&
+                word.matches(value) && !is_initial_state(value) && !contains_env_secret(value) &&
+                probe.writers.is_later_value(value))
+                return RowState{column, value, true};
     return std::nullopt;
 }
 
@@ -152,7 +183,7 @@ std::string own_rows_condition(std::string_view column, FieldValues const& ids, 
 }
 
 DraftJson table_endpoint(ProbedStore const& table, FieldMatch const& match, FieldValues const& ids,
-                         std::optional<std::pair<std::string, std::string>> const& state)
+                         std::optional<RowState> const& state)
 {
     auto const sql_name = [&](std::string const& column) {
         static importer::Pattern const selected(R"(SELECT\s(\S+)\sFROM\s)");
@@ -166,13 +197,20 @@ DraftJson table_endpoint(ProbedStore const& table, FieldMatch const& match, Fiel
         !own.empty() && !match.input.starts_with("response:"))
         conditions.push_back(own);
     if (state)  // The column may be an enumeration without that value.
-        conditions.push_back(
-            fmt::format("CONCAT({}) <> '{}'", sql_name(state->first), state->second));
+        conditions.push_back(fmt::format("CONCAT({}) {} '{}'", sql_name(state->column),
+                                         state->is_final ? "=" : "<>", state->value));
     if (!sql_name(match.output).empty() && !conditions.empty())
         query += fmt::format(" WHERE {}", fmt::join(conditions, " AND "));
     else if (state)
-        query += fmt::format(R"( {{"{}": {{"$ne": "{}"}}}})", state->first, state->second);
+        query += fmt::format(R"( {{"{}": {{"{}": "{}"}}}})", state->column,
+                             state->is_final ? "$eq" : "$ne", state->value);
     return {{"service", table.service}, {"query", query}};
+}
+
+bool is_checked_by(std::vector<ProposedFlow> const& flows, std::string const& consumer)
+{
+    return std::ranges::any_of(
+        flows, [&](ProposedFlow const& flow) { return flow.consumers.contains(consumer); });
 }
 
 class FlowProposal {
@@ -188,9 +226,8 @@ public:
             if (!is_redis(store))
                 add_store(store);
         for (auto const& [name, program] : probe_.programs)
-            if (program.fetches && !has_checked_table(program) && !add_redis_keys(program) &&
-                !add_lines(name) && !has_checked_topic(name))
-                result_.unchecked_consumers.push_back(name);
+            if (program.fetches && !is_checked_by(result_.flows, name) && !add_redis_keys(name))
+                add_lines(name);
         if (!result_.flows.empty() && !unreached_.empty())
             result_.remarks.push_back(fmt::format(
                 "These topics have no flow, because the example's ID is not in them: {}.",
@@ -204,20 +241,20 @@ private:
         return !store.service.empty() && draft_.json["services"][store.service]["type"] == "redis";
     }
 
-    bool has_checked_table(ProbedProgram const& program) const
+    // Empty if there is none.
+    std::string updating_consumer(ProbedStore const& table) const
     {
-        return std::ranges::any_of(result_.flows, [&](ProposedFlow const& flow) {
-            return program.servers.contains(flow.json["output"].value("service", ""));
-        });
+        for (auto const& [name, program] : probe_.programs)
+            if (program.fetches && probe_.writers.is_updated_by(table, name))
+                return name;
+        return {};
     }
 
-    // The first topic after a call is written by its receiver, and not by a consumer.
-    bool has_checked_topic(std::string const& program) const
+    void mark_writer_as_checked(ProbedStore const& store)
     {
-        return probe_.programs.at(program).produces &&
-               std::ranges::count_if(result_.flows, [](ProposedFlow const& flow) {
-                   return flow.json["output"].contains("topic");
-               }) > (input_.endpoint.contains("http") ? 1 : 0);
+        for (auto const& [name, program] : probe_.programs)
+            if (probe_.writers.is_filled_by(store, name))
+                result_.flows.back().consumers.insert(name);
     }
 
     void add(std::string const& label, std::string const& id, DraftJson const& output)
@@ -240,33 +277,51 @@ private:
         std::string const label = (is_topic ? "topic " : "table ") + store.name;
         FieldValues const& wanted = ids_.at(match.input);
         if (match.found < input_.items.size() || (is_topic && is_dead_letter_topic(store.name))) {
+            result_.has_partial_output |= match.found < input_.items.size();
             result_.remarks.push_back(
                 fmt::format("{} of {} inputs reached the {}, which has no flow.", match.found,
                             input_.items.size(), label));
         } else if (is_topic) {
             add(label, match.input, topic_endpoint(store, match.output, wanted));
+            mark_writer_as_checked(store);
         } else if (temporary.occurs_in(store.name)) {
             result_.remarks.push_back(
                 fmt::format("The {} has no flow, because its rows may be deleted.", label));
         } else {
-            auto const state = initial_row_state(store, input_, probe_);
-            add(state ? fmt::format("{}, and does not stay {}", label, state->second) : label,
-                match.input, table_endpoint(store, match, wanted, state));
+            add_table(store, match, label);
         }
     }
 
-    // Beside a table, Redis is usually a cache, which may miss an item.
-    bool add_redis_keys(ProbedProgram const& program)
+    void add_table(ProbedStore const& table, FieldMatch const& match, std::string label)
     {
+        std::string const updater = updating_consumer(table);
+        std::optional<RowState> state = initial_row_state(table, input_, probe_);
+        if (!state && !updater.empty() && !probe_.writers.is_filled_by(table, updater))
+            state = final_row_state(table, input_, probe_);
+        if (state)
+            label += (state->is_final ? ", and becomes " : ", and does not stay ") + state->value;
+        result_.has_partial_output |= !state && !updater.empty();
+        add(label, match.input, table_endpoint(table, match, ids_.at(match.input), state));
+        mark_writer_as_checked(table);
+        if (state && !updater.empty())
+            result_.flows.back().consumers.insert(updater);
+    }
+
+    // Beside a table, Redis is usually a cache, which may miss an item.
+    bool add_redis_keys(std::string const& consumer)
+    {
+        if (probe_.writers.writes_tables(consumer))
+            return false;
         static importer::Pattern const temporary("(?i)cache|lock|idempoten|dedup|session|bull:");
         for (ProbedStore const& store : probe_.stores) {
-            if (!is_redis(store) || !program.servers.contains(store.service) ||
+            if (!is_redis(store) || !probe_.programs.at(consumer).servers.contains(store.service) ||
                 temporary.occurs_in(store.name))
                 continue;
             if (FieldMatch const match = best_field_match(ids_, input_, store);
                 match.found != 0 && match.found == input_.items.size()) {
                 add("Redis key " + store.name, match.input,
                     table_endpoint(store, match, ids_.at(match.input), std::nullopt));
+                mark_writer_as_checked(store);
                 return true;
             }
         }
@@ -274,19 +329,18 @@ private:
     }
 
     // A line is the last resort: a program that detects repeated records may never print it.
-    bool add_lines(std::string const& program)
+    void add_lines(std::string const& program)
     {
         static importer::Pattern const small(R"(\d{1,4})");
         importer::Pattern const named(fmt::format(R"((?i)(?:id|{})\W*\{{id\}})", input_.noun));
-        if (has_checked_topic(program))
-            return false;
         for (auto const& [location, wanted] : ids_)
             if (std::string const line = find_line_pattern(wanted, program, probe_);
                 !line.empty() && (!small.matches(*wanted.begin()) || named.occurs_in(line))) {
                 add(fmt::format("line `{}` of {}", line, program), location, {{"line", line}});
-                return true;
+                if (!probe_.writers.writes_tables(program))  // It may precede a failed write.
+                    result_.flows.back().consumers.insert(program);
+                return;
             }
-        return false;
     }
 
     FlowInput const& input_;
@@ -302,6 +356,16 @@ private:
 ProposedFlows propose_flows(FlowInput const& input, Probe const& probe, ScenarioDraft const& draft)
 {
     return FlowProposal(input, probe, draft).propose();
+}
+
+std::vector<std::string> unchecked_consumers(std::vector<ProposedFlow> const& flows,
+                                             Probe const& probe)
+{
+    std::vector<std::string> names;
+    for (auto const& [name, program] : probe.programs)
+        if (program.fetches && !is_checked_by(flows, name))
+            names.push_back(name);
+    return names;
 }
 
 }  // namespace odradek::cli

@@ -14,14 +14,18 @@ struct FlowInput {
 struct ProposedFlow {
     std::string store;  // For the user: "topic orders".
     DraftJson json;
+    std::set<std::string> consumers{};  // Its output would be missing without their work.
 };
 
 struct ProposedFlows {
     std::vector<ProposedFlow> flows;
     std::vector<std::string> remarks;  // On the stores that get no flow.
-    std::vector<std::string> unchecked_consumers;
+    bool has_partial_output{false};    // A store has only some of the IDs, or of their updates.
 };
 
 ProposedFlows propose_flows(FlowInput const& input, Probe const& probe, ScenarioDraft const& draft);
+
+std::vector<std::string> unchecked_consumers(std::vector<ProposedFlow> const& flows,
+                                             Probe const& probe);
 
 }  // namespace odradek::cli

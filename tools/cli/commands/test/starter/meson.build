@@ -5,7 +5,9 @@ sources += files(
   'flow_proposal.cpp',
   'printed_lines.cpp',
   'probe.cpp',
+  'probe_recording.cpp',
   'protobuf_topics.cpp',
   'starter_scenario.cpp',
   'starter_search.cpp',
+  'store_writers.cpp',
 )

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/scenario/reader.h"
+#include "tools/cli/commands/test/starter/store_writers.h"
 #include "tools/cli/importer/application/scenario_draft.h"
 #include "tools/cli/programs/program_choice.h"
 
@@ -46,7 +47,7 @@ struct ProbedProgram {
     std::vector<std::string> lines;
     std::size_t invalid_statements{0};  // Their syntax, table or column is wrong.
     std::string statement_error;        // The last one.
-    bool fetches{false};
+    bool fetches{false};  // Among the replicas of a consumer, only the first; it has all lines.
     bool produces{false};
 };
 
@@ -60,6 +61,7 @@ struct Probe {
     std::set<std::pair<std::string, std::string>> unknown_databases;
     std::vector<ProbedCall> calls;
     std::vector<ProbedStore> stores;
+    StoreWriters writers;
     sim::Instant last_start;  // The latest time at which a program first used the network.
 
     bool has_failed_program() const;
@@ -73,7 +75,9 @@ kafka::ReadOptions draft_read_options();
 // Throws a UserError that quotes the first error.
 kafka::Scenario read_draft(DraftJson const& json, std::vector<std::string> const& settings = {});
 
-Probe run_probe(DraftJson const& json, ProgramArguments const& arguments, std::uint64_t seed);
+Probe run_probe(DraftJson const& json, ProgramArguments const& arguments, std::uint64_t seed,
+                Watch& watch);
+void read_probe_recording(Probe& probe);  // A step of run_probe().
 
 // Adds the strings and integers of a JSON text as PREFIX/POINTER. It ignores any other text.
 void add_json_fields(std::string const& prefix, std::string const& text, ItemFields& fields);

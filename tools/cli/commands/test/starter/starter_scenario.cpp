@@ -73,6 +73,9 @@ ScenarioDraft read_starter_system(SweepArguments const& arguments, StarterArgume
             programs[name]["command"][0] =
                 importer::find_project_tool(words[0], programs[name].value("cwd", "."), draft.root);
     }
+    for (DraftJson& program : programs)
+        program["command"] = importer::with_project_path(program["command"].get<importer::Words>(),
+                                                         program.value("cwd", "."), draft.root);
     if (selection.has_other_program)
         programs[draft.free_name("app")] = {{"type", "program"}};
     return draft;
@@ -176,11 +179,12 @@ void print_findings(StarterFindings const& found, ScenarioDraft const& draft)
         print_starter_row(found.flows.size() == 1 ? "flow" : fmt::format("flow {}", ++number),
                           fmt::format("each {} ({}) reaches the {}", flow.json.value("name", ""),
                                       flow.json["input"].value("id", ""), flow.store));
-    if (!found.flows.empty() && !found.unchecked_consumers.empty())
+    if (auto const unchecked = unchecked_consumers(found.flows, probe);
+        !found.flows.empty() && !unchecked.empty())
         print_starter_row("warning",
-                          fmt::format("No flow checks the processing in {}, because no output has "
-                                      "the example's ID. A pass says nothing about losses there.",
-                                      fmt::join(found.unchecked_consumers, ", ")));
+                          fmt::format("No flow checks the processing in {}, because none requires "
+                                      "its output. A pass says nothing about losses there.",
+                                      fmt::join(unchecked, ", ")));
     for (auto const& [name, program] : probe.programs)
         if (program.invalid_statements > 2)  // Migration tools probe for their own tables.
             print_starter_row("SQL error", fmt::format("{} of {}'s statements failed: {}",
@@ -255,7 +259,16 @@ ExitCode write_starter_scenario(SweepArguments const& arguments, StarterArgument
     apply_starter_settings(draft, settings);
     if (!arguments.files.empty())  // It refuses the file's commands without --allow-programs.
         choose_programs(arguments.programs, read_draft(draft.json), {});
-    StarterFindings const found = search_flows(draft, example, arguments.programs, arguments.quiet);
+    StarterFindings found;
+    try {
+        found = search_flows(draft, example, arguments.programs, arguments.quiet);
+    } catch (UserError const& error) {
+        if (error.code == ExitCode::interrupted) {
+            fmt::print("The starter had found this system, and wrote no scenario:\n");
+            print_draft(draft);
+        }
+        throw;
+    }
     fmt::print("The starter ran this system:\n");
     print_draft(draft);
     print_findings(found, draft);

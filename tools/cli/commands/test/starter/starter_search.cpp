@@ -1,7 +1,9 @@
 #include "tools/cli/commands/test/starter/starter_search.h"
 
 #include <algorithm>
+#include <chrono>
 #include <functional>
+#include <future>
 
 #include <fmt/format.h>
 
@@ -9,6 +11,7 @@
 #include "tools/cli/commands/test/starter/dead_letters.h"
 #include "tools/cli/commands/test/starter/discovery.h"
 #include "tools/cli/commands/test/starter/protobuf_topics.h"
+#include "tools/cli/host/signals.h"
 #include "tools/cli/importer/yaml/field_reader.h"
 #include "tools/cli/programs/run/request_variables.h"
 #include "tools/cli/serving/security/env_secrets.h"
@@ -20,6 +23,12 @@ namespace {
 std::string one_line_json(DraftJson const& json)
 {
     return json.dump(-1, ' ', false, DraftJson::error_handler_t::replace);
+}
+
+void print_probe_progress(std::future<void> const& end, Watch const& watch)
+{
+    while (end.wait_for(std::chrono::seconds{30}) == std::future_status::timeout)
+        fmt::print(stderr, "odradek: at {} s of virtual time\n", watch.virtual_ns / 1'000'000'000);
 }
 
 class FlowSearch {
@@ -98,7 +107,13 @@ private:
             fmt::print(stderr, "odradek: trying {}\n", kafka::wire::printable_line(subject, 100));
         ProgramArguments permitted = arguments_;
         permitted.allow_programs = true;
-        return run_probe(json, permitted, seed);
+        Watch watch{interrupted_flag()};
+        std::future<void> printer;
+        std::promise<void> end;  // Its destruction stops the printer.
+        if (!is_quiet_)
+            printer = std::async(std::launch::async, print_probe_progress, end.get_future(),
+                                 std::cref(watch));
+        return run_probe(json, permitted, seed, watch);
     }
 
     DraftJson short_draft(std::int64_t seconds) const
@@ -115,11 +130,14 @@ private:
     {
         constexpr int max_probes = 10;
         for (int count = 0; count < max_probes; ++count) {
-            DraftJson json = short_draft(seconds);
+            DraftJson json = short_draft(seconds + extra_wait_);
             if (!input.is_null())
                 (json["workloads"][sender_] = scheduled(input))["stop"] = after_start(seconds / 4);
+            std::string const prefix = count != 0         ? "again, with a completed system: "
+                                       : extra_wait_ != 0 ? "with a longer wait: "
+                                                          : "";
             try {
-                found_.probe = probe(count == 0 ? subject : subject + " again", json, 1);
+                found_.probe = probe(prefix + subject, json, 1);
             } catch (UserError const& error) {
                 if (count == 0 || !withdraw_migrations(draft_, error))
                     throw;
@@ -213,11 +231,18 @@ private:
         try_variants(values, body_template(example_.record), send);
     }
 
+    ProposedFlows propose(FlowInput const& input)
+    {
+        decode_protobuf_topics(found_.probe, draft_);
+        return propose_flows(input, found_.probe, draft_);
+    }
+
     // Keeps the variant with the most flows. An ID that reaches no consumer's output, such as that
     // of a response, is worth one more attempt. Without a flow, it keeps the unchanged example.
     void try_variants(std::vector<DraftJson> const& variants, DraftJson const& unchanged,
                       std::function<FlowInput(DraftJson const&)> const& send)
     {
+        constexpr std::int64_t slow_consumer_wait = 120;
         StarterFindings best;
         DraftJson workload;
         std::vector<std::string> remarks;
@@ -225,16 +250,22 @@ private:
             bool const is_extra = !best.flows.empty();
             if (is_extra && marked == unchanged)
                 continue;
-            FlowInput const input = send(marked);
-            decode_protobuf_topics(found_.probe, draft_);
-            ProposedFlows proposed = propose_flows(input, found_.probe, draft_);
+            FlowInput input = send(marked);
+            ProposedFlows proposed = propose(input);
+            if (proposed.has_partial_output && extra_wait_ == 0 &&
+                !unchecked_consumers(proposed.flows, found_.probe).empty()) {
+                extra_wait_ = slow_consumer_wait;
+                proposed = propose(input = send(marked));
+                if (!proposed.has_partial_output)
+                    draft_.json["application"]["drain"] = "15m";
+            }
             if (proposed.flows.size() > best.flows.size() || marked == unchanged) {
-                best = {found_.probe, proposed.flows, proposed.unchecked_consumers,
-                        found_.obstacle};
+                best = {found_.probe, proposed.flows, found_.obstacle};
                 workload = draft_.json["workloads"][sender_];
                 remarks = std::move(proposed.remarks);
             }
-            if (is_extra || (!best.flows.empty() && best.unchecked_consumers.empty()) ||
+            if (is_extra ||
+                (!best.flows.empty() && unchecked_consumers(best.flows, best.probe).empty()) ||
                 (marked == unchanged && input.items.empty()))
                 break;
         }
@@ -326,6 +357,7 @@ private:
     bool is_quiet_;
     std::string sender_;     // The name of the example's workload.
     std::int64_t start_{0};  // Of the input, in seconds.
+    std::int64_t extra_wait_{0};  // For the outputs of a slow consumer, in seconds.
     ExampleCaller caller_;
     StarterFindings found_;
 };

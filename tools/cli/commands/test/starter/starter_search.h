@@ -17,7 +17,6 @@ struct StarterExample {
 struct StarterFindings {
     Probe probe;  // The most informative one.
     std::vector<ProposedFlow> flows;
-    std::vector<std::string> unchecked_consumers;
     std::string obstacle;  // The reason if there is no flow.
 };
 

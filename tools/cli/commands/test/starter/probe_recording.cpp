@@ -1,0 +1,240 @@
+// Reads the calls, lines, failures and writes of a probe from its recording.
+#include <algorithm>
+#include <any>
+#include <iterator>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/protocol/topic_uuid.h"
+#include "model/cluster/situation.h"
+#include "model/serving/programs/program_text.h"
+#include "model/serving/streams/http_response.h"
+#include "model/serving/wire/codec/frame.h"
+#include "model/serving/wire/messages.h"
+#include "tools/cli/commands/test/starter/probe.h"
+#include "tools/cli/importer/input/pattern.h"
+#include "tools/cli/serving/cluster/recorded_cluster.h"
+
+namespace odradek::cli {
+
+namespace {
+
+void add_probed_call(std::string const& request, std::string const& received, Probe& probe)
+{
+    static importer::Pattern const header(R"(\n([\w.-]+):\x20([^\r]*))");
+    static importer::Pattern const cookie(R"((?i)\nset-cookie: ([\w.-]+)=)");
+    ProbedCall call;
+    std::size_t const end = request.find("\r\n\r\n");
+    for (auto rest = std::string_view{request}.substr(0, end);
+         auto const found = header.consume(rest);)
+        call.fields[(*found)[1] == probe_header ? "key" : fmt::format("header:{}", (*found)[1])] =
+            (*found)[2];
+    if (!call.fields.contains("key"))
+        return;
+    call.fields["uuid"] = kafka::uuid_of_id(std::stoull(call.fields["key"]));
+    auto const response = kafka::wire::parse_http_response(received, false, true);
+    call.status = response.status;
+    call.response = response.body;
+    for (std::string_view rest = received; auto const found = cookie.consume(rest);)
+        call.cookies.emplace((*found)[1]);
+    add_json_fields("json:", request.substr(end + 4), call.fields);
+    add_json_fields("response:", call.response, call.fields);
+    probe.calls.push_back(std::move(call));
+}
+
+// The errors with which PostgreSQL and MariaDB refuse a login. MariaDB accepts every user.
+void add_refused_login(std::string const& service, std::string_view bytes, Probe& probe)
+{
+    static importer::Pattern const user(R"re(\x00VFATAL\x00C28000\x00M[^"]*"([\w.-]+)")re");
+    static importer::Pattern const database(
+        R"re((?:\x00VFATAL\x00C3D000\x00M|\xff\x19\x04#42000)[^"']*["']([\w.-]+)["'])re");
+    if (auto const name = user.find(bytes))
+        probe.unknown_users.emplace(service, (*name)[1]);
+    if (auto const name = database.find(bytes))
+        probe.unknown_databases.emplace(service, (*name)[1]);
+}
+
+// SQLSTATE class 42, in PostgreSQL's or MariaDB's form. The migrations of a second start may find
+// their objects.
+void add_statement_error(std::string_view bytes, ProbedProgram& client)
+{
+    static importer::Pattern const error(R"((?:\x00VERROR\x00C42(?:601|703|883|P01)\x00M)"
+                                         R"(|\xff.\x04#42(?:000|S02|S22))([^\x00]{1,200}))");
+    if (auto const found = error.find(bytes)) {
+        ++client.invalid_statements;
+        client.statement_error = (*found)[1];
+    }
+}
+
+// Or a blank line. They would push the error out of the last lines.
+bool is_stack_frame(std::string_view line)
+{
+    static importer::Pattern const frame(R"(\s+(?:at\s|File\s"|'?/|\.\.\.\s\d).*|-\s/.*|[\s^~]*)");
+    return frame.matches(line);
+}
+
+class ProbeRecordingReader {
+public:
+    explicit ProbeRecordingReader(Probe& probe) : probe_(probe), scenario_(*probe.run.recorded)
+    {
+        kafka::Cluster cluster(probe.run.recorded, probe.run.record.seed);
+        kafka::Situation const layout = cluster.situation();
+        for (auto const& client : layout.roster.plans())
+            workloads_.push_back(layout.workload(client));
+        stop_time_ = cluster.heal_time();
+        cluster.run_until(stop_time_);  // For the IDs of the topics.
+        names_ = cluster.names();
+        for (kafka::Workload const& workload : scenario_.workloads) {
+            input_start_ = std::max(input_start_, sim::Instant{} + workload.start);
+            if (std::holds_alternative<kafka::ProducerWorkload>(workload.is))
+                probe_.writers.on_example_record();
+            if (workload.http() != nullptr)
+                receiver_ = workload.http()->target;
+        }
+    }
+
+    void read()
+    {
+        for (std::uint64_t position = 0;
+             auto const input = scenario_.external->recording->read(position);)
+            add(*input);
+        for (auto const& [connection, request] : probe_.run.caller_requests)
+            add_probed_call(request, responses_[connection], probe_);
+        for (auto& [name, replica] : probe_.programs)
+            if (std::string const first = first_replica(name); first != name) {
+                std::ranges::copy(std::exchange(replica.lines, {}),
+                                  std::back_inserter(probe_.programs.at(first).lines));
+                replica.fetches = false;
+            }
+    }
+
+private:
+    void add(kafka::ExternalInput const& input)
+    {
+        using Kind = kafka::ExternalInput::Kind;
+        constexpr std::size_t kept_lines = 15;
+        if ((input.kind == Kind::open || input.kind == Kind::listening) &&
+            started_.emplace(input.kind, input.client).second)
+            probe_.last_start = input.time;
+        if (input.kind == Kind::open) {
+            kafka_clients_[input.connection] = workloads_.at(input.client).name;
+        } else if (input.kind == Kind::frame) {
+            add_kafka_request(input);
+        } else if (input.kind == Kind::stream_open) {
+            stream_clients_[input.connection / 2] = workloads_.at(input.client).name;
+            program(input).servers.insert(servers_[input.connection / 2] =
+                                              workloads_.at(input.server).name);
+        } else if (input.kind == Kind::stream_data) {
+            add_stream_data(input);
+        } else if (input.time >= stop_time_) {
+            return;
+        } else if (input.kind == Kind::program_exit && input.status != 0) {
+            on_failure(input);
+        } else if ((input.kind == Kind::stdout_line || input.kind == Kind::stderr_line) &&
+                   program(input).failure.empty()) {
+            program(input).lines.push_back(input.bytes);
+            auto& lines = program(input).last_lines;
+            if (!is_stack_frame(input.bytes))
+                lines.push_back(input.bytes);
+            if (lines.size() > kept_lines)
+                lines.erase(lines.begin());
+        }
+    }
+
+    // Programs with the same command and groups share their work, so one stands for all.
+    std::string first_replica(std::string const& name) const
+    {
+        auto const identity = [&](std::string const& one) {
+            auto const& process = std::get<kafka::ExternalWorkload>(
+                std::ranges::find(workloads_, one, &kafka::Workload::name)->is);
+            return std::tie(groups_.at(one), process.command, process.directory);
+        };
+        for (auto const& [other, groups] : groups_)
+            if (groups_.contains(name) && identity(other) == identity(name))
+                return other;
+        return name;
+    }
+
+    void add_kafka_request(kafka::ExternalInput const& input)
+    {
+        namespace wire = kafka::wire;
+        std::string const& client = kafka_clients_.at(input.connection);
+        std::any const body = wire::decode_request(input.bytes, scenario_.run.kafka).body;
+        auto const* const produce = std::any_cast<wire::ProduceRequest>(&body);
+        probe_.programs[client].produces |= produce != nullptr;
+        probe_.programs[client].fetches |= std::any_cast<wire::FetchRequest>(&body) != nullptr ||
+                                           std::any_cast<wire::ShareFetchRequest>(&body) != nullptr;
+        if (auto const* const join = std::any_cast<wire::JoinGroupRequest>(&body))
+            groups_[client].insert(join->group_id);
+        if (auto const* const join = std::any_cast<wire::ConsumerGroupHeartbeatRequest>(&body))
+            groups_[client].insert(join->group_id);
+        if (produce == nullptr || input.time < input_start_)
+            return;
+        std::set<std::string> topics;
+        for (auto const& topic : produce->topic_data) {
+            auto const id = kafka::topic_of_uuid(topic.topic_id);
+            topics.insert(id ? names_.topic(*id) : topic.name);
+        }
+        probe_.writers.on_produce(first_replica(client), topics, input.time);
+    }
+
+    void add_stream_data(kafka::ExternalInput const& input)
+    {
+        if (input.connection >= kafka::first_simulated_stream) {
+            responses_[input.connection] += input.bytes;
+            if (probe_.run.caller_requests.contains(input.connection) && input.time >= input_start_)
+                probe_.writers.on_response(first_replica(receiver_), input.time);
+            return;
+        }
+        std::string const& server = servers_[input.connection / 2];
+        std::string const& client = stream_clients_[input.connection / 2];
+        add_refused_login(server, input.bytes, probe_);
+        if (client.empty())
+            return;
+        if (input.connection % 2 != 0)
+            add_statement_error(input.bytes, probe_.programs[client]);
+        else if (input.time >= input_start_)
+            probe_.writers.on_statement(first_replica(client), server, input.bytes, input.time);
+    }
+
+    // A program with a restart policy may rely on it to wait for another one.
+    void on_failure(kafka::ExternalInput const& input)
+    {
+        constexpr int tolerated = 2;
+        bool const restarts =
+            std::get<kafka::ExternalWorkload>(workloads_.at(input.client).is).restarts_on_failure;
+        if (restarts && ++failures_[input.client] <= tolerated)
+            return program(input).last_lines.clear();
+        program(input).failure = kafka::wire::exit_status_text(input.status);
+        if (!restarts)
+            stop_time_ = input.time;  // The others are stopped now.
+    }
+
+    ProbedProgram& program(kafka::ExternalInput const& input)
+    {
+        return probe_.programs[workloads_.at(input.client).name];
+    }
+
+    Probe& probe_;
+    kafka::Scenario const& scenario_;
+    std::vector<kafka::Workload> workloads_;               // By client.
+    std::map<std::string, std::set<std::string>> groups_;  // By program.
+    kafka::Names names_;
+    std::string receiver_;  // Of the calls.
+    sim::Instant input_start_;
+    sim::Instant stop_time_;
+    std::set<std::pair<kafka::ExternalInput::Kind, std::uint32_t>> started_;
+    std::map<std::uint32_t, int> failures_;
+    std::map<kafka::ConnectionId, std::string> kafka_clients_;
+    std::map<kafka::ConnectionId, std::string> stream_clients_;
+    std::map<kafka::ConnectionId, std::string> servers_;  // By stream.
+    std::map<kafka::ConnectionId, std::string> responses_;
+};
+
+}  // namespace
+
+void read_probe_recording(Probe& probe) { ProbeRecordingReader(probe).read(); }
+
+}  // namespace odradek::cli

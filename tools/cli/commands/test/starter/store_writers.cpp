@@ -1,0 +1,106 @@
+#include "tools/cli/commands/test/starter/store_writers.h"
+
+#include "model/base/config/values.h"
+#include "tools/cli/commands/test/starter/probe.h"
+#include "tools/cli/importer/input/pattern.h"
+
+namespace odradek::cli {
+
+// Without its database, schema and quotes.
+static std::string plain_table_name(std::string_view name)
+{
+    std::string plain = kafka::lower(name.substr(name.find_last_of("/.") + 1));
+    std::erase_if(plain, [](char c) { return c == '"' || c == '`'; });
+    return plain;
+}
+
+StoreWriters::Server& StoreWriters::use(std::string const& program, std::string const& service,
+                                        sim::Instant time)
+{
+    constexpr sim::Duration before_next_call{300'000'000};
+    Server& server = servers_[service];
+    server.clients.emplace(program, is_published_);
+    if (last_responses_.contains(program) && time < last_responses_[program] + before_next_call)
+        server.background_clients.insert(program);
+    return server;
+}
+
+void StoreWriters::on_produce(std::string const& program, std::set<std::string> const& topics,
+                              sim::Instant time)
+{
+    for (std::string const& topic : topics)
+        use(program, "", time).stores[topic].inserters.emplace(program, is_published_);
+    is_published_ = true;
+}
+
+// In SQL, or as the first element of a MongoDB command.
+void StoreWriters::on_statement(std::string const& program, std::string const& service,
+                                std::string_view bytes, sim::Instant time)
+{
+    static importer::Pattern const write(
+        R"((?is)(?:\sinto\s+|\x02insert\x00....)([\w."`-]+))"
+        R"(|(?:update\s+|\x02(?:update|findAndModify)\x00....)([\w."`-]+))");
+    Server& server = use(program, service, time);
+    (is_published_ ? later_statements_ : earlier_statements_) += bytes;
+    while (auto const found = write.consume(bytes)) {
+        bool const is_update = (*found)[1].empty();
+        Store& table = server.stores[plain_table_name((*found)[is_update ? 2 : 1])];
+        (is_update ? table.updaters : table.inserters).emplace(program, is_published_);
+    }
+}
+
+void StoreWriters::on_response(std::string const& program, sim::Instant time)
+{
+    last_responses_[program] = time;
+}
+
+// Any client may have written through a procedure, or a statement that it prepared at its start.
+StoreWriters::Store StoreWriters::writers_of(ProbedStore const& store) const
+{
+    if (!servers_.contains(store.service))
+        return {};
+    Server const& server = servers_.at(store.service);
+    auto const found =
+        server.stores.find(store.service.empty() ? store.name : plain_table_name(store.name));
+    return found != server.stores.end() ? found->second : Store{server.clients, {}};
+}
+
+// The receiver of a call may publish a record and then write, before it responds.
+bool StoreWriters::writes_as_consumer(Writers const& writers, std::string const& service,
+                                      std::string const& program) const
+{
+    return writers.contains(program) && writers.at(program) &&
+           (!last_responses_.contains(program) ||
+            servers_.at(service).background_clients.contains(program));
+}
+
+bool StoreWriters::is_filled_by(ProbedStore const& store, std::string const& consumer) const
+{
+    Store const all = writers_of(store);
+    Writers const& creators = all.inserters.empty() ? all.updaters : all.inserters;  // An upsert.
+    return creators.size() == 1 && writes_as_consumer(creators, store.service, consumer);
+}
+
+bool StoreWriters::is_updated_by(ProbedStore const& table, std::string const& consumer) const
+{
+    Writers const updaters = writers_of(table).updaters;
+    return updaters.size() == 1 && writes_as_consumer(updaters, table.service, consumer);
+}
+
+bool StoreWriters::writes_tables(std::string const& consumer) const
+{
+    for (auto const& [service, server] : servers_)
+        for (auto const& [name, store] : server.stores)
+            if (!service.empty() && (writes_as_consumer(store.inserters, service, consumer) ||
+                                     writes_as_consumer(store.updaters, service, consumer)))
+                return true;
+    return false;
+}
+
+bool StoreWriters::is_later_value(std::string const& value) const
+{
+    return earlier_statements_.find(value) == std::string::npos &&
+           later_statements_.find(value) != std::string::npos;
+}
+
+}  // namespace odradek::cli

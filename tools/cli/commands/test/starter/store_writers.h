@@ -1,0 +1,57 @@
+// Finds the programs that write each topic and table in a probe, from the bytes that they send.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "model/base/external/input.h"
+
+namespace odradek::cli {
+
+struct ProbedStore;
+
+// It must be given only the traffic from the first input on, in its order.
+class StoreWriters {
+public:
+    void on_example_record() { is_published_ = true; }
+    void on_produce(std::string const& program, std::set<std::string> const& topics,
+                    sim::Instant time);
+    void on_statement(std::string const& program, std::string const& service,
+                      std::string_view bytes, sim::Instant time);
+    void on_response(std::string const& program, sim::Instant time);
+
+    // True if the store gets its items only from this program, after it has consumed them.
+    bool is_filled_by(ProbedStore const& store, std::string const& consumer) const;
+    bool is_updated_by(ProbedStore const& table, std::string const& consumer) const;
+    bool writes_tables(std::string const& consumer) const;
+    // True if statements had this text only after the first record.
+    bool is_later_value(std::string const& value) const;
+
+private:
+    // For each writer, whether its first write followed the first record.
+    using Writers = std::map<std::string, bool>;
+    struct Store {
+        Writers inserters;
+        Writers updaters;
+    };
+    struct Server {
+        std::map<std::string, Store> stores;
+        Writers clients;
+        std::set<std::string> background_clients;  // They also used it right after a response.
+    };
+
+    Server& use(std::string const& program, std::string const& service, sim::Instant time);
+    Store writers_of(ProbedStore const& store) const;
+    bool writes_as_consumer(Writers const& writers, std::string const& service,
+                            std::string const& program) const;
+
+    bool is_published_{false};
+    std::map<std::string, Server> servers_;  // Kafka has the empty name.
+    std::map<std::string, sim::Instant> last_responses_;
+    std::string earlier_statements_;
+    std::string later_statements_;
+};
+
+}  // namespace odradek::cli
