@@ -232,6 +232,10 @@ public:
             result_.remarks.push_back(fmt::format(
                 "These topics have no flow, because the example's ID is not in them: {}.",
                 fmt::join(unreached_, ", ")));
+        if (has_output_before_consumers("topic") && has_output_before_consumers("query"))
+            result_.remarks.emplace_back(
+                "The flows cover only successful calls. A failed one may leave a row without its "
+                "record; to check that, add a flow from the table's query to the topic.");
         return std::move(result_);
     }
 
@@ -239,6 +243,14 @@ private:
     bool is_redis(ProbedStore const& store) const
     {
         return !store.service.empty() && draft_.json["services"][store.service]["type"] == "redis";
+    }
+
+    bool has_output_before_consumers(char const* kind) const
+    {
+        return input_.endpoint.contains("http") &&
+               std::ranges::any_of(result_.flows, [&](ProposedFlow const& flow) {
+                   return flow.consumers.empty() && flow.json["output"].contains(kind);
+               });
     }
 
     // Empty if there is none.
