@@ -102,7 +102,7 @@ class Status:
 
         start("status")
         flow, = json.loads((launcher.folder / "starter.json").read_text())["application"]["flows"]
-        assert flow["output"]["query"].endswith("WHERE CONCAT(status) <> 'NEW'"), flow
+        assert flow["output"]["query"].endswith("WHERE CONCAT(status) = 'PAID'"), flow
         assert flow["deadLetter"] == {"topic": "orders-dlq", "id": "json:/original/id"}, flow
         assert '"absent"' in start("absent")
         assert "application" not in json.loads((launcher.folder / "starter-2.json").read_text())

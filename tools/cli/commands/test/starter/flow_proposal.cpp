@@ -308,8 +308,10 @@ private:
     {
         std::string const updater = updating_consumer(table);
         std::optional<RowState> state = initial_row_state(table, input_, probe_);
-        if (!state && !updater.empty() && !probe_.writers.is_filled_by(table, updater))
-            state = final_row_state(table, input_, probe_);
+        // Leaving the first state is the weaker check, because a row can stop in a later one.
+        if (state || (!updater.empty() && !probe_.writers.is_filled_by(table, updater)))
+            if (auto const last = final_row_state(table, input_, probe_))
+                state = last;
         if (state)
             label += (state->is_final ? ", and becomes " : ", and does not stay ") + state->value;
         result_.has_partial_output |= !state && !updater.empty();
