@@ -355,7 +355,7 @@ void FlowChecker::finish(Names const& names, Findings& findings) const
     totals_.clear();
     histories_.clear();
     inconclusive_reason_.clear();
-    std::set<FlowItem const*> missing_inputs;
+    decltype(FlowReview::missing_inputs) missing_inputs;
     for (TrackedFlow const& tracked : flows_) {
         FlowReview review = new_review(tracked, names, findings);
         review.missing_inputs.swap(missing_inputs);

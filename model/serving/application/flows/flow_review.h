@@ -30,7 +30,8 @@ struct FlowReview {
     std::vector<std::pair<ItemStream const*, ItemStream const*>> dead_letter_sharers{};
     // By ID, for the inputs that the checks have found to be repeated, skipped or lost.
     std::map<std::string, check::InputOutcome> outcomes{};
-    std::set<FlowItem const*> missing_inputs{};  // Including those of the earlier flows.
+    // By event and ID, including those of the earlier flows.
+    std::set<std::pair<std::uint64_t, std::string>> missing_inputs{};
     FlowTotals totals{};
     std::uint64_t unreadable_outputs{0};  // Committed, but without an ID.
     std::string inconclusive_reason{};

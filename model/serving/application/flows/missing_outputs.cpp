@@ -207,7 +207,8 @@ void report_missing_outputs(FlowReview& review, FlowReview::Items const& inputs)
         fmt::format(", {} {}", is_passed || !first.is_record() ? "but" : "and", output.what);
     // An input that misses several outputs is counted and listed once.
     std::size_t const known = review.missing_inputs.size();
-    review.missing_inputs.insert(inputs.begin(), inputs.end());
+    for (FlowItem const* const input : inputs)
+        review.missing_inputs.emplace(input->written.event, input->id);
     bool const is_merged =
         review.findings.verdicts.find(law("output-missing"), first.partition) != nullptr;
     std::size_t const count = is_merged ? review.missing_inputs.size() - known : inputs.size();
