@@ -2,7 +2,7 @@
 // second Ctrl-C. A signal handler cannot do that, because the workers are still using them.
 #pragma once
 
-#include <sys/types.h>
+#include <unistd.h>
 
 #include "sim/storage/posix_directory.h"
 

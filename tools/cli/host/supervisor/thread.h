@@ -60,8 +60,8 @@ struct Thread {
     bool must_repeat_call{false};   // Once more before it waits, as a signal may be pending.
     bool has_false_sigpipe{false};  // It is pending for a write that we let succeed.
     std::optional<Wait> wait{};
-    Time cpu_time{};        // The sum of its earlier slices.
-    Address exit_futex{0};  // See set_tid_address(2).
+    Time cpu_time{};              // The sum of its earlier slices.
+    Address exit_futex{0};        // See set_tid_address(2).
     std::int64_t short_polls{0};  // Its epoll calls that waited with a timeout of 1 ms.
     std::int64_t idle_polls{0};   // Those since its last other system call.
 };

@@ -355,8 +355,8 @@ private:
     StarterExample example_;
     ProgramArguments const& arguments_;
     bool is_quiet_;
-    std::string sender_;     // The name of the example's workload.
-    std::int64_t start_{0};  // Of the input, in seconds.
+    std::string sender_;          // The name of the example's workload.
+    std::int64_t start_{0};       // Of the input, in seconds.
     std::int64_t extra_wait_{0};  // For the outputs of a slow consumer, in seconds.
     ExampleCaller caller_;
     StarterFindings found_;
