@@ -380,11 +380,12 @@ services:
                 file.unlink()
 
     def test_random_secrets_are_hidden_in_every_encoding(self):
-        encoders = [base64.b64encode, base64.urlsafe_b64encode, base64.b16encode, bytes,
-                    lambda data: urllib.parse.quote(data, safe="").encode(),
-                    lambda data: urllib.parse.quote_plus(data).encode(),
-                    lambda data: urllib.parse.quote(data).encode(),
-                    lambda data: json.dumps(data.decode()).encode()]
+        encoders: list = [
+            base64.b64encode, base64.urlsafe_b64encode, base64.b16encode, bytes,
+            lambda data: urllib.parse.quote(data, safe="").encode(),
+            lambda data: urllib.parse.quote_plus(data).encode(),
+            lambda data: urllib.parse.quote(data).encode(),
+            lambda data: json.dumps(data.decode()).encode()]
         draws = random.Random(0)
         secrets = [f"K{i:04}" + mutated("abcdefghij", draws, [*'"\\ /+?>~%&$#=é€']) + "Z9z"
                    for i in range(MUTATIONS)]
