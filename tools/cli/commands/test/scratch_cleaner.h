@@ -2,8 +2,6 @@
 // second Ctrl-C. A signal handler cannot do that, because the workers are still using them.
 #pragma once
 
-#include <unistd.h>
-
 #include "sim/storage/posix_directory.h"
 
 namespace odradek::cli {
@@ -17,7 +15,7 @@ public:
     ScratchCleaner& operator=(ScratchCleaner const&) = delete;
 
 private:
-    pid_t child_{-1};
+    int child_{-1};
     sim::Descriptor pipe_;  // The workers inherit it, so it closes when the last one has ended.
 };
 
