@@ -122,7 +122,8 @@ class ExhibitCauses(unittest.TestCase):
                                  (before["outcome"], cause_names(before)))
 
     def test_the_model_names_only_declared_causes(self):
-        used = {name for path in (ROOT / "model").rglob("*.[ch]*") for name in re.findall(
+        sources = [*(ROOT / "model").rglob("*.cpp"), *(ROOT / "model").rglob("*.h")]
+        used = {name for path in sources for name in re.findall(
             r'(?:record_hit|fixed_or_hit|named_cause)\([^";{]*"([a-z0-9-]+)"', path.read_text())}
         self.assertGreater(len(used), 100)
         self.assertEqual(used - CAUSES.keys(), set())
