@@ -44,7 +44,8 @@ class Printed(unittest.TestCase):
                               stdin=subprocess.DEVNULL, capture_output=True, timeout=120)
 
     def test_what_the_help_shows_can_be_pasted(self):
-        verbs = re.findall(r"^  ([a-z-]+)  ", self.shell("odradek help").stdout, re.MULTILINE)
+        listed = self.shell("odradek help; odradek help kafka").stdout
+        verbs = re.findall(r"^  ([a-z-]+)  ", listed, re.MULTILINE)
         self.assertGreater(len(verbs), 20)
         tried = 0
         for verb in ["", *verbs]:
