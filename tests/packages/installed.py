@@ -108,9 +108,10 @@ class Installed(unittest.TestCase):
         source = gzip.decompress(page.read_bytes()) if page.suffix == ".gz" else page.read_bytes()
         done = call("groff", "-man", "-ww", "-Tascii", "-P-cbou", input=source.decode())
         self.assertEqual(done.stderr, "")
-        listed = self.odradek("--help").stdout + self.odradek("help", "kafka").stdout
-        self.assertCountEqual(re.findall(r"(?m)^   odradek (\S+)$", done.stdout),
-                              re.findall(r"(?m)^  (\w[\w-]*) ", listed))
+        listed = self.odradek("--help").stdout.replace(
+            "  kafka-*", self.odradek("help", "kafka").stdout)
+        self.assertEqual(re.findall(r"(?m)^   odradek (\S+)$", done.stdout),
+                         re.findall(r"(?m)^  (\w\S*)", listed))
         self.assertIn("--stop-on-stdin-close", done.stdout)
         self.assertNotIn("tools/odradek", done.stdout)
 
