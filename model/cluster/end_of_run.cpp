@@ -147,7 +147,8 @@ void Cluster::collect_results(check::ClusterEnd const& end)
             asked != parts_->operators.requests().end())
             result_.availability.requests.push_back(
                 {done.what,
-                 parts_->availability.done_at(now(), asked->second.at, done) - asked->second.at});
+                 parts_->availability.done_at(now(), asked->second.at, done) - asked->second.at,
+                 done.topic_operation});
 }
 
 void Cluster::finish(check::ClusterEnd const& end)

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/base/protocol/topic_operation.h"
 #include "model/check/groups/delivery.h"
 #include "model/check/history.h"
 #include "model/check/records/record_account.h"
@@ -183,6 +184,7 @@ struct AvailabilityResult {
     struct Request {
         std::string what;  // "create topic orders"
         sim::Duration took;
+        std::optional<TopicOperation> topic_operation{};
     };
 
     sim::Duration without_controller{};  // All times together, since there was the first one.

@@ -318,7 +318,7 @@ TEST_CASE("a deletion ends when its topic is gone, even if a client recreates th
         availability.see(sim::Instant{at * second + 1}, kafka::Observation{created});
     }
     kafka::AdminResult response;
-    response.what = "delete topic orders";
+    response.topic_operation = {kafka::TopicOperation::Kind::deletion, "orders"};
     response.at = sim::Instant{6 * second};
     CHECK(availability.done_at(sim::Instant{70 * second}, sim::Instant{5 * second}, response) ==
           sim::Instant{7 * second});

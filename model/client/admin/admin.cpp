@@ -27,7 +27,7 @@ NetworkClient::Config network_config(Admin::Config const& config)
 struct Describe {
     std::string operator()(CreateTopicsRequest const& request) const
     {
-        return "create topic " + request.name;
+        return TopicOperation{TopicOperation::Kind::creation, request.name}.label();
     }
     std::string operator()(ElectLeadersRequest const& request) const
     {
@@ -35,7 +35,7 @@ struct Describe {
     }
     std::string operator()(DeleteTopicsRequest const& request) const
     {
-        return "delete topic " + request.name;
+        return TopicOperation{TopicOperation::Kind::deletion, request.name}.label();
     }
     std::string operator()(CreatePartitionsRequest const& request) const
     {
@@ -469,6 +469,10 @@ void Admin::finish(AdminTurn const& at, AdminResult result)
                 words::OffsetTold{{answer.topic, answer.partition}, answer.error, answer.offset});
     result.request = call.number;
     result.what = call.what;
+    if (auto const* creation = std::get_if<CreateTopicsRequest>(&call.request))
+        result.topic_operation = {TopicOperation::Kind::creation, creation->name};
+    else if (auto const* deletion = std::get_if<DeleteTopicsRequest>(&call.request))
+        result.topic_operation = {TopicOperation::Kind::deletion, deletion->name};
     result.at = at.env.now;
     results_.push_back(std::move(result));
     calls_.pop_front();

@@ -28,6 +28,7 @@
 #include "model/base/messages/unregister_broker.h"
 #include "model/base/messages/update_features.h"
 #include "model/base/process/message.h"
+#include "model/base/protocol/topic_operation.h"
 #include "sim/id.h"
 #include "sim/time.h"
 
@@ -111,6 +112,7 @@ struct AdminResult {
     std::vector<BrokerAnswer> answers;  // The results of a BrokerOrder, in order.
     std::optional<Message> group{};     // The group coordinator's response.
     sim::Instant at;
+    std::optional<TopicOperation> topic_operation{};
 };
 
 // Asks a partition's leader to abort a hanging transaction (KIP-664).

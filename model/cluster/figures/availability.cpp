@@ -28,11 +28,15 @@ void Availability::has_controller(sim::Instant now, bool there)
 sim::Instant Availability::done_at(sim::Instant now, sim::Instant asked,
                                    AdminResult const& answer) const
 {
+    auto const& operation = answer.topic_operation;
+    if (answer.error != Error::none || !operation ||
+        operation->kind != TopicOperation::Kind::deletion)
+        return answer.at;
     for (auto const& [name, at] : deletions_)
-        if (answer.error == Error::none && at >= asked && answer.what == "delete topic " + name)
+        if (at >= asked && name == operation->topic)
             return std::max(answer.at, at);
     for (auto const& [name, gone] : topics_)
-        if (answer.error == Error::none && answer.what == "delete topic " + name)
+        if (name == operation->topic)
             return std::max(answer.at, gone.value_or(now));
     return answer.at;
 }

@@ -431,10 +431,12 @@ private:
             });
         for (Stage::TopicRequest const& request : stage_->requests()) {
             kafka::AdminResult answer;
-            answer.what = request.what;
+            answer.topic_operation = request.operation;
             answer.at = request.answered;
             waited.requests.push_back(
-                {request.what, availability_.done_at(end, request.asked, answer) - request.asked});
+                {request.operation.label(),
+                 availability_.done_at(end, request.asked, answer) - request.asked,
+                 request.operation});
         }
         return waited;
     }

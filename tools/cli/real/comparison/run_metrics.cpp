@@ -43,7 +43,7 @@ void add_cluster(RunMetricWriter& figures, kafka::RunResult const& result)
     figures.add("truncations", Is::count, result.truncations);
     figures.add("without a controller", Is::times, result.availability.without_controller.ns);
     for (kafka::AvailabilityResult::Request const& request : result.availability.requests)
-        if (request.what.starts_with("create topic ") || request.what.starts_with("delete topic "))
+        if (request.topic_operation)
             figures.add(request.what, Is::time, request.took.ns);
 }
 

@@ -79,13 +79,13 @@ kafka::Selector with_internal_leaders(kafka::Selector const& selector, Sight con
     return result;
 }
 
-// The name that the simulated admin client gives the request; empty for other actions.
-std::string topic_request(kafka::Action const& action)
+std::optional<kafka::TopicOperation> topic_operation_of(kafka::Action const& action)
 {
+    using Kind = kafka::TopicOperation::Kind;
     if (auto const* create = std::get_if<kafka::CreateTopicDetails>(&action.with))
-        return "create topic " + create->topic.name;
+        return kafka::TopicOperation{Kind::creation, create->topic.name};
     if (auto const* remove = std::get_if<kafka::DeleteTopicDetails>(&action.with))
-        return "delete topic " + remove->topic;
+        return kafka::TopicOperation{Kind::deletion, remove->topic};
     return {};
 }
 
@@ -437,8 +437,8 @@ void Stage::send_admin_request(kafka::Asked sent, nlohmann::json order)
     in_flight_.push_back(sent);
     actors_.order(std::move(order), [this, sent](nlohmann::json const& response) {
         in_flight_.erase(std::find(in_flight_.begin(), in_flight_.end(), sent));
-        if (std::string name = topic_request(state_.script.action(sent.step)); !name.empty())
-            requests_.push_back({std::move(name), sent.at, agenda_.now()});
+        if (auto const operation = topic_operation_of(state_.script.action(sent.step)))
+            requests_.push_back({*operation, sent.at, agenda_.now()});
         std::string const error = response.value("error", "");
         std::string const message = response.value("message", "");
         if (!error.empty() && error != "ELECTION_NOT_NEEDED")

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "model/base/protocol/topic_operation.h"
 #include "model/cluster/actions/sequencer.h"
 #include "model/cluster/result.h"
 #include "tools/cli/real/timeline/machine_faults.h"
@@ -47,7 +48,7 @@ public:
     std::vector<std::uint64_t> sometimes() const;
     // Topics that steps have created and deleted.
     struct TopicRequest {
-        std::string what;  // "create topic orders"
+        kafka::TopicOperation operation;
         sim::Instant asked;
         sim::Instant answered;
     };

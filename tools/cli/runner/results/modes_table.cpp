@@ -23,17 +23,15 @@ std::string seconds_of(sim::Duration time)
 }
 
 // The label of an admin request. Several topic creations, or deletions, share one label.
-std::string heading_of(AvailabilityResult const& is, std::string const& request)
+std::string heading_of(AvailabilityResult const& availability,
+                       AvailabilityResult::Request const& request)
 {
-    for (std::string_view const kind : {"create topic", "delete topic"}) {
-        auto const is_such = [&](std::string const& what) { return what.starts_with(kind); };
-        if (is_such(request) &&
-            std::any_of(is.requests.begin(), is.requests.end(), [&](auto const& other) {
-                return is_such(other.what) && other.what != request;
-            }))
-            return fmt::format("{}s", kind);
-    }
-    return sim::one_line(request);
+    if (auto const& operation = request.topic_operation)
+        for (AvailabilityResult::Request const& other : availability.requests)
+            if (other.topic_operation && other.topic_operation->kind == operation->kind &&
+                other.topic_operation->topic != operation->topic)
+                return fmt::format("{} topics", operation->verb());
+    return sim::one_line(request.what);
 }
 
 // The maximum over all seeds.
@@ -43,7 +41,7 @@ std::string longest(std::vector<RunRecord const*> const& runs, std::string const
     bool is_done = false;
     for (RunRecord const* run : runs)
         for (AvailabilityResult::Request const& one : run->result.availability.requests)
-            if (heading_of(run->result.availability, one.what) == heading) {
+            if (heading_of(run->result.availability, one) == heading) {
                 most = std::max(most, one.took);
                 is_done = true;
             }
@@ -91,7 +89,7 @@ std::string modes_table(Report const& report)
     bool any_sends = false;
     for (RunRecord const& run : report.runs) {
         for (AvailabilityResult::Request const& one : run.result.availability.requests)
-            if (std::string const heading = heading_of(run.result.availability, one.what);
+            if (std::string const heading = heading_of(run.result.availability, one);
                 std::find(requests.begin(), requests.end(), heading) == requests.end())
                 requests.push_back(heading);
         any_sends = any_sends || std::any_of(run.result.clients.begin(), run.result.clients.end(),
