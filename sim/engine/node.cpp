@@ -4,10 +4,10 @@
 
 namespace odradek::sim {
 
-void Env::set_listening(bool is_listening) const
+void Env::set_listening(bool is_listening, std::uint32_t other_port) const
 {
     if (network != nullptr)
-        network->set_listening(self, is_listening);
+        network->set_listening(self, is_listening, other_port);
 }
 
 bool Env::is_open(RequestId request) const

@@ -74,8 +74,8 @@ struct Env {
 
     // Whether the connection that the request came over is still open at this process's end.
     bool is_open(RequestId request) const;
-    // Opens or closes the port of this process, at once.
-    void set_listening(bool is_listening) const;
+    // Opens or closes the port of this process, at once; see Network::set_listening().
+    void set_listening(bool is_listening, std::uint32_t other_port = 0) const;
     // Whether a request may be parked now, as far as the world is concerned.
     bool may_park(RequestId request) const;
     // How far a request is that is parked, or was until this instant: one of a client, or one's own

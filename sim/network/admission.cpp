@@ -12,9 +12,17 @@ void Network::set_accept_rules(NodeId server, AcceptRules rules)
     nodes_[server.value].accepts = rules;
 }
 
-void Network::set_listening(NodeId server, bool is_listening)
+void Network::set_listening(NodeId server, bool is_listening, std::uint32_t other_port)
 {
     nodes_[server.value].is_listening = is_listening;
+    nodes_[server.value].other_port = other_port;
+}
+
+bool Network::is_port_open(Connection const& connection) const
+{
+    Node const& server = nodes_[connection.nodes[at(End::server)].value];
+    return server.is_listening ||
+           (connection.channel < 32 && (server.other_port >> connection.channel & 1U) != 0);
 }
 
 std::vector<RequestId> Network::excess(NodeId server) const

@@ -142,7 +142,8 @@ public:
     // For connections that are made from now on, and those that wait.
     void set_accept_rules(NodeId server, AcceptRules rules);
     // A process listens from its start. Otherwise new connections are refused; open ones stay.
-    void set_listening(NodeId server, bool is_listening);
+    // `other_port` has a bit for each channel that connects to a second port, which remains open.
+    void set_listening(NodeId server, bool is_listening, std::uint32_t other_port = 0);
     // What the server has open beyond its rules; first what has said nothing for longest.
     std::vector<RequestId> excess(NodeId server) const;
     // Whom a server has closed, or lets wait, since somebody asked last.
@@ -401,6 +402,7 @@ private:
         bool is_paused{false};
         bool computes{false};
         bool is_listening{false};
+        std::uint32_t other_port{0};
         std::vector<BufferRule> buffers;
         AcceptRules accepts;
         std::vector<Waiting> waiting;  // Whom nobody has accepted yet, in order.
@@ -483,6 +485,7 @@ private:
     void add_link_traffic(Connection const& connection, End sender, std::uint64_t bytes);
 
     // admission.cpp
+    bool is_port_open(Connection const& connection) const;
     bool is_heard(std::uint32_t index) const;
     bool has_place(NodeId server) const;
     void admit(Agenda&, Chance&, std::uint32_t index);

@@ -399,7 +399,7 @@ void Network::on_syn(Agenda& agenda, Chance& chance, std::uint32_t index)
     back.last_departure = agenda.now();
     Node const& server = nodes_[connection.nodes[at(End::server)].value];
     bool const is_new = connection.ends[at(End::server)] != EndState::open;
-    bool const accepts = server.is_running && (server.is_listening || !is_new);
+    bool const accepts = server.is_running && (is_port_open(connection) || !is_new);
     connection.ends[at(End::server)] = accepts ? EndState::open : EndState::none;
     send_packet(agenda, chance, index, End::server,
                 accepts ? Segment::Kind::syn_ack : Segment::Kind::refusal, agenda.now());

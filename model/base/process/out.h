@@ -90,7 +90,7 @@ constexpr Timer timer(TimerKind kind, std::uint32_t index = 0)
 // Connections between two processes, one channel a purpose; requests on one never wait behind
 // another's.
 enum class Channel : std::uint8_t {
-    client,  // producer, reader, admin
+    client,  // producer, reader
     replica_fetcher,
     lifecycle,  // registration and heartbeats
     alter_partition,
@@ -113,6 +113,7 @@ enum class Channel : std::uint8_t {
     share_persister,
     dead_letters,
     share_lag,  // ListOffsets from the group coordinator
+    admin,      // the simulated admin client, to controllers and brokers
 };
 
 }  // namespace odradek::kafka

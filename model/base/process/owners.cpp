@@ -27,6 +27,7 @@ Owner owner_of(Channel channel)
     case Channel::txn_markers:
         return Owner::transactions;
     case Channel::client:
+    case Channel::admin:
         return Owner::client;
     case Channel::group_coordinator:
         return Owner::group_member;

@@ -16,7 +16,7 @@ constexpr sim::Site admin_retry_site("admin.retry-backoff");
 
 NetworkClient::Config network_config(Admin::Config const& config)
 {
-    return {.channel = Channel::client,
+    return {.channel = Channel::admin,
             .reconnect_backoff = config.reconnect_backoff,
             .reconnect_backoff_max = config.reconnect_backoff_max,
             .request_timeout = config.request_timeout,
@@ -360,7 +360,7 @@ AdminTurn Admin::turn(Env const& env, Out& out)
 
 void Admin::on_channel(Env const& env, ChannelEvent const& event, Out& out)
 {
-    if (event.channel() == Channel::client &&
+    if (event.channel() == Channel::admin &&
         requests_.on_event(network_, env, event, out, Answers{*this, turn(env, out)}))
         run(env, out);
 }

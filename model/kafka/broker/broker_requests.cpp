@@ -98,7 +98,7 @@ void Broker::identify_client(RequestId request, std::string const& user,
 
 void Broker::on_request(Env const& env, RequestId request, Message const& message, Out& out)
 {
-    // Unlike Kafka, whose port is closed during the whole startup.
+    // The connection was accepted before the port closed, or by the controller's port.
     if (!serves())
         return out.hang_up(request);
     Answers const answers{*this, env, request, out};

@@ -1,6 +1,7 @@
 #include "model/kafka/server/kafka_raft_server.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
 #include "model/base/messages/any.h"
@@ -194,13 +195,24 @@ void KafkaRaftServer::shut_down_broker(Env const& env, Out& out)
         broker_->stop(env, out);
 }
 
+// The channels that connect to controller.listener.names, one bit each.
+static constexpr std::uint32_t controller_port_channels()
+{
+    std::uint32_t bits = 0;
+    for (Channel const channel :
+         {Channel::quorum, Channel::lifecycle, Channel::alter_partition, Channel::producer_ids,
+          Channel::directories, Channel::auto_topics, Channel::forwarding, Channel::admin})
+        bits |= 1U << static_cast<unsigned>(channel);
+    return bits;
+}
+
 void KafkaRaftServer::look_at_broker(Env const& env, Out& out)
 {
     if (!broker_)
         return;
-    // Clients may still regard this broker as a leader. A controller shares the simulated port.
-    if (!controller_ && broker_->is_starting() && lifecycle_->has_failed_to_register())
-        env.set_listening(false);
+    // Unlike Kafka, the port is open during the first startup, when no client has records for it.
+    if (!broker_->serves() && (ready_ || env.incarnation > 1))
+        env.set_listening(false, controller_ ? controller_port_channels() : 0);
     // MetadataLoader publishes once it has reached the high watermark, with or without a
     // registration. That only matters if registering takes more than a moment.
     if (broker_->is_starting() && lifecycle_->has_failed_to_register() &&

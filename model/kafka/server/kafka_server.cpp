@@ -52,6 +52,8 @@ void KafkaServer::settle(Env const& env, Out& out)
         follow_quorum(env, out);
     if (life_ == Life::running && shutdown_.over())
         broker_.stop(env, out);
+    // Unlike Kafka, the port is open during the first startup, when no client has records for it.
+    env.set_listening(life_ < Life::running ? env.incarnation == 1 : broker_.serves());
     broker_.throttle(env, out);
     if (life_ < Life::leaving && broker_.stopped())
         leave(env, out);
@@ -158,7 +160,7 @@ struct KafkaServer::Answers {
 
 void KafkaServer::on_request(Env const& env, RequestId request, Message const& message, Out& out)
 {
-    // Unlike Kafka, where the port is not open yet, or not any more.
+    // The connection dates from the first startup, or from before the shutdown.
     if (life_ != Life::running || !broker_.serves())
         out.hang_up(request);
     else
