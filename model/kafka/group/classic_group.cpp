@@ -1,8 +1,10 @@
 #include "model/kafka/group/classic_group.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
+#include "model/kafka/coordinator/internal_topic.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -129,8 +131,15 @@ bool ClassicGroup::supports(std::string const& type,
     });
 }
 
-// What all members know gets the vote of who likes it best; of equal votes the first by name, where
-// Kafka has its hash map decide.
+// The position of a key in the iteration of a java.util.HashMap with the default capacity.
+static std::uint32_t hash_map_bucket(std::string const& key)
+{
+    auto const hash = static_cast<std::uint32_t>(java_hash(key));
+    return (hash ^ (hash >> 16U)) % 16U;
+}
+
+// Each member votes for its first protocol that all members support. Kafka's hash map breaks a tie:
+// sticky, range, roundrobin, cooperative-sticky.
 std::string ClassicGroup::select_protocol() const
 {
     std::map<std::string, std::size_t> votes;
@@ -148,7 +157,7 @@ std::string ClassicGroup::select_protocol() const
     std::string chosen;
     std::size_t most = 0;
     for (auto const& [name, count] : votes)
-        if (count > most) {
+        if (count > most || (count == most && hash_map_bucket(name) < hash_map_bucket(chosen))) {
             chosen = name;
             most = count;
         }
