@@ -14,6 +14,7 @@
 #include "model/base/messages/alter_replica_log_dirs.h"
 #include "model/base/observations/replica_moves.h"
 #include "model/kafka/broker/broker_service.h"
+#include "model/kafka/broker/remote_log_reader.h"
 #include "model/kafka/replica/moves/future_logs.h"
 
 namespace odradek::kafka::moves {
@@ -34,6 +35,7 @@ public:
         bool fenced{false};                   // Only before KAFKA-9654.
         bool corrupt{false};
         Instant delayed_until{};
+        StateDownload download{};
     };
 
     std::unique_ptr<BrokerService> clone() const override
@@ -78,6 +80,7 @@ private:
     // -- move_threads.cpp
     void schedule(ServiceContext const& at, std::uint32_t thread, Duration delay = {});
     Move* select(ServiceContext const& at, std::uint32_t thread);
+    bool awaits_remote_state(ServiceContext const& at, Move& move);
     void fetch(ServiceContext const& at, Move& move);
     void maybe_promote(ServiceContext const& at, Move& move);
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/base/words/moves/move_words.h"
+#include "model/base/words/tiered/remote_log.h"
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/broker/moves/move_service.h"
 #include "model/kafka/replica/partition.h"
@@ -104,6 +105,23 @@ MoveService::Move* MoveService::select(ServiceContext const& at, std::uint32_t t
     return first;
 }
 
+// A future log can skip the offsets that are only in the remote store after a download from there.
+bool MoveService::awaits_remote_state(ServiceContext const& at, Move& move)
+{
+    Partition const& partition = *at.replicas.partition(move.id);
+    Offset const next = std::max(logs(at).future(move.id)->end(), partition.log().start());
+    if (!partition.tiered() || next >= partition.log().local_start())
+        return false;
+    auto& remote = static_cast<RemoteLogReader&>(*at.broker.service(Owner::tiered));
+    StateDownload::Status const status = remote.download_state(at, move.id, move.download);
+    if (status == StateDownload::Status::failed) {
+        move.delayed_until = at.env.now + fetch_backoff(at);
+        at.out.note(words::RebuildFailed{partition.name(), "the download for its future log failed",
+                                         false});
+    }
+    return status != StateDownload::Status::finished;
+}
+
 void MoveService::fetch(ServiceContext const& at, Move& move)
 {
     check_move(at, move);
@@ -112,6 +130,8 @@ void MoveService::fetch(ServiceContext const& at, Move& move)
     if (!futures.check_directories(move.id) || !futures.abort_cleaning(move.id))
         return schedule(at, move.thread, blocked_poll);
     futures.truncate(move.id);
+    if (awaits_remote_state(at, move))
+        return schedule(at, move.thread, blocked_poll);
     FutureLogs::Copied const copied = futures.copy(move.id);
     Log& future = *futures.future(move.id);
     if (!std::exchange(move.corrupt, copied.corrupt.has_value()) && copied.corrupt)

@@ -178,6 +178,38 @@ std::optional<FetchPartitionResponse> RemoteLogManager::take_read(std::uint64_t 
     return result ? std::optional(std::move(result->response)) : std::nullopt;
 }
 
+StateDownload::Status RemoteLogManager::download_state(ServiceContext const& at, TopicPartition id,
+                                                       StateDownload& download)
+{
+    using Status = StateDownload::Status;
+    auto const end = [&](Status status) {
+        download = {};
+        return status;
+    };
+    if (download.call != no_call) {
+        auto const response = context(at).store_response(download.call);
+        if (!response)
+            return Status::in_flight;
+        if (response->status != StoreStatus::ok)
+            return end(Status::failed);
+        if (std::exchange(download.has_epochs, true))
+            return end(Status::finished);
+    }
+    MetadataCache const* const cache = metadata_.cache(id);
+    if (cache == nullptr)
+        return end(Status::failed);
+    Log const& log = at.replicas.partition(id)->log();
+    Offset const last = log.local_start() - 1;
+    RemoteSegmentRef const segment = cache->find(log.epochs().epoch_at(last), last);
+    if (!segment)  // Unlike Kafka, which retries until the missing offsets expire.
+        return end(Status::finished);
+    download.call =
+        context(at).call_store(download.has_epochs ? StoreOperation::read_producer_snapshot
+                                                   : StoreOperation::read_leader_epochs,
+                               segment);
+    return Status::in_flight;
+}
+
 void RemoteLogManager::on_channel(ServiceContext const& at, ChannelEvent const& event)
 {
     calls_.on_channel(at, event);

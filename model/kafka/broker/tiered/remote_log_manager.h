@@ -44,6 +44,8 @@ public:
     {
         readers_.cancel(at, number);
     }
+    StateDownload::Status download_state(ServiceContext const& at, TopicPartition id,
+                                         StateDownload& download) override;
 
     MetadataManager const& metadata() const { return metadata_; }
     CopyStatus copy_status(TopicPartition partition) const;

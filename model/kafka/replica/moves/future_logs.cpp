@@ -172,7 +172,7 @@ void ReplicaManager::FutureLogs::truncate(TopicPartition id)
 void ReplicaManager::FutureLogs::restart(Log& log, Partition const& partition, Offset start)
 {
     // Unlike Kafka: the epochs and producer state of tiered offsets come from the current log
-    // instead of the remote store.
+    // instead of the files that were downloaded.
     if (partition.log().start() < partition.log().local_start())
         log.start_like(at_.env, partition.log(), partition.topic(), at_.out);
     else
