@@ -1,6 +1,7 @@
 #include "model/client/metadata.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "model/base/observations/clients.h"
 #include "model/base/protocol/transaction_state.h"
@@ -104,8 +105,7 @@ void Metadata::maybe_update(Env const& env, NetworkClient& network, Out& out)
             without_progress_ = 0;  // Only of age.
         network.send(
             env, *node,
-            MetadataRequest{
-                topics_, {config_.wants_features}, {config_.all_topics}, {creates(env.now)}},
+            MetadataRequest{topics_, {config_.wants_features}, {config_.all_topics}, {creates()}},
             cookie, out);
         under_way_ = true;
         return;
@@ -124,11 +124,11 @@ bool Metadata::must_start_over(Env const& env) const
 }
 
 // allowAutoTopicCreation
-std::vector<std::string> Metadata::creates(Instant now) const
+std::vector<std::string> Metadata::creates() const
 {
     std::vector<std::string> names;
     for (TopicsByAsking::Topic const& topic : config_.creates.unseen)
-        if (now >= topic.from)
+        if (topic.is_allowed)
             names.push_back(topic.name);
     if (config_.creates.once_seen)
         for (ClusterView::Topic const& topic : view_.topics())
@@ -163,7 +163,9 @@ void Metadata::on_response(Env const& env, MetadataResponse const& response, Out
     ++without_progress_;
     last_success_ = env.now;
     asks_since_ = Instant::never();
-    transaction_version_ = static_cast<TransactionVersion>(response.transaction_version.value);
+    // Kafka's clients learn features from ApiVersions, and therefore only when they connect.
+    if (!std::exchange(knows_features_, true))
+        transaction_version_ = static_cast<TransactionVersion>(response.transaction_version.value);
     ClusterView::Update const update = view_.update(response);
     if (update.progress)
         without_progress_ = 0;
@@ -184,6 +186,7 @@ void Metadata::on_disconnected(Env const& env, bool asked)
         refreshed(env);
     }
     wanted_ = true;  // What is known may be why the connection broke.
+    knows_features_ = false;
 }
 
 // Sets how long to wait after an answer or a failure. Without failures and with progress that is

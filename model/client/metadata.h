@@ -64,6 +64,7 @@ public:
     void request_update() { wanted_ = true; }
     // Of these too; asked for at once when one is new.
     void add_topics(std::vector<std::string> const& topics);
+    void allow_creation(std::string const& topic) { config_.creates.allow(topic); }
     bool update_wanted() const { return wanted_; }
     // How many answers have come.
     std::uint64_t updates() const { return updates_; }
@@ -88,7 +89,7 @@ private:
     Instant next_update() const;
     bool must_start_over(Env const& env) const;
     void refreshed(Env const& env);
-    std::vector<std::string> creates(Instant now) const;
+    std::vector<std::string> creates() const;
 
     Config config_;
     std::vector<std::string> topics_;
@@ -97,6 +98,7 @@ private:
     TransactionVersion transaction_version_{TransactionVersion::tv0};
     bool wanted_{true};
     bool under_way_{false};
+    bool knows_features_{false};
     std::uint64_t updates_{0};
     int failures_{0};          // Of requests, in a row.
     int without_progress_{0};  // Answers in a row that said nothing new.

@@ -41,6 +41,9 @@ public:
     virtual ConsumerConfig const& config() const = 0;
     virtual Metadata const& metadata() const = 0;
     virtual NetworkClient const& network() const = 0;
+
+    // The topic was deleted, so metadata requests may auto-create it.
+    virtual void allow_creation(std::string const& topic) = 0;
 };
 
 std::unique_ptr<ExtensionProcess> make_share_consumer(ShareConsumer::Setup setup);

@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 
 #include "model/base/config/values.h"
-#include "model/cluster/making/workload_clients.h"
 #include "model/cluster/process.h"
 #include "model/scenario/extensions.h"
 
@@ -121,7 +120,6 @@ private:
         } else if (auto const* const deleted = std::get_if<DeleteTopicDetails>(&details);
                    deleted && succeeded(step)) {
             topics_[deleted->topic].deleted = step.at;
-            review_deletion(deleted->topic, step.at);
         } else if (auto const* const config = std::get_if<ConfigDetails>(&details)) {
             review_config_change(config->set);
         }
@@ -139,18 +137,6 @@ private:
                         "Kafka client would auto-create it first; start the workload later, or set "
                         "auto.create.topics.enable=false",
                         workload.name, topic));
-    }
-
-    void review_deletion(std::string const& topic, sim::Instant at)
-    {
-        sim::Instant const assumed = first_deletion(scenario_, topic);
-        for (Workload const& workload : scenario_.workloads)
-            if (sim::Instant const start = sim::Instant{} + workload.start;
-                at <= start && start < assumed && subscribes_or_produces(workload, topic) &&
-                broker_config().auto_create_topics_enable)
-                differs(topic, fmt::format("a Kafka client such as {} would recreate the deleted "
-                                           "topic {} at once; give the deletion an \"at\"",
-                                           workload.name, topic));
     }
 
     void review_config_change(ConfigMap const& changed)

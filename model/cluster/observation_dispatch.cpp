@@ -10,6 +10,7 @@
 #include "model/base/words/connection.h"
 #include "model/cluster/action_wiring.h"
 #include "model/cluster/figures/metrics.h"
+#include "model/cluster/making/workload_clients.h"
 
 namespace odradek::kafka {
 
@@ -229,6 +230,8 @@ void Cluster::give_observations(NodeId node)
             judges();  // What came before is said with the names of then.
             names_.add_topic(created->topic, created->name);
         }
+        if (auto const* deleted = get_if<TopicDeleted>(&observation))
+            allow_recreation(*engine_, roster_, deleted->name);
         if (holds_alternative<BrokerUnfenced>(observation))
             start_admin_when_ready();
         if (auto const* failed = get_if<LogDirectoryFailed>(&observation);

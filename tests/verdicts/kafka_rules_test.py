@@ -47,6 +47,10 @@ def errors(result):
     return {(error["call"], error["error"]) for error in result["clientErrors"]}
 
 
+def per_client(result, field="recordsConsumed"):
+    return {client["workload"]: client[field] for client in result["clients"] if field in client}
+
+
 class Case(unittest.TestCase):
     def result(self, case, *arguments, code=0):
         status, output = call_json("run", case, *arguments)
@@ -204,11 +208,14 @@ class ResumedLeadership(Case):
 
 
 class ComparedWithKafka(Case):
-    """Kafka 4.4.0 had these results; see tests/real/differences/README.md."""
+    """The scenarios of tests/real/differences, which ran on Kafka 4.4.0, and their variations."""
+
+    def load(self, name):
+        path = Path(__file__).resolve().parents[1] / "real" / "differences" / f"{name}.json"
+        return json.loads(path.read_text(encoding="utf-8"))
 
     def causes(self, name, *arguments, code=1):
-        path = Path(__file__).resolve().parents[1] / "real" / "differences" / f"{name}.json"
-        result = self.result(json.loads(path.read_text(encoding="utf-8")), *arguments, code=code)
+        result = self.result(self.load(name), *arguments, code=code)
         return {one["name"]: one["cause"]["name"] for one in result["violations"]}
 
     def test_a_restarted_transaction_coordinator_acts_before_its_registration(self):
@@ -220,6 +227,57 @@ class ComparedWithKafka(Case):
 
     def test_a_closed_port_loses_no_records_with_acks_0(self):
         self.assertFalse(self.causes("closed-port", code=0))
+
+    def test_combined_nodes_and_zookeeper_brokers_also_start_with_a_closed_port(self):
+        combined = self.load("closed-port")
+        combined["cluster"]["controllers"]["combined"] = True
+        for case in (combined, with_zookeeper(self.load("closed-port"))):
+            self.assertEqual(self.result(case)["records"]["inLog"], 80)
+
+    def test_a_new_client_recreates_a_deleted_topic(self):
+        case = self.load("deleted-topic-recreated")
+        self.assertEqual(per_client(self.result(case), "recordsAcknowledged")["late"], 10)
+        deletion = {"when": {"event": "RecordsAcknowledged"}, "do": "delete-topic",
+                    "with": {"topic": "t"}}
+        for consumer in (GROUP, {"type": "share-group", "group": "g", "topics": ["t"]}):
+            case = scenario(deletion, seconds=15, p={**PRODUCER, "records": 1},
+                            c={**consumer, "start": "8s"})
+            (result,) = call_json("run", case)[1]["variants"][0]["runs"]
+            self.assertTrue(notices(result, "topic-recreated"), consumer)
+
+    def test_a_producer_learns_the_transaction_version_only_when_it_reconnects(self):
+        case = self.load("transaction-version-learned")
+        self.assertIn("PRODUCER_FENCED", {error for _, error in errors(self.result(case))})
+        reset = step(6.1, "link", seconds=0.2, reset=1)
+        case["timeline"].append({**reset, "between": ["client:clerk[0]", "broker:1"]})
+        self.assertNotIn("PRODUCER_FENCED", {error for _, error in errors(self.result(case))})
+
+    def test_a_fenced_member_returns_no_records_before_its_callback(self):
+        case = self.load("lost-partitions-fetched")
+        self.assertEqual(per_client(self.result(case)), {"first": 0, "second": 20})
+        case["workloads"]["first"]["config"]["fetch.max.wait.ms"] = 20000  # Delays the callback.
+        for version, records in (("4.2", 20), ("4.3", 0)):
+            case["run"]["kafka"] = version
+            self.assertEqual(per_client(self.result(case))["first"], records)
+
+    def test_a_member_takes_its_assignment_during_a_long_poll(self):
+        case = self.load("lost-partitions-fetched")
+        case["workloads"]["shop"]["start"] = "3s"
+        case["workloads"]["first"]["stop"] = "5s"
+        del case["timeline"], case["workloads"]["second"]
+        self.assertEqual(per_client(self.result(case)), {"first": 20})
+
+    def test_range_wins_a_tie_with_cooperative_sticky(self):
+        consumed = per_client(self.result(self.load("group-tie-break")))
+        self.assertEqual(sorted(consumed.values()), [0, 20])
+
+    def test_the_move_of_a_tiered_replica_waits_for_the_remote_store(self):
+        (move,) = self.result(self.load("tiered-move-during-outage"))["logDirectories"]["moves"]
+        self.assertEqual(move["state"], "Completed")
+        self.assertAlmostEqual(move["durationNs"] / 1e9, 6.5, delta=1)
+
+    def test_a_rejected_fetch_is_retried_without_the_retry_backoff(self):
+        self.assertEqual(per_client(self.result(self.load("fetch-backoff"))), {"audit": 10})
 
     def test_transaction_timeout_checks_count_from_the_start_of_the_broker(self):
         self.assertEqual(self.causes("transaction-check-phase"),
@@ -234,8 +292,6 @@ class Differences(Case):
             with_zookeeper(scenario(step(0, "crash", "zookeepers", 22))),
             scenario(step(10, "create-topic", topic="u"), q={**PRODUCER, "topic": "u"}),
             scenario(step(10, "config", set={"producer.id.expiration.ms": 100000})),
-            scenario({"when": {"event": "RecordsAcknowledged"}, "do": "delete-topic",
-                      "with": {"topic": "t"}}, q={**PRODUCER, "start": "10s"}),
         ):
             self.assertTrue(notices(self.result(case), "model-differs"), case)
 

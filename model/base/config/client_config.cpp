@@ -7,6 +7,13 @@
 
 namespace odradek::kafka {
 
+void TopicsByAsking::allow(std::string_view name)
+{
+    for (Topic& topic : unseen)
+        if (topic.name == name)
+            topic.is_allowed = true;
+}
+
 std::optional<PartitionerClass> partitioner_class_of(std::string_view name)
 {
     std::string_view const simple = name.substr(name.rfind('.') + 1);
@@ -86,6 +93,7 @@ ConsumerConfig resolve_consumer_config(KafkaVersion version, ConfigMap const& ov
     config.assignors = client_assignors(v);
     config.consumer_protocol = v.text("group.protocol") == "consumer";
     config.polls_asynchronously = config.consumer_protocol && version >= KafkaVersion{4, 2};
+    config.pauses_lost_partitions = version >= KafkaVersion{4, 3};
     config.remote_assignor = v.text("group.remote.assignor").value_or("");
     if (version < KafkaVersion{4, 2})
         config.leave_group_on_close = v.truth("internal.leave.group.on.close");

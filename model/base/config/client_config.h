@@ -32,10 +32,12 @@ std::optional<PartitionerClass> partitioner_class_of(std::string_view name);
 struct TopicsByAsking {
     struct Topic {
         std::string name;
-        sim::Instant from;
+        bool is_allowed{false};  // False while the client waits for the scenario to create it.
     };
     std::vector<Topic> unseen;
     bool once_seen{false};  // Also any topic that it has seen and that no longer exists.
+
+    void allow(std::string_view name);
 };
 
 // When a client closes idle connections and rebootstraps.
@@ -123,6 +125,7 @@ struct ConsumerConfig : ClientKeys, ConsumerKeys {
     std::vector<std::string> assignors;        // partition.assignment.strategy, by preference.
     bool consumer_protocol{false};             // group.protocol=consumer (KIP-848).
     bool polls_asynchronously{false};          // poll() does not wait for the background thread.
+    bool pauses_lost_partitions{false};        // Even before their callback (KAFKA-20321).
     std::string remote_assignor;       // The server-side assignor; empty for the broker's default.
     bool broker_matches_topics{true};  // The broker evaluates topic patterns; since 4.0.
     bool leave_group_on_close{true};

@@ -119,11 +119,11 @@ FetchRequestManager::Next FetchRequestManager::on_fetch_error(ReaderTurn const& 
     }
     if (is_invalid_metadata(fetched.error) || fetched.error == Error::offset_not_available)
         at.metadata.request_update();
-    // Unlike Kafka, which asks again at once: the answer would hardly be another one while nobody
-    // else is known to lead.
+    // Unlike Kafka, which retries at once: that would take thousands of events per second.
+    constexpr Duration retry_interval{20'000'000};
     BrokerId const leader = at.leader_of(mine.id).leader;
     if (leader == no_broker || leader == fetched.broker)
-        Positions::wait_before_retry(at, mine);
+        mine.retry_at = at.env.now + retry_interval;
     return Next::dropped;
 }
 

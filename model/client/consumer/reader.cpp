@@ -258,6 +258,12 @@ void Reader::assign(ReaderTurn const& at)
     }
 }
 
+void Reader::allow_creation(std::string const& topic)
+{
+    metadata_config_.creates.allow(topic);
+    metadata_.allow_creation(topic);
+}
+
 void Reader::set_paused(Env const& env, bool paused, Out& out)
 {
     if (stopped() || paused == positions_.paused())

@@ -66,6 +66,8 @@ public:
     }
     // pause() or resume() of all that it has, and will be given.
     void set_paused(Env const& env, bool paused, Out& out);
+    // The topic was deleted, so metadata requests may auto-create it.
+    void allow_creation(std::string const& topic);
     void seek(Env const& env, std::string const& topic, std::optional<std::int32_t> partition,
               SeekTo to, Out& out);
 

@@ -1,5 +1,6 @@
 #include "model/client/membership/consumer_membership_manager.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "model/base/observations/groups.h"
@@ -119,6 +120,14 @@ void ConsumerMembershipManager::call_back(GroupTurn const& at, Callback const& c
     }
 }
 
+// ConsumerMembershipManager.signalPartitionsLost
+void ConsumerMembershipManager::signal_lost(GroupTurn const& at)
+{
+    if (at.config.pauses_lost_partitions)
+        at.consumer.stop_fetching(assigned_);
+    callbacks_.push_back({Callback::Kind::lost});
+}
+
 // Drops the current and target assignments. A fenced member then rejoins.
 void ConsumerMembershipManager::release_assignment(GroupTurn const& at)
 {
@@ -137,8 +146,8 @@ void ConsumerMembershipManager::join_group(GroupTurn const& at, Why why)
     say(at, MembershipStep::Kind::joins, why);
 }
 
-// Reconciliation and callbacks advance once per poll(). The next poll() is scheduled only if it has
-// work to do.
+// Reconciliation and callbacks advance once per poll(), and from 4.2 on whenever the loop inside
+// poll() wakes (AsyncKafkaConsumer.pollForFetches). A round is scheduled only if it has work to do.
 void ConsumerMembershipManager::await_round(GroupTurn const& at)
 {
     bool const waits =
@@ -146,7 +155,12 @@ void ConsumerMembershipManager::await_round(GroupTurn const& at)
         (is_.is(MembershipState::reconciling) && reconciliation_.step == ReconciliationStep::none);
     if (!waits || round_at_ != Instant::never())
         return;
-    Duration const timeout = at.plan.poll_timeout;
+    Duration timeout = at.plan.poll_timeout;
+    if (at.config.polls_asynchronously) {
+        Duration const wake =
+            assigned_.empty() ? at.config.retry_backoff : at.config.fetch_max_wait;
+        timeout = std::min(timeout, std::max(wake, Duration{1'000'000}));
+    }
     round_at_ = polled_at_ + timeout * ((at.env.now - polled_at_).ns / timeout.ns + 1);
 }
 
@@ -304,7 +318,7 @@ void ConsumerMembershipManager::send_heartbeat(GroupTurn const& at)
                         asked::ConsumerGroupHeartbeat{leaves, times_left_});
     // The application has stopped polling. It gets the callback when it resumes.
     if (leaves && is_.is(MembershipState::stale) && has_any())
-        callbacks_.push_back({Callback::Kind::lost});
+        signal_lost(at);
 }
 
 bool ConsumerMembershipManager::counts(GroupTurn const& at,
@@ -364,7 +378,7 @@ void ConsumerMembershipManager::fail_heartbeat(GroupTurn const& at, Error error)
         identity_.generation = no_generation;
         fatal_ = error;
         if (has_any())
-            callbacks_.push_back({Callback::Kind::lost});
+            signal_lost(at);
     }
 }
 
@@ -388,7 +402,7 @@ void ConsumerMembershipManager::fence(GroupTurn const& at, Error error)
     is_.fence();
     identity_.generation = no_generation;
     if (has_any())
-        callbacks_.push_back({Callback::Kind::lost});
+        signal_lost(at);
     else
         release_assignment(at);
 }

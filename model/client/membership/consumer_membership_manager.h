@@ -60,6 +60,7 @@ private:
     }
     void leave(GroupTurn const& at) override;
     void call_back(GroupTurn const& at, Callback const& callback);
+    void signal_lost(GroupTurn const& at);
     void release_assignment(GroupTurn const& at);
     void join_group(GroupTurn const& at, Why why);
     void await_round(GroupTurn const& at);

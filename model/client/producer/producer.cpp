@@ -369,4 +369,10 @@ bool Producer::sending_over(Env const& env) const
     return !call_ && (arrivals_.limit_reached() || env.now >= active_.until);
 }
 
+void Producer::allow_creation(std::string const& topic)
+{
+    config_.creates.allow(topic);
+    sender_.metadata().allow_creation(topic);
+}
+
 }  // namespace odradek::kafka

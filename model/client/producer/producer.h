@@ -104,6 +104,8 @@ public:
     std::uint64_t next_number() const { return arrivals_.next_number(); }
     std::string const& name() const { return name_; }
     ProducerConfig const& config() const { return config_; }
+    // The topic was deleted, so metadata requests may auto-create it.
+    void allow_creation(std::string const& topic);
     // Of its application's thread, if that has a machine.
     std::optional<Duration> time_of_send() const { return config_.send_call; }
     // No record is left to send and none is unsettled.

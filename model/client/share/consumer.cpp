@@ -90,6 +90,13 @@ public:
     ConsumerConfig const& config() const override { return setup_->config; }
     Metadata const& metadata() const override { return state_.metadata; }
     NetworkClient const& network() const override { return state_.requests.network(); }
+    void allow_creation(std::string const& topic) override
+    {
+        Setup setup = *setup_;
+        setup.config.creates.allow(topic);
+        setup_ = std::make_shared<Setup const>(std::move(setup));
+        state_.metadata.allow_creation(topic);
+    }
 
 private:
     Context context_of(Env const& env, Out& out) { return {env, out, *setup_, state_.metadata}; }

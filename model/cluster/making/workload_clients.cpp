@@ -75,9 +75,7 @@ TopicsByAsking created_by_asking(Scenario const& scenario, std::vector<std::stri
                    });
     };
     for (std::string const& name : topics)
-        creates.unseen.push_back({name, creates_undefined && !is_made(name)
-                                            ? sim::Instant{}
-                                            : first_deletion(scenario, name)});
+        creates.unseen.push_back({name, creates_undefined && !is_made(name)});
     creates.once_seen = true;
     return creates;
 }
@@ -229,18 +227,19 @@ bool has_quotas(Scenario const& scenario)
 
 }  // namespace
 
-sim::Instant first_deletion(Scenario const& scenario, std::string const& topic)
+void allow_recreation(Engine& engine, Roster const& roster, std::string const& topic)
 {
-    constexpr sim::Duration latest_creation{35'000'000'000};
-    sim::Instant first = sim::Instant::never();
-    for (Step const& step : scenario.timeline)
-        if (auto const* const deletion = std::get_if<DeleteTopicDetails>(&step.action.with);
-            deletion != nullptr && deletion->topic == topic) {
-            auto const* const fixed = std::get_if<At>(&step.trigger);
-            first =
-                std::min(first, sim::Instant{} + (fixed != nullptr ? fixed->at : latest_creation));
-        }
-    return first;
+    for (Roster::Client const& client : roster.plans()) {
+        Process& process = engine.process(client.node);
+        if (auto* const producer = process.as<Producer>())
+            producer->allow_creation(topic);
+        if (auto* const reader = process.as<Reader>())
+            reader->allow_creation(topic);
+        if (auto* const consumer = process.as<ShareConsumer>())
+            consumer->allow_creation(topic);
+        if (engine.incarnation(client.node) == 0)  // Only a restart keeps a client's state.
+            engine.install(client.node, process);
+    }
 }
 
 sim::Ref<ClientDirectory> client_directory(Scenario const& scenario)

@@ -23,7 +23,8 @@ void add_clients(Engine& engine, Names& names, Scenario const& scenario, sim::St
 // What brokers know of them. Empty where nobody has a quota, nor will have one.
 sim::Ref<ClientDirectory> client_directory(Scenario const& scenario);
 
-// The time from which a missing topic has been deleted, and is not just waiting to be created.
-sim::Instant first_deletion(Scenario const& scenario, std::string const& topic);
+// Lets every client auto-create a deleted topic, even one that has never seen it. Until then, such
+// a client assumes that the scenario has yet to create the topic.
+void allow_recreation(Engine& engine, Roster const& roster, std::string const& topic);
 
 }  // namespace odradek::kafka

@@ -248,9 +248,7 @@ Reason Inspector::fetch_wait(std::uint32_t client, TopicPartition id, Offset off
         return lookup_obstacle(from).value_or(
             Reason{WaitKind::fetch, "the consumer looked up or validated its position"});
     if (assigned.retry_at > clock_of(from.client))
-        return {WaitKind::backoff,
-                "backoff after a failed fetch",
-                {"retry.backoff.ms", config.retry_backoff}};
+        return {WaitKind::fetch, "the consumer retried a rejected fetch"};
     if (sent && !reader.fetcher().is_requested(leader, id))
         return {WaitKind::fetch,
                 "a fetch for other partitions of the broker was waiting",
