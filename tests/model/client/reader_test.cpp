@@ -268,8 +268,8 @@ TEST_CASE("a reader follows a leader hint at once, and otherwise asks for metada
         Instant const read = w.all<RecordsConsumed>()[0].first;
         if (hint)
             CHECK(read < Instant{20'000'000});
-        else
-            CHECK(read > Instant{60'000'000});
+        else  // The retry does not wait for retry.backoff.ms.
+            CHECK((read > Instant{20'000'000} && read < Instant{40'000'000}));
     }
 }
 
