@@ -15,6 +15,10 @@ SECOND = 1_000_000_000
 # Generated scenarios up to this number have been used to correct the model.
 LAST_TRAINING_NUMBER = 90
 FIRST_HARD_NUMBER = 1001  # From here on, hard_generator.py makes the scenarios.
+# The hard scenarios of the published figure. Move the range after they have corrected the model.
+FRESH_POOL = range(2001, 4001)
+FRESH_COUNT = 30
+UNFINISHED = ["interrupted"]  # The differences of an attempt that a resumed command repeats.
 
 
 def read_lines(path: pathlib.Path) -> list[dict[str, Any]]:
@@ -120,7 +124,38 @@ def agreement_text(lines: list[dict[str, Any]]) -> str:
         f"Record counts and client errors also agreed in {sum(line['agrees'] for line in lines)}.")
 
 
+def pool_name(pool: range) -> str:
+    return f"{pool[0]}..{pool[-1]}"
+
+
+def stored_selection(record: pathlib.Path, pool: range, count: int) -> list[int]:
+    for line in read_lines(record.with_name("selections.ndjson")):
+        if (line["pool"], len(line["chosen"])) == (pool_name(pool), count):
+            return [number for number, _ in line["chosen"]]
+    return []
+
+
+def first_attempts(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Later attempts follow a correction. An error counts, but an interruption does not."""
+    return list({line["number"]: line for line in reversed(lines)
+                 if line.get("differences") != UNFINISHED}.values())
+
+
 def generated_summary(path: pathlib.Path) -> str:
+    """The figure of the fresh hard scenarios once all have run, and until then the simple ones'."""
+    chosen = stored_selection(path, FRESH_POOL, FRESH_COUNT)
+    fresh = first_attempts([line for line in read_lines(path) if line["number"] in chosen])
+    if len(fresh) < FRESH_COUNT:
+        return simple_summary(path)
+    return textwrap.fill(
+        f"In {len(fresh)} hard scenarios that were not used to correct the model, "
+        f"{agreement_text(fresh)} Each has three brokers and two to four faults within seconds, on "
+        "Kafka 4.4.0, or 3.9.1 with ZooKeeper. None has tiered storage, disk faults or clock "
+        f"faults. They come from {len(FRESH_POOL):,} generated scenarios: two thirds for their "
+        "rare behaviour in the simulator, and a third at random.", 120)
+
+
+def simple_summary(path: pathlib.Path) -> str:
     """Counts every attempt with a simple scenario that did not shape the model."""
     fresh = [line for line in read_lines(path)
              if LAST_TRAINING_NUMBER < line["number"] < FIRST_HARD_NUMBER]
@@ -131,11 +166,10 @@ def generated_summary(path: pathlib.Path) -> str:
 
 
 def hard_summary(path: pathlib.Path) -> str:
-    """Counts first attempts, because later ones follow a correction."""
-    lines = [line for line in read_lines(path) if line["number"] >= FIRST_HARD_NUMBER]
-    if not lines:
-        return "No hard scenario has run on Kafka yet."
-    first = list({line["number"]: line for line in reversed(lines)}.values())
+    """Counts the hard scenarios that are used for corrections."""
+    lines = [line for line in read_lines(path)
+             if FIRST_HARD_NUMBER <= line["number"] < FRESH_POOL.start]
+    first = first_attempts(lines)
     return textwrap.fill(
-        f"{len(first)} hard scenarios have run on Kafka, in {len(lines)} attempts. At the first "
-        f"attempt, {agreement_text(first)}", 120)
+        f"{len(first)} hard scenarios have run on Kafka to find errors, in {len(lines)} attempts. "
+        f"At the first complete attempt, {agreement_text(first)}", 120)

@@ -16,7 +16,7 @@ import unittest
 import unittest.mock
 
 import generated
-from agreement_record import read_lines
+from agreement_record import FRESH_POOL, generated_summary, pool_name, read_lines
 from selection import branches_of, select
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -142,6 +142,21 @@ class Agreement(unittest.TestCase):
             {"number": 94, "agrees": False}))))
         self.assertEqual(self.pages(page), (0, ""))
         self.assertEqual(re.findall(r"\s(\d+)\.?\s", page.read_text()), ["4", "2", "1", "1"])
+
+    def test_the_hard_figure_needs_all_thirty_and_counts_their_first_complete_attempts(self):
+        record, numbers = self.folder / "generated.ndjson", FRESH_POOL[:30]
+        generated.append(self.folder / "selections.ndjson",
+                         {"pool": pool_name(FRESH_POOL), "chosen": [[n, "rare"] for n in numbers]})
+        same = {"verdict": "held", "simulated": {"held": 20}, "agrees": True}
+        for number in FRESH_POOL[1:31]:
+            generated.append(record, same | {"number": number})
+        failed = {"number": numbers[0], "agrees": False}
+        generated.append(record, failed | {"differences": ["interrupted"]})
+        self.assertNotIn("hard", generated_summary(record))
+        generated.append(record, failed)
+        generated.append(record, failed | same)
+        self.assertEqual(re.findall(r"\s(\d+)\.?\s", generated_summary(record)),
+                         ["30", "29", "0", "29"])
 
     def test_a_page_keeps_its_table_until_every_scenario_was_run(self):
         page = self.folder / "page.md"

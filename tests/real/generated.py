@@ -1,7 +1,7 @@
 """Runs generated scenarios in the simulator and on real Kafka in virtual time, and compares them.
 
     tools/test real --generated 1..60                   compares the scenarios with these numbers
-    tools/test real --generated 1001..1500 --select 60  compares sixty of these hard scenarios
+    tools/test real --generated 1001..1600 --select 60  compares sixty of these hard scenarios
     tools/test real --generated --show 7                prints one scenario
 
 A scenario agrees if some simulated seed has the real verdict, and if the violations, the record
@@ -34,13 +34,13 @@ from agreement import (
     at_least_one,
     build_of,
 )
-from agreement_record import FIRST_HARD_NUMBER, read_lines
+from agreement_record import FIRST_HARD_NUMBER, UNFINISHED, pool_name, read_lines, stored_selection
 from generator import generate, is_unsafe
 from hard_generator import generate_hard
 from selection import branches_of, select
 
 RELEASES = {"4.4": "4.4.0", "3.9": "3.9.1"}
-UNFINISHED = ["interrupted"]  # The differences of an attempt that a resumed command repeats.
+SELECTION_END = "40s"  # Ten seconds into the settle phase. Later events are mostly repeated retries.
 
 
 def compare(report: dict[str, Any]) -> dict[str, Any]:
@@ -91,6 +91,7 @@ class Comparison:
 
     def simulate(self, number: int) -> set[str]:
         command = [self.program, "run", str(write_scenario(number)), "--story", "-q"]
+        command += ["--until", SELECTION_END]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
         if done.returncode not in VERDICT_CODES:
             sys.exit(f"generated-{number} exits with {done.returncode}:\n{done.stderr}")
@@ -98,21 +99,18 @@ class Comparison:
 
     def selection(self, numbers: range, count: int) -> list[int]:
         """A selection is stored, because a corrected model would choose other scenarios."""
-        path = self.record.with_name("selections.ndjson")
-        name = f"{numbers[0]}..{numbers[-1]}"
-        for line in read_lines(path):
-            if (line["pool"], len(line["chosen"])) == (name, count):
-                return [number for number, _ in line["chosen"]]
+        if stored := stored_selection(self.record, numbers, count):
+            return stored
         pool = dict(zip(numbers, self.workers.map(self.simulate, numbers), strict=True))
         chosen = select(pool, count)
         line = {
-            "pool": name,
+            "pool": pool_name(numbers),
             "build": self.build,
             "branches": len(set().union(*pool.values())),
             "reached": len(set().union(*(pool[number] for number, _ in chosen))),
             "chosen": chosen,
         }
-        append(path, line)
+        append(self.record.with_name("selections.ndjson"), line)
         return [number for number, _ in chosen]
 
     def attempt(self, number: int) -> dict[str, Any]:
