@@ -295,6 +295,19 @@ def idle_event_loop():
     assert tick() == 1
 
 
+def work_beside_polling():
+    if os.fork() == 0:
+        end = time.monotonic() + 3
+        while time.monotonic() < end:
+            pass
+        os._exit(0)
+    time.sleep(2)
+    with takes(0.05):
+        for _ in range(50_000):
+            time.time()
+    os.wait()
+
+
 def spin():
     while True:
         pass

@@ -96,16 +96,27 @@ private:
 
 TEST_CASE("programs see Linux's behaviour, and concurrent runs of a seed agree to the nanosecond")
 {
-    for (std::string const name : {"timeouts",        "wakeups",
-                                   "randomness",      "identity",
-                                   "thread_order",    "children",
-                                   "process_pool",    "file_locks",
-                                   "signals",         "connections",
-                                   "event_loop",      "bad_address",
-                                   "native_clocks",   "main_thread_exits_first",
-                                   "kernel_files",    "file_dates",
-                                   "timer_order",     "work_after_polling",
-                                   "idle_event_loop", "traps_with_blocked_signals",
+    for (std::string const name : {"timeouts",
+                                   "wakeups",
+                                   "randomness",
+                                   "identity",
+                                   "thread_order",
+                                   "children",
+                                   "process_pool",
+                                   "file_locks",
+                                   "signals",
+                                   "connections",
+                                   "event_loop",
+                                   "bad_address",
+                                   "native_clocks",
+                                   "main_thread_exits_first",
+                                   "kernel_files",
+                                   "file_dates",
+                                   "timer_order",
+                                   "work_after_polling",
+                                   "work_beside_polling",
+                                   "idle_event_loop",
+                                   "traps_with_blocked_signals",
                                    "other_host"}) {
         auto second = std::async(std::launch::async, [&] {
             Host host;

@@ -15,6 +15,7 @@ sources += files(
   'clock.cpp',
   'file_times.cpp',
   'machine.cpp',
+  'polling_throttle.cpp',
   'program.cpp',
   'scheduler.cpp',
   'supervisor.cpp',

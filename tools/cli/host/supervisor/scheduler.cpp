@@ -20,8 +20,9 @@ constexpr Time longest_slice = 2ms;
 constexpr Time max_busy_time = 25s;
 constexpr int idle_weight = 4;  // Busy time accumulates above 80 % utilization.
 
-// If the machine is rarely idle, a thread is probably polling, and time must pass faster for the
-// run to end. The growth is slow, so that a burst of real work does not cause timeouts.
+// The throttle misses a loop of many or short-lived threads, so time also passes faster on a
+// machine that is rarely idle. The growth is slow, so that a burst of real work does not cause
+// timeouts.
 Time tick_after(Time busy) { return 1us + 1us * (busy / 250ms); }
 
 // Longer ticks alone can keep ordinary work above that utilization after the polling has ended.
@@ -31,7 +32,7 @@ Time busy_after_gap(Time busy, Time gap)
     return std::max((gap >= 1ms ? busy / 2 : busy) - idle_weight * std::min(gap, busy), Time{});
 }
 
-Time next_activity(Program const& program)
+Time next_activity(Program const& program, PollingThrottle const& throttle)
 {
     Time next = never;
     for (auto const& [inode, timer] : program.file_timers)
@@ -43,7 +44,7 @@ Time next_activity(Program const& program)
             next = std::min(next, timer.deadline);
         for (Thread const& thread : process.threads)
             if (thread.state == Thread::State::runnable)
-                next = Time{};
+                next = std::min(next, throttle.earliest_start(thread));
             else if (thread.state == Thread::State::waiting)
                 next = std::min(next, thread.wait->deadline);
     }
@@ -65,7 +66,7 @@ void Scheduler::collect_runnable(Process& process)
             else
                 thread.wake();
         }
-        if (thread.state == Thread::State::runnable)
+        if (thread.state == Thread::State::runnable && throttle_.admit(thread, now))
             runnable_.push_back(&thread);
     }
 }
@@ -100,8 +101,9 @@ bool Scheduler::run_slice()
     last_slice_end_ = machine_.clock.now();
     program.last_uptime = last_slice_end_ + lead;
     machine_.clock.set_offsets({}, {});
-    thread.cpu_time += last_slice_end_ - start;
-    thread.process.cpu_time += last_slice_end_ - start;
+    Time const used = last_slice_end_ - start + throttle_.on_slice(thread, start, last_slice_end_);
+    thread.cpu_time += used;
+    thread.process.cpu_time += used;
     busy_ = std::min(busy_ + (last_slice_end_ - start), max_busy_time);
     machine_.channels.exchange();
     machine_.remove_ended();
@@ -152,7 +154,7 @@ Time Scheduler::next_wakeup() const
     Time next = never;
     for (auto& [id, program] : machine_.programs)
         if (!program.is_paused)
-            next = std::min(next, next_activity(program));
+            next = std::min(next, next_activity(program, throttle_));
     return std::max(next, machine_.clock.now());
 }
 

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "tools/cli/host/supervisor/machine.h"
+#include "tools/cli/host/supervisor/polling_throttle.h"
 
 namespace odradek::supervisor {
 
@@ -21,6 +22,7 @@ private:
 
     Machine& machine_;
     sim::Words random_;
+    PollingThrottle throttle_;
     Time busy_{};
     Time last_slice_end_{};
     std::vector<Thread*> runnable_;
