@@ -37,18 +37,19 @@ void TransformationLaws::see(Fact const& fact, Removals const& removals)
         groups_[of].exactly_once = now->exactly_once;
         Outputs& outputs = made_[now->client];
         std::uint64_t number = now->first_number;
+        Moment const at{fact.time, fact.event};
         Made* last = nullptr;
         for (BatchRef const& batch : now->batches)
             for (std::int32_t place = 0; place < batch->record_count; ++place) {
                 Offset const offset = batch->offset(place);
                 if (offset < now->from || offset >= now->to)
                     continue;
-                if (last != nullptr &&
+                if (last != nullptr && last->source_at(offset) == batch->record(place) &&
                     offset == last->first + static_cast<std::int64_t>(last->count))
                     ++last->count;
                 else
-                    last = &(
-                        outputs[number] = {of, now->partition, offset, 1, {fact.time, fact.event}});
+                    last = &(outputs[number] = {of, now->partition, offset, 1, at,
+                                                batch->record(place)});
                 ++number;
             }
     } else if (auto const* sent = get_if<RecordsSent>(&fact.is)) {
@@ -100,7 +101,7 @@ void TransformationLaws::see_output(Fact const& fact)
     }
 }
 
-std::optional<std::pair<TransformationLaws::Input, Moment>>
+std::optional<std::pair<TransformationLaws::Input, TransformationLaws::Made const*>>
 TransformationLaws::origin_of(RecordId record) const
 {
     auto const client = made_.find(record.client);
@@ -114,7 +115,17 @@ TransformationLaws::origin_of(RecordId record) const
     if (behind >= made.count)
         return std::nullopt;
     return std::pair{Input{made.group, made.from, made.first + static_cast<std::int64_t>(behind)},
-                     made.at};
+                     &made};
+}
+
+std::optional<std::pair<TransformationLaws::Output, TransformationLaws::Output>>
+TransformationLaws::repetition(std::vector<Output> const& outputs)
+{
+    for (auto later = outputs.begin(); later != outputs.end(); ++later)
+        for (auto earlier = outputs.begin(); earlier != later; ++earlier)
+            if (earlier->source == later->source)
+                return std::pair{*earlier, *later};
+    return std::nullopt;
 }
 
 std::set<TransformationLaws::Input>
@@ -157,7 +168,8 @@ TransformationLaws::match(ClusterEnd const& end) const
                 RecordId const record = batch->record(place);
                 if (auto const origin = origin_of(record))
                     matched[origin->first].push_back(
-                        {record, partition, batch->offset(place), origin->second});
+                        {record, partition, batch->offset(place), origin->second->at,
+                         origin->second->source_at(origin->first.offset)});
             }
         }
     }
@@ -190,7 +202,7 @@ void TransformationLaws::count(CommittedOffsets const& committed,
             OffsetRanges accounted = groups_[of].progress[partition].unavailable;
             for (auto at = matched.lower_bound({of, partition, Offset{0}});
                  at != matched.end() && at->first < Input{of, partition, *done}; ++at) {
-                ++(at->second.size() == 1 ? delivery.once : delivery.repeated);
+                ++(repetition(at->second) ? delivery.repeated : delivery.once);
                 accounted.add(at->first.offset.value, at->first.offset.value + 1);
             }
             records.for_each(0, done->value, [&](std::int64_t from, std::int64_t to) {
@@ -215,8 +227,10 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
         if (!group.exactly_once && !group.at_most_once)
             continue;
         verdicts.exercised(law("double-processing"));
-        if (outputs.size() < 2)
+        auto const repeated = repetition(outputs);
+        if (!repeated)
             continue;
+        auto const& [first, second] = *repeated;
         auto const place = [&](Output const& output) {
             return fmt::format("{} at offset {} of {}", names.record(output.record),
                                output.offset.value, names.partition(output.partition));
@@ -229,10 +243,10 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
                            fmt::format(
                                "group {}: offset {} of {} was processed twice, producing {} and {}",
                                group.name, input.offset.value, names.partition(input.partition),
-                               place(outputs[0]), place(outputs[1])),
-                           {makes(input, outputs[0].record, outputs[0].made),
-                            makes(input, outputs[1].record, outputs[1].made)})),
-            {outputs[0].record, outputs[1].record});
+                               place(first), place(second)),
+                           {makes(input, first.record, first.made),
+                            makes(input, second.record, second.made)})),
+            {first.record, second.record});
     }
     if (!outputs_have_leaders(end))
         return;

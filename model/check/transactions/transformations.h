@@ -52,13 +52,19 @@ private:
         std::map<TopicPartition, OffsetRanges> inputs{};  // Which records it was given.
         std::map<TopicPartition, Progress> progress{};
     };
-    // Consecutive records of a partition, made into records with consecutive numbers.
+    // Consecutive records of a producer, made into records with consecutive numbers.
     struct Made {
         std::size_t group{0};
         TopicPartition from;
         Offset first;
         std::uint64_t count{0};
         Moment at;
+        RecordId source;  // The first of them.
+
+        RecordId source_at(Offset offset) const
+        {
+            return {source.client, source.number + static_cast<std::uint64_t>(offset - first)};
+        }
     };
     using Outputs = std::map<std::uint64_t, Made>;  // By the number of the first record.
     struct Input {
@@ -73,15 +79,18 @@ private:
         TopicPartition partition;
         Offset offset;
         Moment made;
+        RecordId source;
     };
 
+    // Two outputs of the same record. After a truncation, an offset can have had several records.
+    static std::optional<std::pair<Output, Output>> repetition(std::vector<Output> const& outputs);
     std::size_t group(std::string const& name);
     // Where each input has its outputs.
     std::map<Input, std::vector<Output>> match(ClusterEnd const& end) const;
     void see_progress(Fact const& fact, Removals const& removals);
     void see_output(Fact const& fact);
-    // The input of an output record, and when it was processed.
-    std::optional<std::pair<Input, Moment>> origin_of(RecordId record) const;
+    // The input of an output record, and its processing.
+    std::optional<std::pair<Input, Made const*>> origin_of(RecordId record) const;
     // Inputs whose output was written and then removed by compaction, retention or an operator.
     std::set<Input> with_removed_output(Removals const& removals) const;
     bool outputs_have_leaders(ClusterEnd const& end) const;

@@ -66,6 +66,18 @@ TEST_CASE("double-processing: two members have worked on a record, and both outp
     }
 }
 
+TEST_CASE("double-processing: another record at a reused offset is no repetition")
+{
+    Billing court;
+    court.makes(0, 0, 1, 0);
+    BatchRef const replacement = stored(500, 0, 1, 1, 9);
+    court.see(
+        RecordsTransformed{0, "billing", orders, Offset{0}, Offset{1}, {replacement}, 1, true});
+    court.ends({stored(0, 0, 0, 2)}, 1);
+    CHECK(court.exercised("double-processing") == 1);
+    CHECK(court.said() == "");
+}
+
 TEST_CASE("lost-processing: a record is committed that has no output")
 {
     Billing court;
