@@ -112,6 +112,15 @@ TransactionManager::Changed TransactionManager::on_init(Request request,
         changed.epoch = response.producer_epoch;
         changed.initialized = true;
         changed.ended = request.kind == Kind::epoch_bump;
+        if (state_ == State::aborting && last_error_ == Error::invalid_producer_id_mapping) {
+            // Before KAFKA-18019, this abort sends no EndTxn, whose response would have reset the
+            // transaction. The next one therefore does not add its partitions again.
+            state_ = State::ready;
+            last_error_ = Error::none;
+            pending_partitions_.clear();  // Unlike Kafka, which keeps these too.
+            offsets_.clear();
+            return changed;
+        }
         bump_required_ = false;
         complete_transaction();
     } else if (again(request, error)) {

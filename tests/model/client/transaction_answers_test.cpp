@@ -147,6 +147,23 @@ struct Row {
 
 }  // namespace
 
+TEST_CASE("on 3.9, the transaction after an unmapped producer ID does not add its partition again")
+{
+    Clerk clerk;
+    clerk.manager =
+        TransactionManager{{.transactional_id = "clerk", .unmapped_id_is_fatal = false}};
+    clerk.go_to(Asked::partitions);
+    clerk.is_told(Asked::partitions);
+    clerk.manager.on_batch_failed(Error::invalid_producer_id_mapping, false);
+    clerk.manager.end(false, TransactionVersion::tv1);
+    CHECK(holds_alternative<InitProducerIdRequest>(clerk.asks()));
+    clerk.is_told(Asked::init);
+    clerk.manager.begin();
+    clerk.manager.maybe_add_partition(bills);
+    clerk.manager.end(true, TransactionVersion::tv1);
+    CHECK(holds_alternative<EndTxnRequest>(clerk.asks()));
+}
+
 TEST_CASE("after each error of a coordinator a producer does what Kafka's does")
 {
     std::vector<Error> const other{Error::coordinator_not_available, Error::not_coordinator};
