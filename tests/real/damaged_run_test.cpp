@@ -366,6 +366,19 @@ TEST_CASE("damaged run: legitimate differences between replicas are not reported
     CHECK(violations_of(run) == "");
 }
 
+TEST_CASE("damaged run: compaction explains gaps in a transaction, but not a shorter log")
+{
+    for (bool const is_shortened : {false, true}) {
+        StoredRun run;
+        run.commit_metadata(kafka::ConfigRecord{"topic payments", "cleanup.policy", "compact"});
+        log_damages().at("txn-atomic")(run);
+        if (is_shortened)
+            run.edit_log({1, 2, 3}, "payments-0", drop_half);
+        std::string const found = violations_of(run);
+        CHECK_MESSAGE((found.find("<txn-atomic>") != std::string::npos) == is_shortened, found);
+    }
+}
+
 TEST_CASE("damaged run: a log that shrinks while its broker is down was not truncated")
 {
     StoredRun run;

@@ -356,4 +356,20 @@ TEST_CASE("a producer is stalled until it gets an acknowledgement after healing,
     CHECK(!traffic.stalled_producer(healed, {}));
 }
 
+TEST_CASE("traffic is not drained while an earlier send to another partition is pending")
+{
+    kafka::BatchRef earlier;
+    kafka::BatchRef later;
+    sim::own(earlier).first_number = 0;
+    sim::own(later).first_number = 1;
+    kafka::TopicPartition const other{kafka::TopicId{1}, 1};
+    cli::TrafficMonitor traffic(kafka::Scenario{});
+    traffic.see({}, kafka::RecordsSent{7, other, earlier}, 0);
+    traffic.see({}, kafka::RecordsSent{7, {}, later}, 0);
+    traffic.see({}, kafka::RecordsAcknowledged{7, {}, later}, 0);
+    CHECK(!traffic.is_drained({3 * second}));
+    traffic.see({}, kafka::RecordsAcknowledged{7, other, earlier}, 0);
+    CHECK(traffic.is_drained({3 * second}));
+}
+
 }  // namespace odradek::tests::side_by_side_test

@@ -195,6 +195,24 @@ TEST_CASE("znodes say who is there, who leads, and who is the controller")
     CHECK(!tail.image().is_active(BrokerId{1}));
 }
 
+TEST_CASE("a topic's configuration is observed after its creation, although it is stored before")
+{
+    Ensemble const ensemble(1);
+    std::string const config = R"({"config":{"cleanup.policy":"compact"}})";
+    ensemble.write(0, "log.1",
+                   transaction(1, create, made("/config/topics/orders", config)) +
+                       transaction(2, create, made("/brokers/topics/orders", orders())));
+    MetadataTail tail = tail_of(ensemble);
+    std::string policy;
+    for (MetadataChange const& change : tail.read_new())
+        for (Observation const& fact : change.means)
+            if (get_if<TopicCreated>(&fact) != nullptr)
+                policy = "default";
+            else if (auto const* const changed = get_if<ConfigChanged>(&fact))
+                policy = changed->value;
+    CHECK(policy == "compact");
+}
+
 TEST_CASE("once a cluster is migrated, the metadata log goes on with its history")
 {
     Ensemble const ensemble(1);

@@ -1,6 +1,7 @@
 package odradek;
 
 import java.util.Set;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.common.errors.TransactionAbortedException;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -26,6 +27,11 @@ final class Failure {
             Errors known = Errors.forException(one);
             if (known != Errors.UNKNOWN_SERVER_ERROR)
                 return known;
+            // This exception has no error code, but ends with the text of the coordinator's error.
+            if (one instanceof CommitFailedException)
+                for (Errors cause : Errors.values())
+                    if (cause != Errors.NONE && one.getMessage().endsWith(cause.message()))
+                        return cause;
         }
         return Errors.UNKNOWN_SERVER_ERROR;
     }

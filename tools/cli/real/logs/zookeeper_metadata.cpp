@@ -160,8 +160,13 @@ void ZookeeperMetadata::see_topic(ZnodeChange const& change, MetadataImage const
     }
     Json const said = Json::parse(change.data);
     kafka::TopicId const topic = ids_.topic(said.at("topic_id").get<std::string>());
-    if (!known)
+    if (!known) {
         records.emplace_back(kafka::TopicRecord{name, topic});
+        // ZooKeeper stores the configuration first, when observers do not know the topic yet.
+        std::string const resource = "topic " + name;
+        for (auto const& [key, value] : image.configs(resource))
+            records.emplace_back(kafka::ConfigRecord{resource, key, value});
+    }
     Json const& partitions = said.at("partitions");
     for (std::int32_t i = 0; i < static_cast<std::int32_t>(partitions.size()); ++i) {
         std::string const number = std::to_string(i);

@@ -74,9 +74,12 @@ void TrafficMonitor::track_producers(sim::Instant at, kafka::Observation const& 
     auto const complete = [this](auto const& outcome) {
         if (producers_[outcome.client].pending == outcome.batch->first_number)
             producers_[outcome.client].pending.reset();
+        std::erase_if(producers_[outcome.client].pending_by_partition,
+                      [&](auto const& last) { return last.second == outcome.batch->first_number; });
     };
     if (auto const* sent = get_if<kafka::RecordsSent>(&fact)) {
         producers_[sent->client].pending = sent->batch->first_number;
+        producers_[sent->client].pending_by_partition[sent->partition] = sent->batch->first_number;
         producers_[sent->client].sent_at = at;
     } else if (auto const* written = get_if<kafka::RecordsAcknowledged>(&fact)) {
         complete(*written);
@@ -115,8 +118,13 @@ bool TrafficMonitor::has_backlog(kafka::Scenario const& scenario, kafka::Names c
                 (topics.empty() || std::ranges::count(topics, names.topic(partition.topic)) != 0))
                 return true;
     }
-    return std::ranges::any_of(producers_,
-                               [](auto const& one) { return one.second.pending.has_value(); });
+    return has_pending_sends();
+}
+
+bool TrafficMonitor::has_pending_sends() const
+{
+    return std::ranges::any_of(
+        producers_, [](auto const& one) { return !one.second.pending_by_partition.empty(); });
 }
 
 bool TrafficMonitor::is_drained(sim::Instant now) const
@@ -126,8 +134,8 @@ bool TrafficMonitor::is_drained(sim::Instant now) const
         auto const written = written_.find(one.first.second);
         return written == written_.end() || one.second >= written->second;
     });
-    return now - last_ >=
-           (all_read && !(read_.empty() && has_consumers_) ? quiet_period : long_enough);
+    bool const is_complete = all_read && !(read_.empty() && has_consumers_) && !has_pending_sends();
+    return now - last_ >= (is_complete ? quiet_period : long_enough);
 }
 
 }  // namespace odradek::cli

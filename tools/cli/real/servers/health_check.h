@@ -37,8 +37,8 @@ public:
 
     // `workload` is the index of the reporting client's workload in the scenario.
     void see(sim::Instant at, kafka::Observation const& fact, std::uint32_t workload);
-    // True after a short quiet period if the consumers have read all acknowledged records of their
-    // partitions, and otherwise after a long one.
+    // True after a short quiet period if no send is pending and the consumers have read all
+    // acknowledged records of their partitions, and otherwise after a long one.
     bool is_drained(sim::Instant now) const;
     // A producer waits for a result, or a workload has yet to read a record of its topics.
     bool has_backlog(kafka::Scenario const& scenario, kafka::Names const& names) const;
@@ -52,9 +52,11 @@ public:
 private:
     struct Producer {
         std::optional<std::uint64_t> pending;  // The last record, until it has an outcome.
+        std::map<kafka::TopicPartition, std::uint64_t> pending_by_partition;  // Likewise.
         sim::Instant sent_at;
         sim::Instant acknowledged_at;
     };
+    bool has_pending_sends() const;
     void track_producers(sim::Instant at, kafka::Observation const& fact);
 
     // Longer than the interval between two polls of a live consumer.

@@ -178,9 +178,17 @@ void RunEvaluator::announce_compaction()
         if ((by_default || facts_.compacted_topics.contains(log.partition.topic) ||
              facts_.brokers_compact) &&
             static_cast<std::int64_t>(log.batches.size()) < log.log_end - log.log_start) {
-            kafka::Observation const fact{
-                kafka::LogCompacted{log.broker, log.partition, {}, {}, {}, {}, {}, {}}};
-            judges_.see({how_.at, 0, nullptr, fact}, names_);
+            kafka::LogCompacted cleaning{log.broker, log.partition, {}, {}, {}, {}, {}, {}};
+            judges_.see({how_.at, 0, nullptr, kafka::Observation{cleaning}}, names_);
+            if (!log.leads)
+                continue;
+            // The checkers of transactions and groups need the gaps. The record account still
+            // requires a later record with the key of each removed one.
+            cleaning.from = log.log_start;
+            cleaning.to = cleaning.mapped = cleaning.high_watermark = log.log_end;
+            for (kafka::BatchRef const& batch : log.batches.one_by_one())
+                cleaning.batches.push_back(batch);
+            judges_.see({how_.at, 0, nullptr, kafka::Observation{std::move(cleaning)}}, names_);
         }
     }
 }
