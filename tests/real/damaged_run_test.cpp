@@ -371,11 +371,47 @@ TEST_CASE("damaged run: compaction explains gaps in a transaction, but not a sho
     for (bool const is_shortened : {false, true}) {
         StoredRun run;
         run.commit_metadata(kafka::ConfigRecord{"topic payments", "cleanup.policy", "compact"});
-        log_damages().at("txn-atomic")(run);
+        run.edit_log({1, 2, 3}, "payments-0", [](Batches& log) {
+            std::erase_if(log, [](std::string const& bytes) {
+                kafka::BatchInFile const batch = kafka::BatchReader(bytes).next().value();
+                return !batch.control() && batch.base_offset % 4 == 2;
+            });
+        });
         if (is_shortened)
             run.edit_log({1, 2, 3}, "payments-0", drop_half);
         std::string const found = violations_of(run);
         CHECK_MESSAGE((found.find("<txn-atomic>") != std::string::npos) == is_shortened, found);
+    }
+}
+
+TEST_CASE("damaged run: a leader may lack records only if its port stayed closed")
+{
+    for (bool const has_crashed : {false, true}) {
+        StoredRun run;
+        log_damages().at("leader-has-committed")(run);
+        run.commit_metadata(orders_change({1, 2, 3}, BrokerId{3}));
+        if (has_crashed)
+            run.crash("broker-2", {12'000'000'000});
+        CHECK((violations_of(run).find("<leader-has-committed>") == std::string::npos) ==
+              has_crashed);
+    }
+}
+
+TEST_CASE("damaged run: a new coordinator needs the commits that were acknowledged")
+{
+    for (bool const is_acknowledged : {false, true}) {
+        StoredRun run;
+        cli::ClusterOnDisk const disks(run.servers());
+        auto const topic = disks.image().topic("__consumer_offsets").value();
+        kafka::PartitionRegistration const& before = topic.partition(0);
+        BrokerId const successor{before.leader.value % 3 + 1};
+        cli::write_file(run.log_folder(successor.value, "__consumer_offsets-0") +
+                            "/leader-epoch-checkpoint",
+                        fmt::format("0\n1\n{} 1\n", before.leader_epoch.value + 1));
+        run.commit_metadata(orders_change({1, 2, 3}, successor), "__consumer_offsets");
+        if (!is_acknowledged)
+            run.remove_reports({{"is", "OffsetsAcknowledged"}});
+        CHECK(violations_of(run).starts_with("<committed-offset-monotonic>") == is_acknowledged);
     }
 }
 

@@ -119,7 +119,7 @@ void StoredRun::edit_log(std::vector<int> const& brokers, std::string const& par
     }
 }
 
-void StoredRun::commit_metadata(kafka::MetadataRecord record) const
+void StoredRun::commit_metadata(kafka::MetadataRecord record, char const* topic) const
 {
     cli::ClusterOnDisk const disks(servers_);
     std::string bytes;
@@ -131,7 +131,7 @@ void StoredRun::commit_metadata(kafka::MetadataRecord record) const
     written.records_of(kafka::BatchReader(bytes).next().value());
     if (std::string const uuid = written.uuid_of(kafka::TopicId{1}); !uuid.empty())
         overwrite(bytes, bytes.rfind(uuid_bytes(uuid)),
-                  uuid_bytes(disks.topic_id(disks.image().topic("orders").value().id())));
+                  uuid_bytes(disks.topic_id(disks.image().topic(topic).value().id())));
     edit_log({1, 2, 3}, cli::metadata_log_folder, [&](Batches& log) { log.push_back(bytes); });
 }
 
@@ -166,6 +166,12 @@ void StoredRun::poll(std::set<std::string> const& stopped)
         journal_.value().add(change);
     for (int i = 0; i < 10; ++i)  // Every tenth poll lists the folders.
         journal_.value().look(after_stored_run, stopped);
+}
+
+void StoredRun::crash(std::string const& server, sim::Instant at)
+{
+    poll();
+    journal_.value().crashed(at, server);
 }
 
 // The cluster is taken to have stayed idle for long enough that liveness invariants apply.

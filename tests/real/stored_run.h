@@ -34,15 +34,17 @@ public:
 
     // -- The servers' files.
     std::string path(std::string const& name) const { return folder_ / ("servers/" + name); }
+    std::vector<cli::ServerFolder> const& servers() const { return servers_; }
     std::string log_folder(int broker, std::string const& partition) const;
     void edit_log(std::vector<int> const& brokers, std::string const& partition,
                   std::function<void(Batches&)> const& edit) const;  // Its first segment.
-    // Topic id 1 stands for the topic `orders`.
-    void commit_metadata(kafka::MetadataRecord record) const;
+    // Topic id 1 stands for `topic`.
+    void commit_metadata(kafka::MetadataRecord record, char const* topic = "orders") const;
 
     // The first call replays the run in the order of its timestamps. Later calls observe the
     // changes of the files since then, as the polls of a running cluster do.
     void poll(std::set<std::string> const& stopped = {});
+    void crash(std::string const& server, sim::Instant at);  // Only records the event.
     kafka::RunResult evaluate();
 
 private:

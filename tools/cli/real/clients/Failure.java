@@ -37,9 +37,13 @@ final class Failure {
     }
 
     // The unsent records of an aborted transaction fail with an exception that has no error code.
+    // So do those behind an expired batch; the simulator names them after that timeout.
     static String name(Throwable error) {
-        return error instanceof TransactionAbortedException ? "TransactionAbortedException"
-                                                            : of(error).name();
+        if (error instanceof TransactionAbortedException)
+            return "TransactionAbortedException";
+        boolean followsExpiry = String.valueOf(error.getMessage())
+                                    .startsWith("The client hasn't received acknowledgment");
+        return (followsExpiry ? Errors.REQUEST_TIMED_OUT : of(error)).name();
     }
 
     static boolean isRefusal(Errors error, int acks) {

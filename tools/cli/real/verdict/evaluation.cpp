@@ -296,8 +296,9 @@ Evaluation RunEvaluator::evaluate()
     raise_log_starts();
     add_feature_checkers();
     auto gone = facts_.gone.begin();
-    for (OrderedFact const& fact : facts_in_order(std::exchange(facts_.stated, {}),
-                                                  facts_.epoch_starts, facts_.records, how_.at)) {
+    for (OrderedFact const& fact :
+         facts_in_order(std::exchange(facts_.stated, {}), facts_.epoch_starts, facts_.crashes,
+                        facts_.records, how_.at)) {
         for (; gone != facts_.gone.end() && gone->first <= fact.at; ++gone) {
             figures_.gone(gone->first, gone->second);
             clients_.killed(gone->first, gone->second);
@@ -345,7 +346,7 @@ Evaluation RunEvaluator::evaluate()
         if (!is_checked_in_real_runs(property.name))
             property.exercised = property.violated = 0;
     result_.truncations = facts_.truncations;
-    result_.process_crashes = facts_.crashes;
+    result_.process_crashes = facts_.crashes.size();
     result_.process_halts = facts_.halts;
     std::vector<std::uint64_t> seen = how_.sometimes;
     seen.resize(scenario_.expect.sometimes.size());

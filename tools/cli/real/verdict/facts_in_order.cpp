@@ -4,6 +4,8 @@
 #include <iterator>
 #include <map>
 #include <set>
+#include <string>
+#include <tuple>
 #include <utility>
 
 namespace odradek::cli {
@@ -34,11 +36,74 @@ struct LeadershipStart {
     Offset log_end;
 };
 
+using Leaderships = std::set<std::pair<TopicPartition, kafka::Epoch>>;
+
+// The leaderships that began and ended while their broker's port was closed after a crash. They
+// served no client or follower, so simulated brokers do not report them either.
+Leaderships closed_leaderships(std::vector<TimedFact> const& stated,
+                               Journal::Facts::Crashes const& crashes)
+{
+    Leaderships ended;
+    std::map<TopicPartition, std::pair<BrokerId, kafka::Epoch>> current;
+    std::set<std::string> closed;
+    auto const name_of = [](BrokerId broker) { return "broker-" + std::to_string(broker.value); };
+    auto const open = [&](BrokerId broker) {
+        closed.erase(name_of(broker));
+        std::erase_if(current, [&](auto const& one) { return one.second.first == broker; });
+    };
+    auto crash = crashes.begin();
+    for (TimedFact const& one : stated) {
+        for (; one.change != 0 && crash != crashes.end() && crash->first < one.at; ++crash)
+            closed.insert(crash->second);
+        if (auto const* unfenced = get_if<kafka::BrokerUnfenced>(&one.is))
+            open(unfenced->broker);
+        if (auto const* broker = get_if<kafka::BrokerRegistered>(&one.is);
+            broker != nullptr && !broker->fenced)
+            open(broker->broker);
+        auto const* const change = get_if<kafka::PartitionChanged>(&one.is);
+        if (change == nullptr)
+            continue;
+        if (auto const last = current.find(change->partition);
+            last != current.end() && last->second.second < change->leader_epoch) {
+            ended.emplace(change->partition, last->second.second);
+            current.erase(last);
+        }
+        if (change->leader_changed && closed.contains(name_of(change->leader)))
+            current[change->partition] = {change->leader, change->leader_epoch};
+    }
+    return ended;
+}
+
+// A commit is seen when it is appended. Later coordinators need its record only if it was
+// replicated, which an acknowledgement before the next election proves.
+void forget_unconfirmed_positions(std::vector<TimedFact>& stated)
+{
+    std::map<std::tuple<std::string, TopicPartition, Offset>, std::set<sim::Instant>> responses;
+    std::set<sim::Instant> elections{sim::Instant::never()};
+    for (TimedFact const& one : stated)
+        if (auto const* response = get_if<kafka::OffsetsAcknowledged>(&one.is)) {
+            for (kafka::CommitOffset const& each : response->offsets)
+                responses[{response->group, each.partition, each.offset}].insert(one.at);
+        } else if (auto const* change = get_if<kafka::PartitionChanged>(&one.is);
+                   change != nullptr && change->leader_changed)
+            elections.insert(one.at);
+    for (TimedFact& one : stated)
+        if (auto* const commit = get_if<kafka::OffsetCommitted>(&one.is)) {
+            // Of several commits of one offset, a response proves only the first.
+            auto const times =
+                std::exchange(responses[{commit->group, commit->partition, commit->offset}], {});
+            auto const response = times.lower_bound(one.since);
+            if (response == times.end() || *response >= *elections.lower_bound(one.since))
+                commit->record_end = kafka::no_offset;
+        }
+}
+
 class Order {
 public:
     Order(std::vector<TimedFact>& stated,
-          std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts)
-        : stated_(stated), epoch_starts_(epoch_starts)
+          std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts,
+          Leaderships omitted)
+        : stated_(stated), epoch_starts_(epoch_starts), known_(std::move(omitted))
     {
         std::size_t const count = stated.size();
         for (std::size_t i = 0; i < count; ++i) {
@@ -123,7 +188,7 @@ private:
     std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts_;
     std::multimap<std::pair<TopicPartition, Offset>, Acknowledged> acknowledged_;
     std::map<std::pair<BrokerId, TopicPartition>, std::vector<LeadershipStart>> leaderships_;
-    std::set<std::pair<TopicPartition, kafka::Epoch>> known_;
+    Leaderships known_;
 };
 
 // Gives consumed records the leader epochs that they have in the logs.
@@ -142,9 +207,12 @@ void give_epochs(kafka::RecordsConsumed& consumed, RecordsOnDisk const& records,
 std::vector<OrderedFact>
 facts_in_order(std::vector<TimedFact> stated,
                std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts,
-               RecordsOnDisk const& records, sim::Instant end)
+               Journal::Facts::Crashes const& crashes, RecordsOnDisk const& records,
+               sim::Instant end)
 {
-    std::vector<Placed> const places = Order(stated, epoch_starts).places();
+    forget_unconfirmed_positions(stated);
+    std::vector<Placed> const places =
+        Order(stated, epoch_starts, closed_leaderships(stated, crashes)).places();
     std::vector<OrderedFact> facts;
     std::map<TopicPartition, kafka::Epoch> epochs;
     GroupMembers members;

@@ -20,6 +20,7 @@ struct OrderedFact {
 std::vector<OrderedFact>
 facts_in_order(std::vector<Journal::Facts::TimedFact> stated,
                std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts,
-               RecordsOnDisk const& records, sim::Instant end);
+               Journal::Facts::Crashes const& crashes, RecordsOnDisk const& records,
+               sim::Instant end);
 
 }  // namespace odradek::cli

@@ -106,6 +106,10 @@ std::vector<kafka::Observation> GroupFacts::committed(kafka::BrokerId coordinato
             kafka::OffsetCommitted is =
                 commit(coordinator, group, {*topic, partition.partition}, offset);
             is.transactional = transactional;
+            if (!transactional) {
+                is.record_epoch = kafka::Epoch{batch.leader_epoch};
+                is.record_end = kafka::Offset{batch.last_offset() + 1};
+            }
             facts.emplace_back(std::move(is));
         }
     };

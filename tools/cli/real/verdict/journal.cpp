@@ -271,7 +271,7 @@ void Journal::crashed(sim::Instant at, std::string const& process)
         facts_->gone.emplace_back(at, *client);
         facts_->groups.gone(*client);
     } else
-        ++facts_->crashes;
+        facts_->crashes.emplace_back(at, process);
     happened(at, process + " crashes");
 }
 

@@ -46,7 +46,8 @@ struct Journal::Facts {
     std::vector<Line> lines;
     Listener listener;
     std::uint64_t changes{0};  // Metadata changes.
-    std::uint64_t crashes{0};  // Server crashes.
+    using Crashes = std::vector<std::pair<sim::Instant, std::string>>;
+    Crashes crashes;  // Of servers, by name.
     std::set<kafka::TopicId> compacted_topics;
     bool brokers_compact{false};  // A step has altered log.cleanup.policy.
     std::uint64_t halts{0};
