@@ -40,7 +40,7 @@ from hard_generator import generate_hard
 from selection import branches_of, select
 
 RELEASES = {"4.4": "4.4.0", "3.9": "3.9.1"}
-SELECTION_END = "40s"  # Ten seconds into the settle phase. Later events are mostly repeated retries.
+SELECTION_END = "40s"  # Ten seconds into the settle phase. Later events are mostly retries.
 
 
 def compare(report: dict[str, Any]) -> dict[str, Any]:
