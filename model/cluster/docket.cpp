@@ -28,14 +28,14 @@ void Docket::add(NodeId process, Observation const& fact, Engine const& engine, 
     waiting_.emplace_back(engine.now(), engine.last().event.seq, process, fact);
     if (names.has_external_clients())
         drop_payloads(waiting_.back().fact);
-    if (waiting_.size() >= at_once)
+    if (waiting_.size() >= observations_per_flush)
         judges(engine, names);
 }
 
 check::Judges& Docket::judges(Engine const& engine, Names const& names)
 {
     while (seen_ < waiting_.size()) {
-        Stated const& one = waiting_[seen_++];
+        BufferedObservation const& one = waiting_[seen_++];
         judges_.see({one.time, one.event, &engine.name_of_node(one.process), one.fact}, names);
     }
     waiting_.clear();

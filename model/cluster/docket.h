@@ -25,10 +25,10 @@ public:
     check::Judges& judges(Engine const& engine, Names const& names);
 
 private:
-    static constexpr std::size_t at_once = 1024;
+    static constexpr std::size_t observations_per_flush = 1024;
 
-    struct Stated {
-        Stated(sim::Instant at, std::uint64_t in, NodeId by, Observation const& what)
+    struct BufferedObservation {
+        BufferedObservation(sim::Instant at, std::uint64_t in, NodeId by, Observation const& what)
             : time(at), event(in), process(by), fact(what)
         {
         }
@@ -40,7 +40,7 @@ private:
     };
 
     check::Judges judges_;
-    std::vector<Stated> waiting_;
+    std::vector<BufferedObservation> waiting_;
     std::size_t seen_{0};  // Delivered entries of waiting_; nonzero only after a checker throws.
 };
 

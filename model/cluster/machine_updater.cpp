@@ -19,19 +19,19 @@ namespace {
 // The minimum interval between two estimates of heap usage.
 constexpr sim::Duration between{1'000'000'000};
 
-struct Holdings {
+struct BrokerFootprint {
     std::int64_t heap{0};
     std::int64_t segments{0};
 };
 
 // Estimates the live heap, excluding requests. Measured on Kafka 4.1 after a full GC.
-Holdings weigh(Broker const& broker)
+BrokerFootprint estimate_footprint(Broker const& broker)
 {
     constexpr std::int64_t idle = 17'000'000;
     constexpr std::int64_t partition = 15'000;
     constexpr std::int64_t producer = 800;  // Per partition.
     BrokerConfig const& config = *broker.config().broker;
-    Holdings all{idle};
+    BrokerFootprint all{idle};
     if (config.log_cleaner_enable)
         all.heap += config.log_cleaner_dedupe_buffer_size;
     PartitionTable const& partitions = broker.replicas().partitions();
@@ -80,12 +80,12 @@ std::vector<sim::RequestId> MachineUpdater::look(Engine& engine, NodeId node,
     engine.machine(node)->set_topic_codecs(broker->replicas().topic_codecs());
     Server& server = servers_[node.value];
     bool const is_told = server.told != broker->config().broker;
-    if (!is_told && engine.now() - server.weighed < between)
+    if (!is_told && engine.now() - server.heap_estimated_at < between)
         return {};
     server.told = broker->config().broker;
-    server.weighed = engine.now();
+    server.heap_estimated_at = engine.now();
 
-    Holdings const holds = weigh(*broker);
+    BrokerFootprint const holds = estimate_footprint(*broker);
     MachineSpec const& spec = *scenario.cluster.machine_of_broker(broker->id().value);
     KafkaVersion const version = broker->config().version;
     engine.machine(node)->keep(holds.heap);
@@ -132,9 +132,9 @@ bool MachineUpdater::ran_out_of_memory(Engine const& engine, NodeId node)
         return false;
     Server& server = servers_[node.value];
     bool const is_new = std::exchange(server.out_of_memory, times) != times &&
-                        server.life != engine.incarnation(node);
+                        server.out_of_memory_incarnation != engine.incarnation(node);
     if (is_new)
-        server.life = engine.incarnation(node);
+        server.out_of_memory_incarnation = engine.incarnation(node);
     return is_new;
 }
 

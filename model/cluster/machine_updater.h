@@ -28,8 +28,8 @@ public:
 private:
     struct Server {
         sim::Ref<BrokerConfig> told;
-        sim::Instant weighed;
-        std::uint32_t life{0};  // The last incarnation that ran out of memory.
+        sim::Instant heap_estimated_at;
+        std::uint32_t out_of_memory_incarnation{0};  // The last incarnation that ran out of memory.
         std::int64_t out_of_memory{0};
         // A dedicated controller's last seen cluster defaults, and its effective configuration.
         std::optional<ConfigMap> defaults;

@@ -17,8 +17,8 @@ namespace odradek::kafka {
 template <class Is, class... Of>
 static constexpr bool one_of = (std::is_same_v<Is, Of> || ...);
 
-// What a committed record of the metadata log means. A new leader of the quorum commits, and
-// states, once more what the one before had committed last.
+// Whether the observation describes a committed metadata record. A new quorum leader commits and
+// reports its predecessor's last records again.
 static bool is_of_metadata(Observation const& fact)
 {
     return visit(
@@ -49,7 +49,7 @@ void Cluster::tell(std::string node, std::string what, std::vector<sim::Note> co
                    std::move(lines)});
 }
 
-// Looking is no event: whoever wants to see how things are at a moment does so before the next one.
+// Sampling is not an event. Each sample is taken before the first event that follows its time.
 void Cluster::look_before_next_event(sim::Instant limit)
 {
     auto const is_due = [&](std::optional<sim::Instant> at) {
@@ -92,7 +92,8 @@ void Cluster::advance_through_samples(sim::Instant limit)
     }
 }
 
-// Of KRaft every controller may know more, of brokers with ZooKeeper only who is the controller.
+// In KRaft mode, an event on any controller can change the committed metadata. In ZooKeeper mode,
+// only an event on a broker that is, or just was, the active controller can.
 bool Cluster::may_change_metadata(NodeId node)
 {
     bool const in_quorum = roster_.is_in_quorum(node);
@@ -107,7 +108,7 @@ bool Cluster::may_change_metadata(NodeId node)
     return is_active || was_active || (in_quorum && !scenario_->cluster.zookeeper);
 }
 
-// Whom a server has not accepted: no process hears of it.
+// Traces the connections that a server did not accept, because no process reports them.
 void Cluster::tell_unheard()
 {
     for (sim::Network::Unheard const& one : std::exchange(engine_->network().unheard(), {}))
@@ -117,7 +118,8 @@ void Cluster::tell_unheard()
                   : words_of(words::ConnectionRejected{one.client, one.open}, engine_->who())});
 }
 
-// It may have been told something else; then this is the last that comes of the event.
+// Applies configuration changes to the machine, and handles heap exhaustion. This can call or crash
+// the process, so it must be the last step in handling an event.
 void Cluster::keep_machine(NodeId node)
 {
     std::vector<sim::RequestId> const closed =
@@ -146,7 +148,7 @@ void Cluster::keep_machine(NodeId node)
 
 void Cluster::restart_after_exit(NodeId node)
 {
-    // Once all is healed a server that gives up all the same is started again, as its host would.
+    // A server that exits after all faults are healed is restarted, as its host would do.
     if (healed_ && parts_->steps.restarts.is_taking_down(node))
         return;
     if (healed_ && !parts_->steps.processes[node].supervision.stops_for_probe)
@@ -172,7 +174,7 @@ void Cluster::after_event()
     if (!engine_->running(node) && !parts_->steps.processes[node].stopping &&
         roster_.is_server(node)) {
         keep_halt(node);
-        // Who migrates a cluster sees that the copy has failed, and starts the controller again.
+        // An operator would notice the failed metadata copy and restart the controller.
         auto const& supervisor = scenario_->cluster.supervisor;
         if (!healed_ && !(supervisor && supervisor->restart) &&
             engine_->process(node).as<KRaftMigrationDriver>() != nullptr)
@@ -186,7 +188,7 @@ void Cluster::after_event()
         give_observations(node);
     if (!engine_->notes().empty())
         tell(engine_->name_of_node(node), last.what, engine_->notes());
-    // There nobody states it when a broker hears of the others.
+    // In ZooKeeper mode, no observation signals that a broker has learned of the others.
     if (scenario_->cluster.zookeeper) {
         start_admin_when_ready();
         if (auto const* const server = engine_->process(node).as<KafkaServer>();
@@ -204,7 +206,7 @@ void Cluster::after_event()
         keep_machine(node);
 }
 
-// It has given up by itself.
+// Records that a server halted itself.
 void Cluster::keep_halt(NodeId node)
 {
     ++result_.process_halts;
@@ -227,7 +229,7 @@ void Cluster::give_observations(NodeId node)
         if (scenario_->cluster.zookeeper && parts.repeated.has(observation))
             continue;
         if (auto const* created = get_if<TopicCreated>(&observation)) {
-            judges();  // What came before is said with the names of then.
+            judges();  // Check the buffered observations with the old names.
             names_.add_topic(created->topic, created->name);
         }
         if (auto const* deleted = get_if<TopicDeleted>(&observation))
@@ -296,7 +298,7 @@ void Cluster::start_admin_when_ready()
 {
     if (engine_->incarnation(roster_.admin()) != 0)
         return;
-    // With ZooKeeper the controller's broker answers, by its metadata cache.
+    // In ZooKeeper mode, the controller's broker responds from its metadata cache.
     std::optional<NodeId> const controller = situation().controllers().active();
     if (scenario_->cluster.zookeeper && !controller)
         return;

@@ -15,7 +15,7 @@ namespace odradek::kafka::words {
 namespace {
 
 // A trace line without a beginner's explanation, which would only repeat the action.
-sim::Note only_for_the_story(std::string line)
+sim::Note trace_only_note(std::string line)
 {
     sim::Note note = std::move(line);
     note.plain = "";
@@ -35,7 +35,7 @@ sim::Note words_of(ProcessKilled const& is, sim::Who const& who)
 {
     if (is.starts_again)
         return fmt::format("{} is killed and restarted", name(is.process, who));
-    return only_for_the_story(
+    return trace_only_note(
         fmt::format("{} is killed; its files and page cache survive", name(is.process, who)));
 }
 
@@ -58,7 +58,7 @@ sim::Note words_of(FileTorn const& is, sim::Who const& who)
         fmt::format("{} {}: {} bytes kept, {} lost", process, is.path, is.kept, is.lost);
     // An index is rebuilt from its log.
     if (is.path.ends_with("index"))
-        return only_for_the_story(std::move(line));
+        return trace_only_note(std::move(line));
     // A partition has a folder of its own, also in one of several log directories.
     std::string const folders = is.path.substr(0, is.path.rfind('/'));
     std::string const folder = folders.substr(folders.rfind('/') + 1);
@@ -85,7 +85,7 @@ sim::Note words_of(BitTurned const& is, sim::Who const& who)
 
 sim::Note words_of(StepDone const& is, sim::Who const& /*who*/)
 {
-    return only_for_the_story(is.is_request ? "requested" : "done");
+    return trace_only_note(is.is_request ? "requested" : "done");
 }
 
 sim::Note words_of(NothingToAsk const& /*is*/, sim::Who const& /*who*/)

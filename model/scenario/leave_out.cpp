@@ -12,7 +12,7 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr int most_left_out = 1000;
+constexpr int max_omitted_fields = 1000;
 
 // Decodes the tree, and returns the first error in `file`.
 std::optional<Diagnostic> first_error(Node const& root, std::string_view file,
@@ -52,7 +52,7 @@ void leave_out_unknown(Node& root, std::string_view file, ReadOptions const& opt
 {
     Node rest = root;
     Diagnostics said = diagnostics;
-    for (int i = 0; i < most_left_out; ++i) {
+    for (int i = 0; i < max_omitted_fields; ++i) {
         std::optional<Diagnostic> const error = first_error(rest, file, options, diagnostics);
         if (!error) {
             root = std::move(rest);

@@ -34,7 +34,7 @@ public:
             pack.open.get().items = std::move(items);
             open_.push_back(index >> bits_);
         }
-        pack.open->looked_at = ++looks_;
+        pack.open->looked_at = ++access_count_;
         pack.open->changed = pack.open->changed || changes;
         return pack.open->items[index & (pack_size() - 1)];
     }
@@ -88,7 +88,7 @@ public:
     void take_from(std::vector<T>& items, std::size_t left)
     {
         close_before(taken_at_ + 1);
-        taken_at_ = looks_;
+        taken_at_ = access_count_;
         std::size_t taken = 0;
         for (; items.size() - taken >= left + pack_size(); taken += pack_size())
             packs_.push_back({packed({&items[taken], pack_size()}), {}});
@@ -158,7 +158,7 @@ private:
     unsigned bits_{shelving.pack_bits};
     std::vector<Pack> packs_;
     std::vector<std::size_t> open_;  // Indexes into `packs_`.
-    std::uint64_t looks_{0};
+    std::uint64_t access_count_{0};
     std::uint64_t taken_at_{0};  // The access count at the last take_from().
 };
 

@@ -21,19 +21,19 @@ static std::uint32_t path_hash(std::string_view path)
     return static_cast<std::uint32_t>(sum.word() >> 32);
 }
 
-std::size_t PathIndex::place_of(std::string_view path, std::uint32_t hash,
-                                FileTable const& files) const
+std::size_t PathIndex::probe_index(std::string_view path, std::uint32_t hash,
+                                   FileTable const& files) const
 {
     std::size_t place = hash & (entries_.size() - 1);
     while (entries_[place].file != unused &&
            (entries_[place].hash != hash || files.path(FileId{entries_[place].file}) != path))
-        place = behind(place);
+        place = next_probe_index(place);
     return place;
 }
 
 std::optional<FileId> PathIndex::find(std::string_view path, FileTable const& files) const
 {
-    std::uint32_t const file = entries_[place_of(path, path_hash(path), files)].file;
+    std::uint32_t const file = entries_[probe_index(path, path_hash(path), files)].file;
     return file != unused ? std::optional(FileId{file}) : std::nullopt;
 }
 
@@ -43,7 +43,7 @@ void PathIndex::put(FileId file, FileTable const& files)
         grow();
     std::string_view const path = files.path(file);
     std::uint32_t const hash = path_hash(path);
-    Entry& entry = entries_[place_of(path, hash, files)];
+    Entry& entry = entries_[probe_index(path, hash, files)];
     used_ += entry.file == unused ? 1 : 0;
     entry = {hash, file.value};
 }
@@ -51,11 +51,12 @@ void PathIndex::put(FileId file, FileTable const& files)
 // Knuth's algorithm R: an entry whose probe sequence passed the hole moves into it.
 void PathIndex::erase(std::string_view path, FileTable const& files)
 {
-    std::size_t hole = place_of(path, path_hash(path), files);
+    std::size_t hole = probe_index(path, path_hash(path), files);
     if (entries_[hole].file == unused)
         return;
     std::size_t const mask = entries_.size() - 1;
-    for (std::size_t place = behind(hole); entries_[place].file != unused; place = behind(place))
+    for (std::size_t place = next_probe_index(hole); entries_[place].file != unused;
+         place = next_probe_index(place))
         if (((place - entries_[place].hash) & mask) >= ((place - hole) & mask))
             entries_[std::exchange(hole, place)] = entries_[place];
     entries_[hole] = {};
@@ -69,7 +70,7 @@ void PathIndex::grow()
             continue;
         std::size_t place = entry.hash & (entries_.size() - 1);
         while (entries_[place].file != unused)
-            place = behind(place);
+            place = next_probe_index(place);
         entries_[place] = entry;
     }
 }

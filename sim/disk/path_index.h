@@ -30,8 +30,12 @@ private:
     };
 
     // The index of the path's entry, or of the free entry where it would be inserted.
-    std::size_t place_of(std::string_view path, std::uint32_t hash, FileTable const& files) const;
-    std::size_t behind(std::size_t place) const { return (place + 1) & (entries_.size() - 1); }
+    std::size_t probe_index(std::string_view path, std::uint32_t hash,
+                            FileTable const& files) const;
+    std::size_t next_probe_index(std::size_t place) const
+    {
+        return (place + 1) & (entries_.size() - 1);
+    }
     void grow();
 
     // Open addressing; the size is a power of two and the load at most 7/8. Its order is never

@@ -24,7 +24,7 @@ bool is_same_text(HistoryLine const& a, HistoryLine const& b)
     return a.text.substr(a.at) == b.text.substr(b.at);
 }
 
-OrderFault given_twice(HistoryLine const& one, HistoryLine const& again)
+OrderFault duplicate_line_fault(HistoryLine const& one, HistoryLine const& again)
 {
     return {again, fmt::format("this operation duplicates line {}", one.line),
             "remove one of the two lines"};
@@ -62,7 +62,7 @@ Numbering numbering_of(LineAt begin, LineAt end)
         bool const is_one_operation =
             one.moment.process == next.moment.process && one.moment.begins && !next.moment.begins;
         if (is_same_text(one, next)) {
-            found.faults.push_back(given_twice(one, next));
+            found.faults.push_back(duplicate_line_fault(one, next));
         } else if (!is_one_operation && found.first == nullptr) {
             bool const in_order = one.number < next.number;
             found.first = in_order ? &one : &next;
@@ -105,7 +105,7 @@ std::vector<OrderFault> put_by_time(LineAt begin, LineAt end)
     for (LineAt at = begin; at != end; ++at)
         if (at != begin && (at - 1)->moment.process == at->moment.process &&
             is_same_text(*(at - 1), *at))
-            faults.push_back(given_twice(*(at - 1), *at));
+            faults.push_back(duplicate_line_fault(*(at - 1), *at));
     if (is_settled)
         std::copy(as_written.begin(), as_written.end(), begin);
     for (LineAt at = begin; !is_settled && at != end;) {

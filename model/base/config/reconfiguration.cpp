@@ -31,7 +31,7 @@ std::string bound_of_pool(Change const& change)
     return {};
 }
 
-std::string objection_of_pool(Change const& change)
+std::string thread_pool_change_error(Change const& change)
 {
     std::string const bound = bound_of_pool(change);
     if (bound.empty())
@@ -40,7 +40,7 @@ std::string objection_of_pool(Change const& change)
                        change.key, change.then, bound);
 }
 
-std::string objection_of_cleaner(Change const& change)
+std::string cleaner_change_error(Change const& change)
 {
     if (change.then < 1)
         return "Log cleaner threads should be at least 1";
@@ -94,7 +94,7 @@ std::string objection_to_change(KafkaVersion version, ConfigMap const& now, Conf
         if (change.now == change.then || (is_cleaner && !before.truth("log.cleaner.enable")))
             continue;
         std::string const why =
-            is_cleaner ? objection_of_cleaner(change) : objection_of_pool(change);
+            is_cleaner ? cleaner_change_error(change) : thread_pool_change_error(change);
         if (!why.empty())
             return refuses(why);
     }
@@ -109,7 +109,7 @@ std::string objection_to_change(KafkaVersion version, ConfigMap const& now, Conf
           "remote.log.manager.expiration.thread.pool.size"}) {
         Change const change{key, before.number(key), after.number(key)};
         if (change.now != change.then && !bound_of_pool(change).empty())
-            return refuses(objection_of_pool(change));
+            return refuses(thread_pool_change_error(change));
     }
     return {};
 }

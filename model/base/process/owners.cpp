@@ -1,6 +1,6 @@
 #include "model/base/process/owners.h"
 
-// Here it is no warning: who adds a timer or a channel says whose it is.
+// Makes a timer or channel without an owner a compile error.
 #pragma GCC diagnostic push
 #pragma GCC diagnostic error "-Wswitch"
 

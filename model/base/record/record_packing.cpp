@@ -69,7 +69,7 @@ std::vector<Number> unpack_numbers(sim::Unpacker& unpacker)
     return numbers;
 }
 
-std::int32_t sequence_behind(RecordBatch const& batch)
+std::int32_t sequence_after_batch(RecordBatch const& batch)
 {
     return batch.base_sequence < 0
                ? batch.base_sequence
@@ -94,7 +94,7 @@ bool pack_sequel(RecordBatch const& batch, RecordBatch const& last, sim::Packer&
     if (has_rare_parts(batch) || has_rare_parts(last) || (later | span) > UINT32_MAX ||
         (count | numbers) > UINT16_MAX || runs.size() > sequel_times_max ||
         batch.base_offset != last.base_offset + last.record_count ||
-        batch.base_sequence != sequence_behind(last))
+        batch.base_sequence != sequence_after_batch(last))
         return false;
     for (TimeRun const& run : runs)
         if (static_cast<std::uint64_t>(run.offset_delta | (run.ms - base_ms)) > UINT16_MAX)
@@ -121,7 +121,7 @@ void become_sequel(RecordBatch& batch, std::size_t times, sim::Unpacker& unpacke
 {
     auto const sequel = unpacker.plain<Sequel>();
     batch.base_offset += batch.record_count;
-    batch.base_sequence = sequence_behind(batch);
+    batch.base_sequence = sequence_after_batch(batch);
     batch.record_count = sequel.record_count;
     batch.size_bytes = sequel.size_bytes;
     batch.first_number += sequel.numbers_later;

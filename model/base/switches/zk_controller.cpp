@@ -45,7 +45,7 @@ void add_failover_switches(std::vector<Switch>& switches)
     }));
 }
 
-void add_broker_life_switches(std::vector<Switch>& switches)
+void add_broker_lifecycle_switches(std::vector<Switch>& switches)
 {
     switches.push_back(row<&ProtocolSwitches::quick_restart_noticed>(Fix{
         .name = "quick-restart-noticed",
@@ -115,7 +115,7 @@ void add_partition_control_switches(std::vector<Switch>& switches)
 void add_zk_controller_switches(std::vector<Switch>& switches)
 {
     add_failover_switches(switches);
-    add_broker_life_switches(switches);
+    add_broker_lifecycle_switches(switches);
     add_partition_control_switches(switches);
 }
 

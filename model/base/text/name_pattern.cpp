@@ -14,7 +14,7 @@ namespace {
 // Calls `look` with the remaining text at each token. An escape sequence is one token, and so is
 // the text between \Q and \E.
 template <class Look>
-void look_at_parts(std::string_view text, Look look)
+void for_each_pattern_token(std::string_view text, Look look)
 {
     bool in_class = false;
     for (std::size_t at = 0; at < text.size();) {
@@ -61,7 +61,7 @@ constexpr std::string_view escapes_of_both = "dDsSwWbBAzQEtnrfax";
 std::string foreign_to_re2(std::string_view text)
 {
     std::string found;
-    look_at_parts(text, [&found](std::string_view rest, bool in_class) {
+    for_each_pattern_token(text, [&found](std::string_view rest, bool in_class) {
         if (!found.empty())
             return;
         auto const search = [&](auto const& constructs) {
@@ -86,7 +86,7 @@ std::string as_re2_reads_it(std::string_view text)
 {
     std::string read;
     std::size_t taken = 0;
-    look_at_parts(text, [&](std::string_view rest, bool in_class) {
+    for_each_pattern_token(text, [&](std::string_view rest, bool in_class) {
         std::size_t const at = text.size() - rest.size();
         if (!in_class && rest.starts_with("(?<")) {
             read += text.substr(taken, at - taken);
@@ -102,7 +102,7 @@ std::string as_re2_reads_it(std::string_view text)
 }
 
 // RE2's own error messages vary between releases.
-std::string_view re2j_words(re2::RE2::ErrorCode code)
+std::string_view re2j_error_text(re2::RE2::ErrorCode code)
 {
     using RE2 = re2::RE2;
     switch (code) {
@@ -152,7 +152,7 @@ NamePattern::NamePattern(std::string_view text, ReadBy by)
     // make millions, which would stall a server for seconds.
     options.set_max_mem(by == ReadBy::wire ? 256 << 10 : 64 << 20);
     compiled_ = std::make_unique<re2::RE2 const>(as_re2_reads_it(text), options);
-    problem_ = re2j_words(compiled_->error_code());
+    problem_ = re2j_error_text(compiled_->error_code());
 }
 
 NamePattern::~NamePattern() = default;

@@ -92,7 +92,8 @@ static std::string text_of(Generation const& is)
 }
 
 // A note about a group. `plain` is an alternative wording for non-experts.
-static sim::Note of_group(std::string_view group, std::string line, std::string plain = {})
+static sim::Note consumer_group_note(std::string_view group, std::string line,
+                                     std::string plain = {})
 {
     sim::Note note{std::move(line)};
     if (!plain.empty())
@@ -134,19 +135,20 @@ sim::Note words_of(ConsumerRemark is, sim::Who const& /*who*/) { return in_sense
 static sim::Note note_of(CoordinatorNews const& is, sim::Who const& who)
 {
     auto const again = [&](char const* why) {
-        return of_group(is.group,
-                        fmt::format("rediscovers the coordinator of {}: {}", is.group, why));
+        return consumer_group_note(
+            is.group, fmt::format("rediscovers the coordinator of {}: {}", is.group, why));
     };
     switch (is.kind) {
     case CoordinatorNews::Kind::found:
-        return of_group(is.group,
-                        fmt::format("{} is the coordinator of {}", name(is.broker, who), is.group));
+        return consumer_group_note(
+            is.group, fmt::format("{} is the coordinator of {}", name(is.broker, who), is.group));
     case CoordinatorNews::Kind::not_found:
-        return of_group(is.group, fmt::format("has not found the coordinator of {} yet: {}",
-                                              is.group, to_string(is.error)));
+        return consumer_group_note(is.group,
+                                   fmt::format("has not found the coordinator of {} yet: {}",
+                                               is.group, to_string(is.error)));
     case CoordinatorNews::Kind::disconnected:
-        return of_group(is.group,
-                        fmt::format("the connection to the coordinator of {} is lost", is.group));
+        return consumer_group_note(
+            is.group, fmt::format("the connection to the coordinator of {} is lost", is.group));
     case CoordinatorNews::Kind::silent:
         return again("no response within the session timeout");
     case CoordinatorNews::Kind::refuses_heartbeat:
@@ -173,18 +175,19 @@ static sim::Note note_of(MembershipStep const& is)
     char const* const why = text_of(is.reason);
     switch (is.kind) {
     case MembershipStep::Kind::joins:
-        return of_group(is.group, fmt::format("{} joins {}: {}", is.client, is.group, why));
+        return consumer_group_note(is.group,
+                                   fmt::format("{} joins {}: {}", is.client, is.group, why));
     case MembershipStep::Kind::leaves: {
-        sim::Note note =
-            of_group(is.group, fmt::format("{} leaves {}: {}", is.client, is.group, why));
+        sim::Note note = consumer_group_note(
+            is.group, fmt::format("{} leaves {}: {}", is.client, is.group, why));
         note.decides = decided(Kind::member, std::string(is.client));
         return note;
     }
     case MembershipStep::Kind::must_join_again:
         break;
     }
-    sim::Note note =
-        of_group(is.group, fmt::format("{} must rejoin {}: {}", is.client, is.group, why));
+    sim::Note note = consumer_group_note(
+        is.group, fmt::format("{} must rejoin {}: {}", is.client, is.group, why));
     note.decides = decided(Kind::member, std::string(is.client));
     return note;
 }
@@ -199,10 +202,11 @@ static sim::Note note_of(MembershipError const& is)
     std::string const reason = reason_of(is.error);
     switch (is.kind) {
     case MembershipError::Kind::refused:
-        return of_group(is.group, fmt::format("{} cannot join {}: {}", is.client, is.group, error),
-                        fmt::format("{} cannot join {}: {}", is.client, is.group, reason));
+        return consumer_group_note(
+            is.group, fmt::format("{} cannot join {}: {}", is.client, is.group, error),
+            fmt::format("{} cannot join {}: {}", is.client, is.group, reason));
     case MembershipError::Kind::over: {
-        sim::Note note = of_group(
+        sim::Note note = consumer_group_note(
             is.group, fmt::format("{} is no longer a member of {}: {}", is.client, is.group, error),
             fmt::format("{} is fenced by the coordinator of {} ({}): it drops all its partitions "
                         "and rejoins",
@@ -211,16 +215,18 @@ static sim::Note note_of(MembershipError const& is)
         return note;
     }
     case MembershipError::Kind::unassigned:
-        return of_group(is.group,
-                        fmt::format("{} has no assignment in generation {}: {}", is.client,
-                                    is.generation, error),
-                        fmt::format("{} receives no assignment in generation {} ({}) and rejoins",
-                                    is.client, is.generation, reason));
+        return consumer_group_note(
+            is.group,
+            fmt::format("{} has no assignment in generation {}: {}", is.client, is.generation,
+                        error),
+            fmt::format("{} receives no assignment in generation {} ({}) and rejoins", is.client,
+                        is.generation, reason));
     case MembershipError::Kind::of_the_past:
-        return of_group(is.group, fmt::format("receives a stale response for generation {}: {}",
-                                              is.generation, error));
+        return consumer_group_note(
+            is.group,
+            fmt::format("receives a stale response for generation {}: {}", is.generation, error));
     case MembershipError::Kind::instance_taken:
-        return of_group(
+        return consumer_group_note(
             is.group, fmt::format("another process now uses group.instance.id {}", is.instance),
             fmt::format("another process now uses group.instance.id {}: {} is fenced and stops",
                         is.instance, is.client));
@@ -234,8 +240,9 @@ sim::Note words_of(MembershipError const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(InGeneration const& is, sim::Who const& /*who*/)
 {
-    return of_group(is.group, fmt::format("{} is in {} of {}{}", is.client, text_of(is.generation),
-                                          is.group, is.leads ? " as the group leader" : ""));
+    return consumer_group_note(is.group,
+                               fmt::format("{} is in {} of {}{}", is.client, text_of(is.generation),
+                                           is.group, is.leads ? " as the group leader" : ""));
 }
 
 // -- Assignments --------------------------------------------------------------------------------
@@ -253,8 +260,9 @@ sim::Note words_of(TargetGiven const& is, sim::Who const& /*who*/)
 sim::Note words_of(AssignmentTaken const& is, sim::Who const& /*who*/)
 {
     std::string const generation = text_of(is.generation);
-    sim::Note note = of_group(is.group, fmt::format("assignment of {} in {}: {}", is.client,
-                                                    generation, names(is.owned)));
+    sim::Note note =
+        consumer_group_note(is.group, fmt::format("assignment of {} in {}: {}", is.client,
+                                                  generation, names(is.owned)));
     std::vector<TopicPartition> kept;
     for (TopicPartition const id : is.owned.ids)
         if (std::find(is.added.begin(), is.added.end(), id) == is.added.end())
@@ -274,9 +282,9 @@ sim::Note words_of(AssignmentTaken const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(PartitionsGivenUp const& is, sim::Who const& /*who*/)
 {
-    sim::Note note =
-        of_group(is.group, fmt::format("{} {}: {}", is.client, is.revoked ? "revokes" : "has lost",
-                                       names(is.partitions)));
+    sim::Note note = consumer_group_note(is.group, fmt::format("{} {}: {}", is.client,
+                                                               is.revoked ? "revokes" : "has lost",
+                                                               names(is.partitions)));
     std::string const which = listed(is.partitions, SIZE_MAX);
     note.plain = is.revoked ? fmt::format("{} revokes {}", is.client, which)
                             : fmt::format("{} loses {}, which other members may already own",
@@ -287,27 +295,27 @@ sim::Note words_of(PartitionsGivenUp const& is, sim::Who const& /*who*/)
 // -- Commits ------------------------------------------------------------------------------------
 sim::Note words_of(CommitFailed const& is, sim::Who const& /*who*/)
 {
-    return of_group(is.group,
-                    fmt::format("the offset commit for {} partitions failed: {}", is.partitions,
-                                to_string(is.error)),
-                    fmt::format("{} fails to commit offsets for {} partitions: {}", is.client,
-                                is.partitions, reason_of(is.error)));
+    return consumer_group_note(is.group,
+                               fmt::format("the offset commit for {} partitions failed: {}",
+                                           is.partitions, to_string(is.error)),
+                               fmt::format("{} fails to commit offsets for {} partitions: {}",
+                                           is.client, is.partitions, reason_of(is.error)));
 }
 
 sim::Note words_of(NoCommittedOffsets const& is, sim::Who const& /*who*/)
 {
     if (is.error == Error::none)
-        return of_group(
+        return consumer_group_note(
             is.group,
             fmt::format("waits for a pending transactional offset commit of {}", is.group));
-    return of_group(
+    return consumer_group_note(
         is.group,
         fmt::format("cannot fetch the committed offsets of {}: {}", is.group, to_string(is.error)),
         fmt::format("cannot fetch the committed offsets of {}: {}", is.group, reason_of(is.error)));
 }
 
 // -- Positions ----------------------------------------------------------------------------------
-static std::string plain_words_of(PositionReset const& is)
+static std::string position_reset_explanation(PositionReset const& is)
 {
     char const* why = "";
     switch (is.reason) {
@@ -336,7 +344,7 @@ sim::Note words_of(PositionReset const& is, sim::Who const& /*who*/)
     return on(
         is.partition,
         fmt::format("resets its position to offset {}: {}", is.offset.value, to_string(is.reason)),
-        plain_words_of(is));
+        position_reset_explanation(is));
 }
 
 sim::Note words_of(PositionCommitted const& is, sim::Who const& /*who*/)

@@ -49,7 +49,7 @@ std::string epoch_begins(GroupStateIs const& is)
 }
 
 // Empty if the previous state's note already covers the change.
-std::string plain_words_of(GroupStateIs const& is)
+std::string group_state_explanation(GroupStateIs const& is)
 {
     // "billing[0] joins, and "
     std::string const because = is.reason.empty() || is.reason.starts_with("it ")
@@ -87,7 +87,7 @@ std::string plain_words_of(GroupStateIs const& is)
     return {};
 }
 
-std::string plain_words_of(MemberReconciled const& is)
+std::string group_state_explanation(MemberReconciled const& is)
 {
     if (is.revoking != 0)
         return fmt::format("{} must revoke {} before the handover to other members", is.member,
@@ -177,7 +177,7 @@ sim::Note words_of(GroupStateIs const& is, sim::Who const& /*who*/)
                         is.from == GroupState::empty && is.to == GroupState::preparing_rebalance
                             ? "; waits group.initial.rebalance.delay.ms for more members"
                             : ""),
-            plain_words_of(is)));
+            group_state_explanation(is)));
 }
 
 sim::Note words_of(PartitionsShared const& is, sim::Who const& /*who*/)
@@ -296,7 +296,7 @@ sim::Note words_of(MemberReconciled const& is, sim::Who const& /*who*/)
     if (is.waits)
         text += ", waits for other members to revoke partitions";
     return in_sense(is.revoking != 0 ? 2 : is.waits,
-                    note_on_group(is.group, text, plain_words_of(is)));
+                    note_on_group(is.group, text, group_state_explanation(is)));
 }
 
 // -- Offsets ------------------------------------------------------------------------------------

@@ -18,7 +18,7 @@ sim::Note on_leader(std::string const& partition, std::string_view text, std::st
     return note_on(Matter::Kind::partition, partition, text, plain);
 }
 
-std::string producer_words(ProducerEpoch const& is)
+std::string producer_epoch_text(ProducerEpoch const& is)
 {
     return fmt::format("producer {} epoch {}", is.id.value, is.epoch);
 }
@@ -28,7 +28,7 @@ std::string reader_name(BrokerId id, sim::Who const& who)
     return id == no_broker ? "a consumer" : name(id, who);
 }
 
-std::string leader_or_nobody(BrokerId id, sim::Who const& who)
+std::string leader_name_or_none(BrokerId id, sim::Who const& who)
 {
     return id == no_broker ? "no broker" : name(id, who);
 }
@@ -39,7 +39,7 @@ std::string leader_or_nobody(BrokerId id, sim::Who const& who)
 
 sim::Note words_of(NotTheLeader const& is, sim::Who const& who)
 {
-    std::string const leader = leader_or_nobody(is.leader, who);
+    std::string const leader = leader_name_or_none(is.leader, who);
     return on_leader(is.partition,
                      fmt::format("rejects a produce request: {} is the leader in epoch {}", leader,
                                  is.epoch.value),
@@ -60,7 +60,7 @@ sim::Note words_of(TooFewInSync const& is, sim::Who const& who)
 
 sim::Note words_of(ProducerReplaced const& is, sim::Who const& /*who*/)
 {
-    std::string const whose = producer_words(is.producer);
+    std::string const whose = producer_epoch_text(is.producer);
     return on_leader(is.partition,
                      fmt::format("rejects a batch from {}: the producer is fenced, {}", whose,
                                  to_string(is.error)),
@@ -70,7 +70,7 @@ sim::Note words_of(ProducerReplaced const& is, sim::Who const& /*who*/)
 sim::Note words_of(NotAppended const& is, sim::Who const& /*who*/)
 {
     enum class Sense : std::uint8_t { refused, there_already, marker_refused, marker_there };
-    std::string const whose = producer_words(is.producer);
+    std::string const whose = producer_epoch_text(is.producer);
     std::string const error = to_string(is.error);
     if (is.is_marker && is.error == Error::none)
         return in_sense(
@@ -140,10 +140,10 @@ sim::Note words_of(TransactionMarked const& is, sim::Who const& /*who*/)
         is.partition,
         fmt::format("marks the transaction of {} as {}; coordinator epoch {}, last stable offset "
                     "{}, high watermark {}",
-                    producer_words(is.producer), is.committed ? "committed" : "aborted",
+                    producer_epoch_text(is.producer), is.committed ? "committed" : "aborted",
                     is.coordinator_epoch, is.last_stable_offset.value, is.high_watermark.value),
         fmt::format("writes a marker: the transaction of {} is {} in this partition",
-                    producer_words(is.producer), is.committed ? "committed" : "aborted"));
+                    producer_epoch_text(is.producer), is.committed ? "committed" : "aborted"));
 }
 
 sim::Note words_of(TransactionEndedAgain const& is, sim::Who const& /*who*/)
@@ -176,7 +176,7 @@ sim::Note words_of(NotVouchedFor const& is, sim::Who const& /*who*/)
 {
     sim::Note note =
         fmt::format("the coordinator of {} fails to verify a batch from {}: {}",
-                    is.transactional_id, producer_words(is.producer), to_string(is.error));
+                    is.transactional_id, producer_epoch_text(is.producer), to_string(is.error));
     note.plain = fmt::format("rejects a batch from {}: the coordinator does not confirm that the "
                              "partition is in its transaction ({})",
                              is.transactional_id, to_string(is.error));
@@ -193,7 +193,7 @@ sim::Note words_of(FetchRefused const& is, sim::Who const& who)
         fmt::format("rejects a fetch from {} at offset {} in epoch {}: {}; the local epoch is {} "
                     "and {} is the leader",
                     reader_name(is.reader, who), is.offset.value, is.epoch.value,
-                    to_string(is.error), is.own_epoch.value, leader_or_nobody(is.leader, who)),
+                    to_string(is.error), is.own_epoch.value, leader_name_or_none(is.leader, who)),
         fmt::format("rejects a fetch from {} at offset {}: {}", reader_name(is.reader, who),
                     is.offset.value, to_string(is.error)));
 }

@@ -117,7 +117,7 @@ char const* text_of(DirectoryFailed const& is)
     return "?";
 }
 
-std::string words_of_finding(LogFinding const& is)
+std::string log_finding_text(LogFinding const& is)
 {
     using What = LogFinding::What;
     switch (is.what) {
@@ -210,7 +210,7 @@ sim::Note words_of(Truncates const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(LogFinding const& is, sim::Who const& /*who*/)
 {
-    sim::Note note = on_log(is.partition, words_of_finding(is));
+    sim::Note note = on_log(is.partition, log_finding_text(is));
     if (is.what == LogFinding::What::append_refused)
         note.decides = decided(Matter::Kind::log, is.partition);
     return in_sense(is.what, note);

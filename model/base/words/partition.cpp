@@ -74,15 +74,15 @@ std::string in_sync(Partition const& partition, Registered const& before, Regist
 }
 
 // The direction of an ISR change.
-enum class Way : std::uint8_t { same, shrinks, grows, changes };
-Way way_of(Registered const& before, Registered const& after)
+enum class IsrChangeDirection : std::uint8_t { same, shrinks, grows, changes };
+IsrChangeDirection isr_change_direction(Registered const& before, Registered const& after)
 {
     bool const shrinks = !without(before.isr, after.isr).empty();
     bool const grows = !without(after.isr, before.isr).empty();
-    return shrinks && grows ? Way::changes
-           : shrinks        ? Way::shrinks
-           : grows          ? Way::grows
-                            : Way::same;
+    return shrinks && grows ? IsrChangeDirection::changes
+           : shrinks        ? IsrChangeDirection::shrinks
+           : grows          ? IsrChangeDirection::grows
+                            : IsrChangeDirection::same;
 }
 
 char const* text_of(Candidate::Because because)
@@ -241,7 +241,7 @@ sim::Note words_of(InSyncChanged const& is, sim::Who const& who)
                                    ? "has no leader"
                                    : "keeps leader " + name(is.after.leader, who);
     return in_sense(
-        way_of(is.before, is.after),
+        isr_change_direction(is.before, is.after),
         partition_decision(
             is.partition,
             fmt::format("{} {}, ISR {} -> {}{}, partition epoch {}", partition, leader,
@@ -255,7 +255,7 @@ sim::Note words_of(IsrAccepted const& is, sim::Who const& who)
 {
     std::string const leader = name(is.before.leader, who);
     return in_sense(
-        way_of(is.before, is.after),
+        isr_change_direction(is.before, is.after),
         partition_decision(is.partition,
                            fmt::format("accepts the ISR change for {} from leader {}: {} -> {}, "
                                        "leader epoch {}, partition epoch {} -> {}",

@@ -86,7 +86,8 @@ static sim::Note on_partition(Partition const& partition, std::string_view text,
     return note_on(Kind::partition, name(partition), text, plain);
 }
 
-static std::string given_up(std::int32_t records, std::string_view why, bool maybe_written)
+static std::string failed_records_text(std::int32_t records, std::string_view why,
+                                       bool maybe_written)
 {
     bool const is_one = records == 1;
     return fmt::format("{} record{} {}: {}{} {}written", records, is_one ? " fails" : "s fail", why,
@@ -108,10 +109,11 @@ sim::Note words_of(LeaderTold const& is, sim::Who const& who)
 
 sim::Note words_of(BatchExpires const& is, sim::Who const& /*who*/)
 {
-    return on_partition(is.partition,
-                        fmt::format("{} records expire after delivery.timeout.ms{}", is.records,
-                                    is.was_sent ? "" : ", never sent"),
-                        given_up(is.records, "after delivery.timeout.ms", is.maybe_written));
+    return on_partition(
+        is.partition,
+        fmt::format("{} records expire after delivery.timeout.ms{}", is.records,
+                    is.was_sent ? "" : ", never sent"),
+        failed_records_text(is.records, "after delivery.timeout.ms", is.maybe_written));
 }
 
 sim::Note words_of(BatchFails const& is, sim::Who const& /*who*/)
@@ -120,7 +122,7 @@ sim::Note words_of(BatchFails const& is, sim::Who const& /*who*/)
     if (is.attempts == 0)
         return on_partition(is.partition,
                             fmt::format("{} for {} records; not retrying", error, is.records),
-                            given_up(is.records, "with " + error, is.maybe_written));
+                            failed_records_text(is.records, "with " + error, is.maybe_written));
     return on_partition(
         is.partition,
         fmt::format("{} for {} records; retrying (attempt {})", error, is.records, is.attempts + 1),

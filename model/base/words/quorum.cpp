@@ -11,7 +11,7 @@ namespace odradek::kafka::words {
 namespace {
 
 // Without `plain`, non-experts also see `line`.
-sim::Note of_quorum(std::string line, std::optional<std::string> plain = {})
+sim::Note quorum_note(std::string line, std::optional<std::string> plain = {})
 {
     sim::Note note{std::move(line)};
     note.plain = std::move(plain);
@@ -39,7 +39,7 @@ std::string leader_in_full(BrokerId leader, Epoch epoch, sim::Who const& who)
                        epoch.value);
 }
 
-std::string plain_words_of(QuorumRoleChanged const& is, sim::Who const& who)
+std::string quorum_role_explanation(QuorumRoleChanged const& is, sim::Who const& who)
 {
     int const epoch = is.to.epoch.value;
     std::string const before =
@@ -57,7 +57,7 @@ std::string plain_words_of(QuorumRoleChanged const& is, sim::Who const& who)
     }
 }
 
-std::string objection_of(VoteAnswered const& is)
+std::string vote_rejection_reason(VoteAnswered const& is)
 {
     switch (is.why) {
     case VoteAnswered::Why::granted:
@@ -110,8 +110,8 @@ sim::Note words_of(QuorumRoleChanged const& is, sim::Who const& who)
         line = is.to.is == QuorumRole::Kind::follower
                    ? "is no longer the leader and " + line
                    : fmt::format("is no longer the leader: epoch {} has begun", is.to.epoch.value);
-    return in_sense(is.to.is, of_quorum(line + (is.is_observer ? ", as observer" : ""),
-                                        plain_words_of(is, who)));
+    return in_sense(is.to.is, quorum_note(line + (is.is_observer ? ", as observer" : ""),
+                                          quorum_role_explanation(is, who)));
 }
 
 sim::Note words_of(QuorumLeaderChosen const& is, sim::Who const& who)
@@ -125,7 +125,7 @@ sim::Note words_of(QuorumLeaderChosen const& is, sim::Who const& who)
             ? "its own vote"
             : fmt::format("{} of {} votes, its own and {} of {}", is.granting.size(), is.voters,
                           others.size() == 1 ? "that" : "those", names(others, who));
-    return of_quorum(
+    return quorum_note(
         fmt::format("elected leader of epoch {} with {} of {} votes; log end offset {}",
                     is.epoch.value, is.granting.size(), is.voters, is.log_end.value),
         fmt::format("is elected leader of the metadata quorum in epoch {} with {}; its log end "
@@ -135,16 +135,16 @@ sim::Note words_of(QuorumLeaderChosen const& is, sim::Who const& who)
 
 sim::Note words_of(QuorumLeaderResigns const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(fmt::format("resigns as leader of epoch {}: {}", is.epoch.value, is.reason),
-                     fmt::format("resigns as leader of the metadata quorum in epoch {}: {}",
-                                 is.epoch.value, is.reason));
+    return quorum_note(fmt::format("resigns as leader of epoch {}: {}", is.epoch.value, is.reason),
+                       fmt::format("resigns as leader of the metadata quorum in epoch {}: {}",
+                                   is.epoch.value, is.reason));
 }
 
 sim::Note words_of(LeaderStepsDown const& is, sim::Who const& who)
 {
     std::string const leader = name(is.leader, who);
     bool const at_once = is.wait == sim::Duration{};
-    return of_quorum(
+    return quorum_note(
         fmt::format("{} resigns as leader of epoch {}: {}", leader, is.epoch.value,
                     at_once ? "starts an election immediately"
                             : fmt::format("waits {} for another candidate", brief(is.wait))),
@@ -156,19 +156,19 @@ sim::Note words_of(LeaderStepsDown const& is, sim::Who const& who)
 sim::Note words_of(LeaderOutOfSight const& is, sim::Who const& who)
 {
     if (is.leader == no_broker)
-        return of_quorum(
+        return quorum_note(
             fmt::format("election timeout: no known leader in epoch {}", is.epoch.value),
             "has found no metadata quorum leader within the election timeout");
-    return of_quorum(fmt::format("no fetch from {}, the leader of epoch {}, has succeeded within "
-                                 "the timeout",
-                                 name(is.leader, who), is.epoch.value),
-                     fmt::format("has received no response within the fetch timeout from {}",
-                                 leader_in_full(is.leader, is.epoch, who)));
+    return quorum_note(fmt::format("no fetch from {}, the leader of epoch {}, has succeeded within "
+                                   "the timeout",
+                                   name(is.leader, who), is.epoch.value),
+                       fmt::format("has received no response within the fetch timeout from {}",
+                                   leader_in_full(is.leader, is.epoch, who)));
 }
 
 sim::Note words_of(LeadersContradict const& is, sim::Who const& who)
 {
-    return of_quorum(
+    return quorum_note(
         fmt::format("halts: a message names {} as the leader of epoch {}, but this node has {} as "
                     "the leader of epoch {}",
                     name(is.told, who), is.told_epoch.value, name(is.known, who), is.epoch.value),
@@ -179,7 +179,7 @@ sim::Note words_of(LeadersContradict const& is, sim::Who const& who)
 
 sim::Note words_of(LedBeforeRestart const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(
+    return quorum_note(
         fmt::format("was the leader of epoch {} before the restart{}", is.epoch.value,
                     is.leads_again ? " and resumes as leader" : " and resigns"),
         fmt::format("led the metadata quorum in epoch {} before it was restarted, and "
@@ -190,7 +190,7 @@ sim::Note words_of(LedBeforeRestart const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(EpochFromLog const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(
+    return quorum_note(
         fmt::format("the last epoch in the log is {}, later than {} in quorum-state", is.last.value,
                     is.stored.value),
         fmt::format(
@@ -204,27 +204,27 @@ sim::Note words_of(VoteAnswered const& is, sim::Who const& who)
 {
     bool const votes = is.why == VoteAnswered::Why::granted;
     std::string const candidate = name(is.candidate, who);
-    std::string const why = votes ? std::string{} : ": " + objection_of(is);
+    std::string const why = votes ? std::string{} : ": " + vote_rejection_reason(is);
     char const* const how = is.pre_vote ? votes ? "would vote" : "would not vote"
                             : votes     ? "votes"
                                         : "does not vote";
     return in_sense(
-        is.why, of_quorum(fmt::format("{} for {} {} epoch {}{}", how, candidate,
-                                      is.pre_vote ? "after" : "in", is.epoch.value, why),
-                          is.pre_vote ? fmt::format("{} for {}{}", how, candidate, why)
-                                      : fmt::format("{} for {} as leader of the metadata quorum "
-                                                    "in epoch {}{}",
-                                                    how, candidate, is.epoch.value, why)));
+        is.why, quorum_note(fmt::format("{} for {} {} epoch {}{}", how, candidate,
+                                        is.pre_vote ? "after" : "in", is.epoch.value, why),
+                            is.pre_vote ? fmt::format("{} for {}{}", how, candidate, why)
+                                        : fmt::format("{} for {} as leader of the metadata quorum "
+                                                      "in epoch {}{}",
+                                                      how, candidate, is.epoch.value, why)));
 }
 
 sim::Note words_of(VoteRefused const& is, sim::Who const& who)
 {
     if (is.error == Error::invalid_voter_key)
-        return of_quorum(fmt::format(
+        return quorum_note(fmt::format(
             "the vote request from {} is addressed to a different voter: INVALID_VOTER_KEY",
             name(is.candidate, who)));
     std::string const candidate = name(is.candidate, who);
-    return of_quorum(
+    return quorum_note(
         fmt::format("rejects the {} request from {} in epoch {}: {}; the local epoch is {}",
                     election_of(is.pre_vote), candidate, is.epoch.value, to_string(is.error),
                     is.own.value),
@@ -256,12 +256,12 @@ sim::Note words_of(NotElected const& is, sim::Who const& /*who*/)
         line += fmt::format("; backs off for {}", brief(*is.backoff));
         plain += fmt::format("; it retries in {}", brief(*is.backoff));
     }
-    return in_sense(is.why, of_quorum(std::move(line), std::move(plain)));
+    return in_sense(is.why, quorum_note(std::move(line), std::move(plain)));
 }
 
 sim::Note words_of(NoPreVotes const& /*is*/, sim::Who const& /*who*/)
 {
-    return of_quorum(
+    return quorum_note(
         "a voter does not support pre-vote: becomes a candidate immediately",
         "becomes a candidate immediately, because a voter runs a version without pre-vote");
 }
@@ -270,7 +270,7 @@ sim::Note words_of(NoPreVotes const& /*is*/, sim::Who const& /*who*/)
 
 sim::Note words_of(VoterChangeRefused const& is, sim::Who const& who)
 {
-    return of_quorum(
+    return quorum_note(
         fmt::format("rejects the request to {}: {}{}{}",
                     is.change == VoterChangeRefused::Change::add
                         ? fmt::format("make {} a voter", name(is.voter, who))
@@ -283,44 +283,45 @@ sim::Note words_of(VoterChanges const& is, sim::Who const& who)
     std::string const voter = name(is.voter, who);
     switch (is.step) {
     case VoterChanges::Step::asked:
-        return of_quorum(
+        return quorum_note(
             fmt::format("checks the supported versions of {} before adding it as a voter", voter),
             fmt::format("receives a request to add {} as a voter, and first checks which versions "
                         "it supports",
                         voter));
     case VoterChanges::Step::added:
-        return of_quorum(
+        return quorum_note(
             fmt::format(
                 "{} has caught up and becomes a voter: the quorum has {} voters from offset {}",
                 voter, is.voters, is.from.value),
             fmt::format("{} has caught up and is now one of {} voters in the metadata quorum",
                         voter, is.voters));
     case VoterChanges::Step::removed:
-        return of_quorum(
+        return quorum_note(
             fmt::format("removes voter {}: the quorum has {} voters from offset {}", voter,
                         is.voters, is.from.value),
             fmt::format("{} is no longer a voter in the metadata quorum; remaining voters: {}",
                         voter, is.voters));
     case VoterChanges::Step::told:
-        return of_quorum("sends its listeners and supported versions to the leader", "");
+        return quorum_note("sends its listeners and supported versions to the leader", "");
     case VoterChanges::Step::joins:
-        return of_quorum("auto-join: asks the leader to add it as a voter",
-                         "is not a voter, and asks to join the metadata quorum");
+        return quorum_note("auto-join: asks the leader to add it as a voter",
+                           "is not a voter, and asks to join the metadata quorum");
     case VoterChanges::Step::replaces:
-        return of_quorum("auto-join: asks the leader to remove the voter with its old directory id",
-                         "has a new disk, and asks the leader to remove its old voter entry");
+        return quorum_note(
+            "auto-join: asks the leader to remove the voter with its old directory id",
+            "has a new disk, and asks the leader to remove its old voter entry");
     case VoterChanges::Step::updated:
         break;
     }
-    return of_quorum(fmt::format("{} reports its listeners and supported versions", voter), "");
+    return quorum_note(fmt::format("{} reports its listeners and supported versions", voter), "");
 }
 
 // -- The metadata log
 
 sim::Note words_of(MetadataCommittedTo const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(fmt::format("committed up to offset {}", is.end.value),
-                     fmt::format("the metadata log is committed up to offset {}", is.end.value));
+    return quorum_note(fmt::format("committed up to offset {}", is.end.value),
+                       fmt::format("the metadata log is committed up to offset {}", is.end.value));
 }
 
 sim::Note words_of(FollowerParts const& is, sim::Who const& who)
@@ -331,7 +332,7 @@ sim::Note words_of(FollowerParts const& is, sim::Who const& who)
     if (is.common)
         return in_sense(
             Sense::parts,
-            of_quorum(
+            quorum_note(
                 fmt::format("the log of {} ends at {} and diverges from the local log at the end "
                             "of epoch {}, offset {}",
                             follower, log, is.common->epoch.value, is.common->end_offset.value),
@@ -340,7 +341,7 @@ sim::Note words_of(FollowerParts const& is, sim::Who const& who)
     if (is.snapshot)
         return in_sense(
             Sense::needs_snapshot,
-            of_quorum(
+            quorum_note(
                 fmt::format("the log of {} ends at {}: it needs {}", follower, log,
                             snapshot_name(*is.snapshot)),
                 fmt::format(
@@ -348,7 +349,7 @@ sim::Note words_of(FollowerParts const& is, sim::Who const& who)
                     follower, is.log.end_offset.value)));
     return in_sense(
         Sense::had_more,
-        of_quorum(
+        quorum_note(
             fmt::format("rejects the fetch from {}: offset {} is below its previous fetch offset",
                         follower, is.log.end_offset.value),
             fmt::format("rejects the fetch from {}: offset {} is below its previous fetch offset",
@@ -357,7 +358,7 @@ sim::Note words_of(FollowerParts const& is, sim::Who const& who)
 
 sim::Note words_of(MetadataLogCut const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(
+    return quorum_note(
         fmt::format("the leader's epoch {} ends at offset {}: truncates the log from {} to {}",
                     is.common.epoch.value, is.common.end_offset.value, is.from.value, is.to.value),
         fmt::format("truncates its metadata log from offset {} to {}: the leader does not have "
@@ -367,7 +368,7 @@ sim::Note words_of(MetadataLogCut const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(CommittedContradicted const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(
+    return quorum_note(
         fmt::format("halts: the log was committed up to offset {}, but on the leader only up to {}",
                     is.committed.value, is.leader.value),
         fmt::format("halts: its metadata log was committed up to offset {}, but the leader has it "
@@ -377,37 +378,38 @@ sim::Note words_of(CommittedContradicted const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(AppendsDropped const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(fmt::format("discards {} unwritten batches", is.batches),
-                     fmt::format("discards {} that it had not yet written",
-                                 is.batches == 1
-                                     ? "a batch of records"
-                                     : fmt::format("{} batches of records", is.batches)));
+    return quorum_note(fmt::format("discards {} unwritten batches", is.batches),
+                       fmt::format("discards {} that it had not yet written",
+                                   is.batches == 1
+                                       ? "a batch of records"
+                                       : fmt::format("{} batches of records", is.batches)));
 }
 
 sim::Note words_of(MetadataLogRepaired const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(is.segment ? fmt::format("deletes segment {}: it is not contiguous with the "
-                                              "metadata log, which ends at offset {}",
-                                              is.segment->value, is.end.value)
-                                : fmt::format("truncates the metadata log to offset {}, discarding "
-                                              "{} incomplete or non-contiguous batches",
-                                              is.end.value, is.batches));
+    return quorum_note(is.segment
+                           ? fmt::format("deletes segment {}: it is not contiguous with the "
+                                         "metadata log, which ends at offset {}",
+                                         is.segment->value, is.end.value)
+                           : fmt::format("truncates the metadata log to offset {}, discarding "
+                                         "{} incomplete or non-contiguous batches",
+                                         is.end.value, is.batches));
 }
 
 sim::Note words_of(MetadataLogUnusable const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(fmt::format("halts: {}", is.why), fmt::format("halts: {}", is.why));
+    return quorum_note(fmt::format("halts: {}", is.why), fmt::format("halts: {}", is.why));
 }
 
 sim::Note words_of(MetadataDiskFailed const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(fmt::format("halts: disk error on the metadata log ({})", is.error),
-                     fmt::format("halts: disk error on its metadata log ({})", is.error));
+    return quorum_note(fmt::format("halts: disk error on the metadata log ({})", is.error),
+                       fmt::format("halts: disk error on its metadata log ({})", is.error));
 }
 
 sim::Note words_of(MetadataLogFormatted const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(
+    return quorum_note(
         fmt::format("the metadata log directory is empty: formats it with directory id {}",
                     to_string(is.directory)),
         "finds its metadata log directory empty and starts with an empty log");
@@ -415,7 +417,7 @@ sim::Note words_of(MetadataLogFormatted const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(MetadataLogStarts const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(
+    return quorum_note(
         fmt::format(
             "the metadata log now starts at offset {}; a snapshot covers the earlier records",
             is.at.value),
@@ -430,7 +432,7 @@ sim::Note words_of(SnapshotStep const& is, sim::Who const& /*who*/)
     std::string const snapshot = snapshot_name(is.snapshot);
     std::int64_t const end = is.snapshot.end_offset.value;
     auto const say = [&](std::string line, std::string plain) {
-        return in_sense(is.step, of_quorum(std::move(line), std::move(plain)));
+        return in_sense(is.step, quorum_note(std::move(line), std::move(plain)));
     };
     switch (is.step) {
     case Step::written:
@@ -473,16 +475,16 @@ sim::Note words_of(SnapshotStep const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(SnapshotSent const& is, sim::Who const& who)
 {
-    return of_quorum(fmt::format("sends {} bytes {}..{} (of {}) of {}", name(is.to, who), is.from,
-                                 is.end, is.size, snapshot_name(is.snapshot)),
-                     is.end == is.size
-                         ? fmt::format("has sent its metadata snapshot to {}", name(is.to, who))
-                         : "");
+    return quorum_note(fmt::format("sends {} bytes {}..{} (of {}) of {}", name(is.to, who), is.from,
+                                   is.end, is.size, snapshot_name(is.snapshot)),
+                       is.end == is.size
+                           ? fmt::format("has sent its metadata snapshot to {}", name(is.to, who))
+                           : "");
 }
 
 sim::Note words_of(SnapshotTorn const& is, sim::Who const& /*who*/)
 {
-    return of_quorum(fmt::format("ignores incomplete snapshot {}", is.file));
+    return quorum_note(fmt::format("ignores incomplete snapshot {}", is.file));
 }
 
 }  // namespace odradek::kafka::words

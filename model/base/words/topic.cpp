@@ -16,7 +16,7 @@ std::string counted_partitions(std::size_t count)
     return fmt::format("{} partition{}", count, count == 1 ? "" : "s");
 }
 
-sim::Note with_plain_words(std::string line, std::string plain)
+sim::Note explained_topic_note(std::string line, std::string plain)
 {
     sim::Note note = std::move(line);
     note.plain = std::move(plain);
@@ -27,7 +27,7 @@ sim::Note with_plain_words(std::string line, std::string plain)
 
 sim::Note words_of(TopicDecided const& is, sim::Who const& /*who*/)
 {
-    return with_plain_words(
+    return explained_topic_note(
         fmt::format("creates topic {} with {} partitions and replication factor {}", is.topic,
                     is.partitions, is.replicas),
         fmt::format("creates topic {} with {}, each on {} broker{}", is.topic,
@@ -36,14 +36,14 @@ sim::Note words_of(TopicDecided const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(TopicGrows const& is, sim::Who const& /*who*/)
 {
-    return with_plain_words(
+    return explained_topic_note(
         fmt::format("expands topic {} to {} partitions (was {})", is.topic, is.after, is.before),
         fmt::format("expands topic {} to {} partitions (was {})", is.topic, is.after, is.before));
 }
 
 sim::Note words_of(TopicRemoved const& is, sim::Who const& /*who*/)
 {
-    return with_plain_words(
+    return explained_topic_note(
         fmt::format("deletes topic {} with its {} partitions and its configuration", is.topic,
                     is.partitions),
         fmt::format("deletes topic {} and its {}", is.topic,
@@ -61,7 +61,7 @@ sim::Note words_of(TopicRefused const& is, sim::Who const& /*who*/)
                                                         : "cannot be deleted";
     return in_sense(
         is.wish,
-        with_plain_words(
+        explained_topic_note(
             fmt::format("{} topic {}: {} ({})", wish, is.topic, to_string(is.error), is.message),
             fmt::format("topic {} {}: {}", is.topic, outcome,
                         is.message.empty() ? to_string(is.error) : std::string(is.message))));
@@ -69,7 +69,7 @@ sim::Note words_of(TopicRefused const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(NotPreferred const& is, sim::Who const& who)
 {
-    return with_plain_words(
+    return explained_topic_note(
         fmt::format("replica placement for {}: {} is {}", is.topic, name(is.broker, who),
                     is.is_shutting_down ? "shutting down and is excluded"
                                         : "fenced and is used only as a last resort"),
@@ -80,7 +80,7 @@ sim::Note words_of(NotPreferred const& is, sim::Who const& who)
 
 sim::Note words_of(PartitionPlaced const& is, sim::Who const& who)
 {
-    sim::Note note = with_plain_words(
+    sim::Note note = explained_topic_note(
         fmt::format("assigns {} to replicas {}, leader {}, ISR {}", name(is.partition),
                     ids(is.replicas), name(is.leader, who), ids(is.isr)),
         fmt::format("{} is assigned to {}, with {} as leader", name(is.partition),

@@ -24,7 +24,7 @@ sim::Note note_on_transaction(std::string_view transactional_id, std::string_vie
     return note;
 }
 
-std::string plain_words_of(TransactionStateIs const& is)
+std::string transaction_state_explanation(TransactionStateIs const& is)
 {
     std::string const whose =
         fmt::format("{} (producer {} epoch {})", is.transactional_id, is.producer.value, is.epoch);
@@ -48,7 +48,7 @@ std::string plain_words_of(TransactionStateIs const& is)
     }
 }
 
-std::string plain_words_of(TransactionStepRefused const& is)
+std::string transaction_state_explanation(TransactionStepRefused const& is)
 {
     using Step = TransactionStepRefused::Step;
     if (is.error == Error::none)
@@ -61,7 +61,7 @@ std::string plain_words_of(TransactionStepRefused const& is)
                        reason_of(is.error));
 }
 
-std::string plain_words_of(TransactionStepWritten const& is)
+std::string transaction_state_explanation(TransactionStepWritten const& is)
 {
     using How = TransactionStepWritten::How;
     switch (is.how) {
@@ -89,7 +89,7 @@ sim::Note words_of(TransactionStateIs const& is, sim::Who const& /*who*/)
         is.transactional_id, fmt::format("{} -> {}, producer {} epoch {}, {} partition{}",
                                          to_string(is.from), to_string(is.to), is.producer.value,
                                          is.epoch, is.partitions, is.partitions == 1 ? "" : "s"));
-    note.plain = plain_words_of(is);
+    note.plain = transaction_state_explanation(is);
     return in_sense(is.to, std::move(note));
 }
 
@@ -115,7 +115,7 @@ sim::Note words_of(TransactionStepRefused const& is, sim::Who const& /*who*/)
                         is.producer.value, is.epoch,
                         is.error == Error::none ? "already done" : to_string(is.error),
                         to_string(is.state), is.epoch_now),
-            plain_words_of(is)));
+            transaction_state_explanation(is)));
 }
 
 sim::Note words_of(TransactionAborted const& is, sim::Who const& /*who*/)
@@ -170,7 +170,8 @@ sim::Note words_of(TransactionStepWritten const& is, sim::Who const& /*who*/)
             to_string(is.state));
         break;
     }
-    return in_sense(is.how, note_on_transaction(is.transactional_id, text, plain_words_of(is)));
+    return in_sense(
+        is.how, note_on_transaction(is.transactional_id, text, transaction_state_explanation(is)));
 }
 
 sim::Note words_of(TransactionalIdForgotten const& is, sim::Who const& /*who*/)

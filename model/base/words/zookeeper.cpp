@@ -12,7 +12,7 @@ namespace odradek::kafka::words {
 
 namespace {
 
-sim::Note of_ensemble(std::string line, std::string plain)
+sim::Note ensemble_note(std::string line, std::string plain)
 {
     sim::Note note{std::move(line)};
     note.plain = std::move(plain);
@@ -32,7 +32,7 @@ sim::Note words_of(EnsembleLeaderSought const& is, sim::Who const& who)
         std::string const leader = name(is.leader, who);
         return in_sense(
             is.why,
-            of_ensemble(
+            ensemble_note(
                 fmt::format("lost leader {}: enters LOOKING and disconnects all clients", leader),
                 fmt::format("has lost contact with {}, the ZooKeeper leader, and starts an "
                             "election; its clients have to wait",
@@ -40,24 +40,24 @@ sim::Note words_of(EnsembleLeaderSought const& is, sim::Who const& who)
     }
     case Why::lost_majority:
         return in_sense(is.why,
-                        of_ensemble("lost the quorum: enters LOOKING and disconnects all clients",
-                                    "is no longer the ZooKeeper leader because it has lost the "
-                                    "quorum; its clients have to wait"));
+                        ensemble_note("lost the quorum: enters LOOKING and disconnects all clients",
+                                      "is no longer the ZooKeeper leader because it has lost the "
+                                      "quorum; its clients have to wait"));
     }
-    return in_sense(is.why, of_ensemble("LOOKING for a leader",
-                                        "looks for a leader of the ZooKeeper ensemble"));
+    return in_sense(is.why, ensemble_note("LOOKING for a leader",
+                                          "looks for a leader of the ZooKeeper ensemble"));
 }
 
 sim::Note words_of(EnsembleLed const& is, sim::Who const& who)
 {
     if (is.servers == 1)
-        return of_ensemble("ready as the only server in the ensemble",
-                           "is ready as the only server in the ZooKeeper ensemble");
+        return ensemble_note("ready as the only server in the ensemble",
+                             "is ready as the only server in the ZooKeeper ensemble");
     std::vector<std::string> followers;
     for (sim::NodeId const node : is.followers)
         followers.push_back(name(node, who));
     std::string const with = listed(followers);
-    return of_ensemble(
+    return ensemble_note(
         fmt::format("LEADING epoch {}, with {} of {} servers", is.epoch, followers.size() + 1,
                     is.servers),
         fmt::format("leads the ZooKeeper ensemble in epoch {}, followed by {}", is.epoch, with));
@@ -66,7 +66,7 @@ sim::Note words_of(EnsembleLed const& is, sim::Who const& who)
 sim::Note words_of(EnsembleFollowed const& is, sim::Who const& who)
 {
     std::string const leader = name(is.leader, who);
-    return of_ensemble(
+    return ensemble_note(
         fmt::format("FOLLOWING {} in epoch {}", leader, is.epoch),
         fmt::format("follows {}, the ZooKeeper leader, and accepts clients", leader));
 }
@@ -76,9 +76,9 @@ sim::Note words_of(FollowerSynchronized const& is, sim::Who const& who)
     std::string const follower = name(is.follower, who);
     std::string const steps = fmt::format("{} transaction{}", is.steps, is.steps == 1 ? "" : "s");
     std::string const what = is.snapshot ? "a snapshot and " + steps : steps;
-    return of_ensemble(fmt::format("synchronizes {} with {}{}", follower, what,
-                                   is.cut ? ", after truncating its log" : ""),
-                       fmt::format("brings {} up to date with {}", follower, what));
+    return ensemble_note(fmt::format("synchronizes {} with {}{}", follower, what,
+                                     is.cut ? ", after truncating its log" : ""),
+                         fmt::format("brings {} up to date with {}", follower, what));
 }
 
 sim::Note words_of(SessionEnded const& is, sim::Who const& /*who*/)
@@ -99,14 +99,14 @@ sim::Note words_of(SessionEnded const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(TransactionLogUnusable const& /*is*/, sim::Who const& /*who*/)
 {
-    return of_ensemble("halts: checksum mismatch in the transaction log",
-                       "halts: it cannot read its ZooKeeper data because of a checksum mismatch");
+    return ensemble_note("halts: checksum mismatch in the transaction log",
+                         "halts: it cannot read its ZooKeeper data because of a checksum mismatch");
 }
 
 sim::Note words_of(TransactionLogFailed const& is, sim::Who const& /*who*/)
 {
-    return of_ensemble(fmt::format("halts: disk error ({})", is.error),
-                       fmt::format("halts: disk error on its ZooKeeper data ({})", is.error));
+    return ensemble_note(fmt::format("halts: disk error ({})", is.error),
+                         fmt::format("halts: disk error on its ZooKeeper data ({})", is.error));
 }
 
 sim::Note words_of(ZooKeeperSession const& is, sim::Who const& who)

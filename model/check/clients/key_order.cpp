@@ -29,7 +29,7 @@ bool KeyOrderLaws::FirstKeys::stays(std::uint32_t client, std::uint64_t key, std
 void KeyOrderLaws::see(Fact const& fact)
 {
     if (auto const* given = get_if<RecordsConsumed>(&fact.is)) {
-        Given& known = polls_.of_client(given->client)[given->partition];
+        FirstDeliveries& known = polls_.of_client(given->client)[given->partition];
         std::int64_t from = given->from.value;
         auto const add = [&](std::int64_t to) {
             if (from < to)
@@ -46,7 +46,7 @@ void KeyOrderLaws::see(Fact const& fact)
         if (key && (!sent_to_[sent->partition.topic].stays(sent->client, *key,
                                                            sent->partition.partition) ||
                     checks_every_key_))
-            spread_.insert(sent->partition.topic);
+            topics_with_moved_keys_.insert(sent->partition.topic);
     } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
         polls_.join(assigned->client, assigned->group);
     } else if (auto const* change = get_if<PartitionChanged>(&fact.is)) {
@@ -55,13 +55,13 @@ void KeyOrderLaws::see(Fact const& fact)
             return;
         known = change->partition.partition + 1;
         if (sent_to_.contains(change->partition.topic))
-            spread_.insert(change->partition.topic);
+            topics_with_moved_keys_.insert(change->partition.topic);
     }
 }
 
-std::optional<Moment> KeyOrderLaws::first_given(Polls const& polls, Record const& record)
+std::optional<Moment> KeyOrderLaws::first_delivery_time(Polls const& polls, Record const& record)
 {
-    Given const* const known = polls.find(record.partition);
+    FirstDeliveries const* const known = polls.find(record.partition);
     if (known == nullptr)
         return std::nullopt;
     std::vector<Poll> const& all = known->polls;
@@ -96,8 +96,9 @@ KeyOrderLaws::ByKey KeyOrderLaws::keys_of(TopicId topic, ClusterEnd const& end) 
     return keys;
 }
 
-void KeyOrderLaws::judge(ReaderName const& reader, Polls const& polls, ByKey const& keys,
-                         Names const& names, Verdicts& verdicts) const
+void KeyOrderLaws::check_reader_order(ReaderName const& reader, Polls const& polls,
+                                      ByKey const& keys, Names const& names,
+                                      Verdicts& verdicts) const
 {
     std::string const who =
         reader.group.empty() ? names.client(reader.client) : "group " + reader.group;
@@ -106,7 +107,7 @@ void KeyOrderLaws::judge(ReaderName const& reader, Polls const& polls, ByKey con
         Record const* latest = nullptr;
         Moment latest_at;
         for (Record const& record : records) {
-            std::optional<Moment> const at = first_given(polls, record);
+            std::optional<Moment> const at = first_delivery_time(polls, record);
             if (!at)
                 continue;
             verdicts.exercised(law("key-order"));
@@ -143,13 +144,13 @@ void KeyOrderLaws::judge(ReaderName const& reader, Polls const& polls, ByKey con
 void KeyOrderLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts)
 {
     polls_.for_each([](ReaderName const&, Polls& polls) {
-        polls.for_each([](TopicPartition, Given& given) {
+        polls.for_each([](TopicPartition, FirstDeliveries& given) {
             auto const ascends = [](Poll const& a, Poll const& b) { return a.from < b.from; };
             if (!std::is_sorted(given.polls.begin(), given.polls.end(), ascends))
                 std::sort(given.polls.begin(), given.polls.end(), ascends);
         });
     });
-    std::set<TopicId> doubtful = spread_;
+    std::set<TopicId> doubtful = topics_with_moved_keys_;
     for (PartitionEnd const& partition : end.partitions) {
         ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
         if (leader == nullptr || !sent_to_.contains(partition.partition.topic))
@@ -168,7 +169,7 @@ void KeyOrderLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
     for (TopicId const topic : doubtful) {
         ByKey const keys = keys_of(topic, end);
         polls_.for_each([&](ReaderName const& reader, Polls const& polls) {
-            judge(reader, polls, keys, names, verdicts);
+            check_reader_order(reader, polls, keys, names, verdicts);
         });
     }
 }

@@ -34,11 +34,11 @@ private:
         Moment at;
     };
     // The first delivery of each offset of a partition.
-    struct Given {
+    struct FirstDeliveries {
         OffsetRanges all;
         std::vector<Poll> polls;
     };
-    using Polls = ByPartition<Given>;
+    using Polls = ByPartition<FirstDeliveries>;
     struct Record {
         std::uint64_t number{0};
         TopicPartition partition;
@@ -47,10 +47,10 @@ private:
     // Records by producer and key, in send order.
     using ByKey = std::map<std::pair<std::uint32_t, std::uint64_t>, std::vector<Record>>;
 
-    static std::optional<Moment> first_given(Polls const& polls, Record const& record);
+    static std::optional<Moment> first_delivery_time(Polls const& polls, Record const& record);
     ByKey keys_of(TopicId topic, ClusterEnd const& end) const;
-    void judge(ReaderName const& reader, Polls const& polls, ByKey const& keys, Names const& names,
-               Verdicts& verdicts) const;
+    void check_reader_order(ReaderName const& reader, Polls const& polls, ByKey const& keys,
+                            Names const& names, Verdicts& verdicts) const;
 
     // The partitions of the first keys that were sent to a topic.
     class FirstKeys {
@@ -71,7 +71,8 @@ private:
 
     Readers<Polls> polls_;
     std::map<TopicId, FirstKeys> sent_to_;
-    std::set<TopicId> spread_;  // Topics in which a key has changed partitions, or may.
+    std::set<TopicId>
+        topics_with_moved_keys_;  // Topics in which a key has changed partitions, or may.
     std::map<TopicId, std::int32_t> partitions_;
     bool checks_every_key_{false};
 };

@@ -26,11 +26,11 @@ public:
     void join(std::uint32_t client, std::string const& group)
     {
         std::size_t const number = number_of({group, 0});
-        place_of(client) = number;
+        reader_index_of(client) = number;
     }
     bool is_member(std::uint32_t client) const
     {
-        return client < by_client_.size() && by_client_[client] != nobody &&
+        return client < by_client_.size() && by_client_[client] != no_reader &&
                !readers_[by_client_[client]].name.group.empty();
     }
 
@@ -61,7 +61,7 @@ public:
     }
 
 private:
-    static constexpr std::size_t nobody = SIZE_MAX;
+    static constexpr std::size_t no_reader = SIZE_MAX;
     struct Reader {
         ReaderName name;
         Kept kept;
@@ -74,16 +74,16 @@ private:
             readers_.push_back({name, Kept{}});
         return known->second;
     }
-    std::size_t& place_of(std::uint32_t client)
+    std::size_t& reader_index_of(std::uint32_t client)
     {
         if (by_client_.size() <= client)
-            by_client_.resize(client + std::size_t{1}, nobody);
+            by_client_.resize(client + std::size_t{1}, no_reader);
         return by_client_[client];
     }
     Reader& reader_of(std::uint32_t client)
     {
-        std::size_t& number = place_of(client);
-        if (number == nobody)
+        std::size_t& number = reader_index_of(client);
+        if (number == no_reader)
             number = number_of({"", client});
         return readers_[number];
     }

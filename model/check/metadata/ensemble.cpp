@@ -8,8 +8,8 @@
 
 namespace odradek::kafka::check {
 
+using zookeeper::OpCode;
 using zookeeper::Transaction;
-using zookeeper::Verb;
 using zookeeper::ZnodeChange;
 
 namespace {
@@ -36,7 +36,7 @@ void EnsembleLaws::see(Fact const& fact, Verdicts& verdicts)
         on_leader(fact, *leader, verdicts);
 }
 
-std::size_t EnsembleLaws::place_behind(std::int64_t zxid) const
+std::size_t EnsembleLaws::index_after_zxid(std::int64_t zxid) const
 {
     auto const at =
         std::upper_bound(committed_.begin(), committed_.end(), zxid,
@@ -49,7 +49,7 @@ void EnsembleLaws::on_committed(Fact const& fact, ZnodesCommitted const& committ
 {
     verdicts.exercised(law("znodes-one-order"));
     Step const step(static_cast<Transaction const*>(committed.transaction.get()));
-    std::size_t const behind = place_behind(committed.zxid);
+    std::size_t const behind = index_after_zxid(committed.zxid);
     if (behind == committed_.size() &&
         (committed_.empty() || (*committed_.back())->zxid < committed.zxid))
         return take(fact, step, verdicts);
@@ -71,7 +71,7 @@ void EnsembleLaws::on_leader(Fact const& fact, EnsembleLeaderEstablished const& 
     auto at = history.begin();
     std::uint64_t missing = 0;
     std::int64_t first = 0;
-    for (std::size_t i = place_behind(leader.after); i < committed_.size(); ++i) {
+    for (std::size_t i = index_after_zxid(leader.after); i < committed_.size(); ++i) {
         at = std::find(at, history.end(), committed_[i]);
         if (at != history.end())
             continue;
@@ -100,9 +100,9 @@ void EnsembleLaws::take(Fact const& fact, Step const& step, Verdicts& verdicts)
     committed_.push_back(step);
     Transaction::Is const& is = **step;
     for (ZnodeChange const& change : is.changes)
-        if (change.verb == Verb::create && change.ephemeral)
+        if (change.verb == OpCode::create && change.ephemeral)
             ephemerals_[is.session].insert(change.path);
-        else if (change.verb == Verb::remove)
+        else if (change.verb == OpCode::remove)
             for (auto& [session, paths] : ephemerals_)
                 paths.erase(change.path);
     if (is.kind != Transaction::Kind::close_session)

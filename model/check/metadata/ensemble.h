@@ -29,7 +29,7 @@ private:
     void on_leader(Fact const& fact, EnsembleLeaderEstablished const& leader, Verdicts& verdicts);
     void on_read(Fact const& fact, ZnodesRead const& read, Verdicts& verdicts);
     void take(Fact const& fact, Step const& step, Verdicts& verdicts);
-    std::size_t place_behind(std::int64_t zxid) const;
+    std::size_t index_after_zxid(std::int64_t zxid) const;
 
     std::vector<Step> committed_;  // In zxid order.
     // By session: its ephemeral znodes, and the last zxid that its client has seen.

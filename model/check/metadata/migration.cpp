@@ -42,7 +42,7 @@ void MigrationLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts
     seen_ = written->zxid;
     auto const& transaction = static_cast<zookeeper::Transaction const&>(*written->transaction);
     for (zookeeper::ZnodeChange const& change : transaction->changes) {
-        if (change.verb != zookeeper::Verb::create && change.verb != zookeeper::Verb::set_data)
+        if (change.verb != zookeeper::OpCode::create && change.verb != zookeeper::OpCode::set_data)
             continue;
         if (change.path == ControllerZNode::path()) {
             is_taken_over_ = read<ControllerZNode>(change.data).kraft_controller_epoch != no_epoch;

@@ -13,7 +13,7 @@ namespace odradek::kafka::check {
 namespace {
 
 // Enough time to elect a controller and propagate its metadata to all brokers.
-constexpr sim::Duration told_within{25'000'000'000};
+constexpr sim::Duration metadata_propagation_limit{25'000'000'000};
 
 }  // namespace
 
@@ -29,10 +29,10 @@ void ZooKeeperLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts
     bool is_new_epoch = false;
     for (zookeeper::ZnodeChange const& change : transaction->changes) {
         bool const is_state = StatePath(change.path).partition >= 0;
-        if (change.verb == zookeeper::Verb::remove) {
+        if (change.verb == zookeeper::OpCode::remove) {
             leader_epochs_.erase(change.path);
-        } else if (change.verb != zookeeper::Verb::create &&
-                   change.verb != zookeeper::Verb::set_data) {
+        } else if (change.verb != zookeeper::OpCode::create &&
+                   change.verb != zookeeper::OpCode::set_data) {
             continue;
         } else if (change.path.starts_with(DeleteTopicZNode::parent() + "/")) {
             deleted_.insert(
@@ -98,8 +98,8 @@ void ZooKeeperLaws::on_state(Fact const& fact, std::string const& path,
     known->second = state.leader_epoch;
 }
 
-void ZooKeeperLaws::look_for_deleted(ClusterEnd const& end, Names const& names,
-                                     Verdicts& verdicts) const
+void ZooKeeperLaws::check_topic_deletions(ClusterEnd const& end, Names const& names,
+                                          Verdicts& verdicts) const
 {
     if (!deleted_.empty())
         verdicts.exercised(law("deleted-topic-gone"));
@@ -114,9 +114,9 @@ void ZooKeeperLaws::look_for_deleted(ClusterEnd const& end, Names const& names,
 
 void ZooKeeperLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const
 {
-    if (seen_ == 0 || end.settled_for < told_within || end.controller.empty())
+    if (seen_ == 0 || end.settled_for < metadata_propagation_limit || end.controller.empty())
         return;
-    look_for_deleted(end, names, verdicts);
+    check_topic_deletions(end, names, verdicts);
     for (NodeEnd const& node : end.nodes) {
         // A KRaft controller has no partitions before they are copied (KIP-866), and no metadata
         // before it has fetched from a leader. Other checkers cover these cases.

@@ -19,7 +19,7 @@ public:
     void finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const;
 
 private:
-    void look_for_deleted(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const;
+    void check_topic_deletions(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const;
     void on_elected(Fact const& fact, BrokerId broker, Verdicts& verdicts);
     void on_state(Fact const& fact, std::string const& path, TopicPartitionStateZNode const& state,
                   Names const& names, Verdicts& verdicts);

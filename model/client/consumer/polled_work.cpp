@@ -8,7 +8,7 @@
 namespace odradek::kafka {
 
 // The offset after the first record at or after `from`, or no_offset if there is no such record.
-static Offset behind_next_record(std::vector<BatchRef> const& batches, Offset from)
+static Offset offset_after_next_record(std::vector<BatchRef> const& batches, Offset from)
 {
     for (BatchRef const& batch : batches) {
         // In a batch without gaps, the index follows from the offset.
@@ -59,7 +59,7 @@ bool PolledWork::record_done(std::vector<GivenOut> const& given, Place& place, O
     while (place.given < given.size()) {
         GivenOut const& one = given[place.given];
         Offset const from = place.next == no_offset ? one.from : place.next;
-        Offset to = behind_next_record(one.batches, from);
+        Offset to = offset_after_next_record(one.batches, from);
         // Skipped offsets after the last record complete together with it.
         bool const last_of_it = to == no_offset || to >= one.behind_record;
         if (last_of_it)

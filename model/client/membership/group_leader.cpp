@@ -61,7 +61,7 @@ std::optional<JoinGroupResponse> GroupLeader::take_awaited(Metadata const& metad
                                                 : std::exchange(awaits_metadata_, std::nullopt);
 }
 
-GroupLeader::TopicsSeen GroupLeader::look_at_partitions(GroupTurn const& at) const
+GroupLeader::TopicsSeen GroupLeader::inspect_topic_partitions(GroupTurn const& at) const
 {
     ClusterView const& view = at.metadata.view();
     TopicsSeen seen;
@@ -83,7 +83,7 @@ bool GroupLeader::partitions_have_changed(GroupTurn const& at)
     if (compared_ == at.metadata.updates())
         return false;
     compared_ = at.metadata.updates();
-    TopicsSeen const seen = look_at_partitions(at);
+    TopicsSeen const seen = inspect_topic_partitions(at);
     auto const same_racks = [&at](auto const& a, auto const& b) {
         return at.plan.switches.dead_replicas_keep_racks
                    ? are_accounted_for(a, b) && are_accounted_for(b, a)
@@ -100,7 +100,7 @@ bool GroupLeader::partitions_have_changed(GroupTurn const& at)
 std::vector<MemberAssignment> GroupLeader::assign(GroupTurn const& at,
                                                   JoinGroupResponse const& response)
 {
-    assigned_from_ = look_at_partitions(at);
+    assigned_from_ = inspect_topic_partitions(at);
     compared_ = at.metadata.updates();
     std::vector<MemberAssignment> assignments;
     auto const assignor = assignor_of(response.protocol);

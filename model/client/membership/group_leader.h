@@ -31,7 +31,7 @@ private:
     // The partitions of each topic, with their replicas' racks if the leader has a client.rack.
     using TopicsSeen =
         std::vector<std::pair<std::string, std::vector<std::vector<ClusterView::ReplicaRack>>>>;
-    TopicsSeen look_at_partitions(GroupTurn const& at) const;
+    TopicsSeen inspect_topic_partitions(GroupTurn const& at) const;
 
     std::vector<std::string> topics_;  // All topics of the group, sorted.
     TopicsSeen assigned_from_;

@@ -35,7 +35,7 @@ LinkFaults::Fault LinkFaults::add(Engine& engine, Action const& by, std::uint32_
     return fault;
 }
 
-void LinkFaults::mend(Engine& engine, Fault const& fault)
+void LinkFaults::revert_link_fault(Engine& engine, Fault const& fault)
 {
     if (fault.silent)
         silent_.erase(silent_.find({fault.from, fault.to}));
@@ -62,7 +62,7 @@ void LinkFaults::end(Engine& engine, Fault const& fault)
     auto const found = std::find(faults_.begin(), faults_.end(), fault);
     if (found == faults_.end())
         return;
-    mend(engine, fault);
+    revert_link_fault(engine, fault);
     faults_.erase(found);
 }
 
@@ -97,7 +97,7 @@ void LinkFaults::heal(Engine& engine, std::vector<HostId> const& of,
             bool const is_meant = fault.kind == kind && (!step || *step == fault.step) &&
                                   (of.empty() || is_of(fault.from) || is_of(fault.to));
             if (is_meant)
-                mend(engine, fault);
+                revert_link_fault(engine, fault);
             return is_meant;
         });
 }

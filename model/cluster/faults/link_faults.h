@@ -40,7 +40,7 @@ public:
     bool degrades(HostId a, HostId b) const;
 
 private:
-    void mend(Engine& engine, Fault const& fault);
+    void revert_link_fault(Engine& engine, Fault const& fault);
 
     std::vector<Fault> faults_;  // In the order in which they began.
     // The links that are not cut and yet deliver nothing: they hold, lose or reset everything.

@@ -22,10 +22,10 @@ void Figures::see(sim::Instant now, Observation const& fact, RunResult& result)
     if (!holds_alternative<HighWatermarkAdvanced>(fact) &&
         !holds_alternative<RecordsAppended>(fact) && !holds_alternative<RecordsSent>(fact) &&
         !holds_alternative<RecordsAcknowledged>(fact))
-        see_seldom(now, fact, result);
+        see_infrequent(now, fact, result);
 }
 
-void Figures::see_seldom(sim::Instant now, Observation const& fact, RunResult& result)
+void Figures::see_infrequent(sim::Instant now, Observation const& fact, RunResult& result)
 {
     groups_.see(now, fact);
     receipts_.see(fact);

@@ -57,7 +57,7 @@ public:
     Monitors const& monitors() const { return monitors_; }
 
 private:
-    void see_seldom(sim::Instant now, Observation const& fact, RunResult& result);
+    void see_infrequent(sim::Instant now, Observation const& fact, RunResult& result);
 
     Monitors monitors_;
     GroupFigures groups_;

@@ -21,7 +21,7 @@ namespace odradek::kafka {
 namespace {
 
 // Formats an action in the scenario's terms: "crash rack:az1".
-std::string in_short(Action const& action)
+std::string short_action_text(Action const& action)
 {
     std::string text{to_string(action.verb)};
     if (!action.target.empty())
@@ -150,15 +150,15 @@ void OutageFigures::look(Situation const& cluster, LinkFaults const& links)
     if (std::exchange(all_changed_, false))
         partitions_.for_each([&](TopicPartition id, OfPartition& of) {
             of.stalls.drop_producers(changed_at_, is_away);
-            look_at(id, of, path);
+            reevaluate_partition(id, of, path);
         });
     else
         for (TopicPartition const id : changed_)
-            look_at(id, partitions_[id], path);
+            reevaluate_partition(id, partitions_[id], path);
     changed_.clear();
 }
 
-void OutageFigures::look_at(TopicPartition id, OfPartition& of, WritePath& path)
+void OutageFigures::reevaluate_partition(TopicPartition id, OfPartition& of, WritePath& path)
 {
     if (of.replicas.empty())
         return;  // Not known yet, or deleted.
@@ -166,12 +166,12 @@ void OutageFigures::look_at(TopicPartition id, OfPartition& of, WritePath& path)
     for (std::size_t kind = 0; kind < kinds; ++kind) {
         Line& line = of.lines[kind];
         if (!found.is[kind]) {
-            line.was_well = true;
+            line.was_healthy = true;
             if (line.now) {
                 line.now->to = changed_at_;
                 line.ended.push_back(*std::exchange(line.now, std::nullopt));
             }
-        } else if (line.was_well && !line.now && changed_at_ < healed_at_) {
+        } else if (line.was_healthy && !line.now && changed_at_ < healed_at_) {
             line.now = Outage{changed_at_, {}, found.suspects};
         }
     }
@@ -252,12 +252,12 @@ void OutageFigures::sum_up(Situation const& cluster, Script const& script,
 {
     constexpr std::array of_kind{&OutageResult::leaderless, &OutageResult::under_min_isr,
                                  &OutageResult::unwritable};
-    struct OfStep {
+    struct StepOutages {
         AvailabilityResult::OfFault is;
         std::map<std::uint32_t, sim::Instant> began;  // By applied action.
         TopicPartition last{};                        // The last partition counted.
     };
-    std::map<std::uint32_t, OfStep> steps;
+    std::map<std::uint32_t, StepOutages> steps;
     partitions_.for_each([&](TopicPartition id, OfPartition const& of) {
         OutageResult mine;
         auto const add = [&](std::size_t kind, Outage const& outage) {
@@ -265,8 +265,9 @@ void OutageFigures::sum_up(Situation const& cluster, Script const& script,
             (result.outages.*of_kind[kind]).add(outage.length());
             auto const deed = static_cast<std::uint32_t>(
                 cause_of_outage(outage, cluster.names.topic(id.topic), deeds, cluster.roster)
-                    .value_or(no_deed));
-            OfStep& step = steps[deed == no_deed ? no_deed : deeds[deed].step];
+                    .value_or(no_applied_action));
+            StepOutages& step =
+                steps[deed == no_applied_action ? no_applied_action : deeds[deed].step];
             (step.is.outages.*of_kind[kind]).add(outage.length());
             sim::Instant& began = step.began.emplace(deed, outage.from).first->second;
             began = std::min(began, outage.from);
@@ -282,8 +283,8 @@ void OutageFigures::sum_up(Situation const& cluster, Script const& script,
     });
     result.without_leader = result.outages.leaderless.longest;
     for (auto& [number, step] : steps) {
-        if (number != no_deed) {
-            step.is.what = in_short(script.action(number));
+        if (number != no_applied_action) {
+            step.is.what = short_action_text(script.action(number));
             step.is.chaos = script.is_chaos(number);
         }
         step.is.times = step.began.size();

@@ -76,9 +76,9 @@ public:
 
 private:
     static constexpr std::size_t kinds = 4;
-    static constexpr std::uint32_t no_deed = ~std::uint32_t{0};
-    struct Line {              // The outages of one kind.
-        bool was_well{false};  // Outages count only after the partition was first healthy.
+    static constexpr std::uint32_t no_applied_action = ~std::uint32_t{0};
+    struct Line {                 // The outages of one kind.
+        bool was_healthy{false};  // Outages count only after the partition was first healthy.
         std::optional<Outage> now;
         std::vector<Outage> ended;
     };
@@ -99,7 +99,7 @@ private:
 
     bool see_write(sim::Instant now, Observation const& fact);
     void changed(sim::Instant now, TopicPartition id);
-    void look_at(TopicPartition id, OfPartition& of, WritePath& path);
+    void reevaluate_partition(TopicPartition id, OfPartition& of, WritePath& path);
     Found find(TopicPartition id, OfPartition& of, WritePath& path);
     std::vector<Outage> outages_of(OfPartition const& of, Kind kind, sim::Instant now) const;
 

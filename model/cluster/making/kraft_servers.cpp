@@ -213,7 +213,7 @@ Scenario in_kraft_mode(Scenario const& scenario, std::int32_t controllers)
 }
 
 // The target quorum of a migration. Its controllers must already be in the roster.
-QuorumPlan quorum_beside(Scenario const& scenario, std::uint64_t seed, Roster const& roster)
+QuorumPlan migration_quorum_plan(Scenario const& scenario, std::uint64_t seed, Roster const& roster)
 {
     return plan_quorum(
         in_kraft_mode(scenario, static_cast<std::int32_t>(roster.controllers().size())), seed,
@@ -326,7 +326,7 @@ KRaftRegistration kraft_registration(Scenario const& scenario, std::uint64_t see
     return KRaftRegistration(
         RaftClient(raft_config(scenario, broker.id,
                                NodeId{static_cast<std::uint16_t>(broker.id.value)}, broker.server,
-                               quorum_beside(scenario, seed, roster), false)),
+                               migration_quorum_plan(scenario, seed, roster), false)),
         std::move(lifecycle));
 }
 

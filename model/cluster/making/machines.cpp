@@ -18,7 +18,7 @@ namespace {
 std::uint64_t seed_of(std::uint64_t seed, NodeId node) { return seed << 16 ^ node.value; }
 
 // The median size.
-std::int64_t usual_size(SizeSpec const& size)
+std::int64_t median_value_size(SizeSpec const& size)
 {
     switch (size.kind) {
     case SizeSpec::Kind::constant:
@@ -47,7 +47,7 @@ sim::SocketBuffers socket_buffers(Sysctl const& sysctl, std::int32_t send, std::
 }
 
 // Configures the host's shared resources: the network card, and the non-heap memory as page cache.
-void equip_host(Engine& engine, HostId host, MachineSpec const& spec)
+void configure_host_resources(Engine& engine, HostId host, MachineSpec const& spec)
 {
     auto const speed = static_cast<std::uint64_t>(spec.network.bits_per_second / 8);
     engine.network().set_card(host, {speed, speed});
@@ -58,11 +58,11 @@ void equip_host(Engine& engine, HostId host, MachineSpec const& spec)
          .dirty_expire = sim::Duration{10'000'000} * spec.sysctl.dirty_expire_centisecs});
 }
 
-void equip_server(Engine& engine, Scenario const& scenario, NodeId node, MachineSpec const& spec,
-                  ConfigMap const& config, std::uint64_t seed)
+void configure_server_machine(Engine& engine, Scenario const& scenario, NodeId node,
+                              MachineSpec const& spec, ConfigMap const& config, std::uint64_t seed)
 {
     ThreadConfig const keys = resolve_thread_config(scenario.run.kafka, config);
-    equip_host(engine, engine.host_of(node), spec);
+    configure_host_resources(engine, engine.host_of(node), spec);
     sim::Network& network = engine.network();
     network.set_buffers(node, sim::End::server,
                         socket_buffers(spec.sysctl, keys.socket_send_buffer_bytes,
@@ -78,7 +78,8 @@ sim::Duration work_of_send(ProducerConfig const& config, ValueSpec const& value,
                            sim::Duration processing)
 {
     constexpr std::int64_t beside_value = 10;  // Lengths, deltas, no key.
-    return processing + time_of_send(config.compression, usual_size(value.size) + beside_value,
+    return processing + time_of_send(config.compression,
+                                     median_value_size(value.size) + beside_value,
                                      config.batch_size);
 }
 
@@ -115,9 +116,10 @@ void share_hosts(Engine& engine, Scenario const& scenario, Roster const& roster)
 }
 
 // One network thread and one FIFO worker thread model ZooKeeper's request processor chain.
-void equip_zookeeper(Engine& engine, NodeId node, MachineSpec const& spec, std::uint64_t seed)
+void configure_zookeeper_machine(Engine& engine, NodeId node, MachineSpec const& spec,
+                                 std::uint64_t seed)
 {
-    equip_host(engine, engine.host_of(node), spec);
+    configure_host_resources(engine, engine.host_of(node), spec);
     engine.set_machine(node, Machine(spec,
                                      ThreadConfig{.num_network_threads = 1,
                                                   .num_io_threads = 1,
@@ -140,12 +142,12 @@ SocketConfig sockets_of(KafkaVersion version, Workload const& workload)
                                     std::get<TransformWorkload>(workload.is).consumer_config);
 }
 
-void equip_client(Engine& engine, Scenario const& scenario, NodeId node, Workload const& workload,
-                  std::uint64_t seed)
+void configure_client_machine(Engine& engine, Scenario const& scenario, NodeId node,
+                              Workload const& workload, std::uint64_t seed)
 {
     MachineSpec const& spec = *workload.machine;
     SocketConfig const keys = sockets_of(scenario.run.kafka, workload);
-    equip_host(engine, engine.host_of(node), spec);
+    configure_host_resources(engine, engine.host_of(node), spec);
     engine.network().set_buffers(
         node, sim::End::client,
         socket_buffers(spec.sysctl, keys.send_buffer_bytes, keys.receive_buffer_bytes));
@@ -162,21 +164,23 @@ void give_machines(Engine& engine, Scenario const& scenario, std::uint64_t seed,
     for (NodeId const node : roster.brokers()) {
         std::int32_t const id = roster.broker_id(node).value;
         if (MachineSpec const* const spec = cluster.machine_of_broker(id))
-            equip_server(engine, scenario, node, *spec, cluster.config_of_broker(id), seed);
+            configure_server_machine(engine, scenario, node, *spec, cluster.config_of_broker(id),
+                                     seed);
     }
     for (std::size_t i = 0; i < roster.controllers().size(); ++i) {
         NodeId const node = roster.controllers()[i];
         auto const index = static_cast<std::int32_t>(i);
         MachineSpec const* const spec = cluster.machine_of_controller(index);
         if (spec != nullptr && !roster.is_broker(node))
-            equip_server(engine, scenario, node, *spec, cluster.config_of_controller(index), seed);
+            configure_server_machine(engine, scenario, node, *spec,
+                                     cluster.config_of_controller(index), seed);
     }
     if (cluster.zookeeper && cluster.zookeeper->machine)
         for (NodeId const node : roster.zookeepers())
-            equip_zookeeper(engine, node, *cluster.zookeeper->machine, seed);
+            configure_zookeeper_machine(engine, node, *cluster.zookeeper->machine, seed);
     for (Roster::Client const& client : roster.plans())
         if (Workload const& workload = scenario.workloads[client.workload]; workload.machine)
-            equip_client(engine, scenario, client.node, workload, seed);
+            configure_client_machine(engine, scenario, client.node, workload, seed);
     share_hosts(engine, scenario, roster);
 }
 

@@ -14,7 +14,8 @@
 namespace odradek::kafka {
 
 // Maps every NodeId, and each server's node.id, to the process name.
-static std::shared_ptr<sim::Who const> names_among(Engine const& engine, Roster const& roster)
+static std::shared_ptr<sim::Who const> make_process_names(Engine const& engine,
+                                                          Roster const& roster)
 {
     auto names = std::make_shared<ProcessNames>();
     for (std::size_t i = 0; i < engine.node_count(); ++i)
@@ -45,7 +46,7 @@ Roster populate(Engine& engine, Names& names, Scenario const& scenario, std::uin
         engine.start(store);
     }
     give_machines(engine, scenario, seed, roster);
-    engine.introduce(names_among(engine, roster));
+    engine.introduce(make_process_names(engine, roster));
     return roster;
 }
 

@@ -20,7 +20,7 @@ namespace {
 
 constexpr sim::Instant begin_of_run;
 
-// Clients have a disk in name only.
+// Every host needs a disk, but clients do not use theirs.
 sim::DiskQuality const any_disk;
 
 // "{member}" in a configuration is the client's number in its workload.
@@ -34,7 +34,7 @@ std::string for_member(std::string text, std::string const& client)
     return text;
 }
 
-// Records of that topic have keys with numbers below it; 0: not all have one.
+// An exclusive upper bound on the topic's key numbers; 0 if some records have no key.
 std::int64_t key_cardinality(Scenario const& scenario, std::string const& topic, int depth = 0)
 {
     std::int64_t most = 0;
@@ -45,7 +45,7 @@ std::int64_t key_cardinality(Scenario const& scenario, std::string const& topic,
                 continue;
             cardinality = producer->key.gen == KeySpec::Gen::none ? 0 : producer->key.cardinality;
         } else if (auto const* transform = std::get_if<TransformWorkload>(&workload.is)) {
-            // A circle of applications has the keys that others put into it.
+            // A cycle of transforms adds no keys of its own.
             if (std::count(transform->to.begin(), transform->to.end(), topic) == 0 || depth > 8)
                 continue;
             cardinality = key_cardinality(scenario, transform->topics.front(), depth + 1);
@@ -133,7 +133,7 @@ Transformer make_transformer(Scenario const& scenario, Workload const& workload,
                   is.pattern == Pattern::at_most_once ? GroupSpec::Pattern::at_most_once
                                                       : GroupSpec::Pattern::at_least_once};
     ProducerWorkload writes;
-    writes.rate = std::nullopt;  // As they come.
+    writes.rate = std::nullopt;  // Output is sent as soon as input arrives.
     writes.topics = is.to;
     writes.value = is.value;
     std::int64_t keys = std::numeric_limits<std::int64_t>::max();
@@ -288,7 +288,7 @@ void add_clients(Engine& engine, Names& names, Scenario const& scenario, sim::St
         }
     }
     HostId const host = engine.add_host("admin", "", any_disk, storage);
-    // With ZooKeeper it looks for the controller among the brokers.
+    // In ZooKeeper mode, the admin client looks for the controller among the brokers.
     std::vector<NodeId> controllers = roster.controllers();
     if (scenario.cluster.zookeeper)
         controllers.insert(controllers.begin(), roster.brokers().begin(), roster.brokers().end());

@@ -1,5 +1,4 @@
-// The clients of a cluster: what a workload says becomes a producer, a consumer, or an application
-// that transforms.
+// Creates the producers, consumers and transform applications of a scenario's workloads.
 #pragma once
 
 #include <string>
@@ -16,11 +15,12 @@ class Storage;
 
 namespace odradek::kafka {
 
-// Each on a host of its own, and the cluster's own admin, who creates the topics. Nobody runs yet.
+// Adds each client on its own host, and the built-in admin client that creates the topics. Starts
+// none of them.
 void add_clients(Engine& engine, Names& names, Scenario const& scenario, sim::Storage* storage,
                  Roster& roster);
 
-// What brokers know of them. Empty where nobody has a quota, nor will have one.
+// The client identities that brokers need for quotas. Empty if the scenario never sets a quota.
 sim::Ref<ClientDirectory> client_directory(Scenario const& scenario);
 
 // Lets every client auto-create a deleted topic, even one that has never seen it. Until then, such

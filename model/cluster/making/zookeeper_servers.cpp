@@ -63,7 +63,7 @@ Process make_broker(Scenario const& scenario, std::uint64_t seed, BrokerId id,
                                                        std::move(config), std::move(kraft))));
 }
 
-MigrateDetails const* way_back(Scenario const& scenario)
+MigrateDetails const* migration_rollback_of(Scenario const& scenario)
 {
     for (Step const& step : scenario.timeline)
         if (auto const* const details = std::get_if<MigrateDetails>(&step.action.with);
@@ -111,7 +111,7 @@ void add_zookeeper_servers(Engine& engine, Scenario const& scenario, std::uint64
     zookeeper::Client::Config const client = ensemble_client(
         *configs.resolved(cluster.config_of_broker(cluster.brokers.first_id)), ensemble);
     add_migration_controllers(engine, scenario, seed, client, controllers, storage, roster);
-    if (MigrateDetails const* const back = way_back(scenario)) {
+    if (MigrateDetails const* const back = migration_rollback_of(scenario)) {
         std::vector<std::string> deleted{ControllerZNode::path()};
         if (!back->leaves_migration)
             deleted.push_back(MigrationZNode::path());

@@ -15,16 +15,17 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr sim::Duration heard_of{15'000'000'000};  // Five heartbeats, by default.
+constexpr sim::Duration silent_member_threshold{15'000'000'000};  // Five heartbeats, by default.
 
 // Whether the group is waiting for the session of a crashed member to expire; the application chose
 // that timeout. `now` is on the coordinator's clock, like the session.
-bool waits_for_the_dead(ClassicGroup const& group, sim::Instant now)
+bool awaits_session_expiry(ClassicGroup const& group, sim::Instant now)
 {
     return std::any_of(group.members().begin(), group.members().end(), [&](auto const& one) {
         ClassicMember const& member = one.second;
         return !member.heartbeat_satisfied() && member.expires != sim::Instant::never() &&
-               member.expires > now && now - (member.expires - member.session_timeout) > heard_of;
+               member.expires > now &&
+               now - (member.expires - member.session_timeout) > silent_member_threshold;
     });
 }
 
@@ -33,7 +34,7 @@ std::set<std::string> rebalancing(GroupShard const& shard, sim::Instant now)
 {
     std::set<std::string> groups;
     for (auto const& [id, group] : shard.groups)
-        if (!is_settled(group.state()) && !waits_for_the_dead(group, now))
+        if (!is_settled(group.state()) && !awaits_session_expiry(group, now))
             groups.insert(id);
     for (auto const& [id, group] : shard.consumer_groups)
         if (!is_settled(group.state()))
@@ -71,7 +72,7 @@ std::set<std::string> awaiting_expiry(GroupShard const& shard, Broker const& bro
 {
     std::set<std::string> groups;
     for (auto const& [id, group] : shard.groups)
-        if (waits_for_the_dead(group, now) || !has_running_consumer(id, cluster))
+        if (awaits_session_expiry(group, now) || !has_running_consumer(id, cluster))
             groups.insert(id);
     for (auto const& [id, group] : shard.consumer_groups) {
         if (!has_running_consumer(id, cluster))
@@ -84,7 +85,7 @@ std::set<std::string> awaiting_expiry(GroupShard const& shard, Broker const& bro
                                               : config.consumer_session_timeout;
             auto const due = group.deadlines.find(name);
             if (due != group.deadlines.end() && due->second.session > now &&
-                due->second.session < now + (session - heard_of))
+                due->second.session < now + (session - silent_member_threshold))
                 groups.insert(id);
         }
     }
@@ -146,9 +147,9 @@ sim::LongList<BatchRef> batches_read(Log const& log, sim::Disk const& disk)
 }
 
 // For each partition, a replica with verified indexes. Most other replicas are identical to it.
-using SoundLogs = std::map<TopicPartition, Log const*>;
+using VerifiedLogs = std::map<TopicPartition, Log const*>;
 
-std::string audit(Log const& log, check::ReplicaEnd& replica, SoundLogs& sound)
+std::string audit(Log const& log, check::ReplicaEnd& replica, VerifiedLogs& sound)
 {
     constexpr std::size_t worth_a_search = 64;
     if (replica.batches.size() < worth_a_search)
@@ -169,7 +170,7 @@ void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
     for (NodeId const node : cluster.roster.brokers())
         hosted += engine.process(node).as<Broker>()->replicas().partitions().size();
     end.replicas.reserve(hosted);
-    SoundLogs sound;
+    VerifiedLogs sound;
     for (NodeId const node : cluster.roster.brokers()) {
         Broker const& broker = *engine.process(node).as<Broker>();
         PartitionTable const& table = broker.replicas().partitions();

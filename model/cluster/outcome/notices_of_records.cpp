@@ -45,7 +45,6 @@ std::string call_noun(std::string const& call)
     return call.find("Transaction") == std::string::npos ? call : call + "() call";
 }
 
-// Does some step delete that topic?
 bool deletes(Scenario const& scenario, std::string const& topic)
 {
     return std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [&](Step const& step) {
@@ -255,7 +254,7 @@ void RecordNotices::notice_deliveries()
     }
 }
 
-// What an application may want and Kafka does not promise; of each law the first case and how many.
+// Reports the first breach and the count for each optional invariant that Kafka does not guarantee.
 void RecordNotices::notice_asides()
 {
     std::vector<check::Violation> laws;

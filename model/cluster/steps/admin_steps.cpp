@@ -205,7 +205,8 @@ std::vector<BrokerId> draw_replicas(TopicPartition partition, std::size_t count,
 }
 
 // Converts a random reassignment to the explicit form of a kafka-reassign-partitions file.
-ReassignDetails as_listed(AlterPartitionReassignmentsRequest const& request, Names const& names)
+ReassignDetails explicit_reassignment(AlterPartitionReassignmentsRequest const& request,
+                                      Names const& names)
 {
     ReassignDetails details;
     for (auto const& [id, replicas, keeps_factor] : request.partitions) {
@@ -254,7 +255,7 @@ void reassign(ReassignDetails const& details, Situation const& cluster, sim::Cha
     if (request.partitions.empty())
         return;
     if (details.partitions.empty() && !details.cancel)
-        asking.drawn = as_listed(request, cluster.names);
+        asking.drawn = explicit_reassignment(request, cluster.names);
     asking.requests.emplace_back(std::move(request));
     if (!directories.replicas.empty())
         asking.requests.emplace_back(BrokerOrder(std::move(directories)));

@@ -22,7 +22,7 @@ bool in_range(SelectorTerm const& term, std::int32_t number)
     return number >= *term.first && number <= term.last.value_or(*term.first);
 }
 
-void add_unless_there(std::vector<NodeId>& nodes, NodeId node)
+void add_node_if_absent(std::vector<NodeId>& nodes, NodeId node)
 {
     if (std::find(nodes.begin(), nodes.end(), node) == nodes.end())
         nodes.push_back(node);
@@ -44,7 +44,7 @@ std::vector<NodeId> preferred_in_zookeeper(SelectorTerm const& term, Situation c
     for (std::int32_t i = 0; auto const& partition : read<TopicZNode>(topic->data).partitions)
         if (auto const node = cluster.roster.broker_node(partition.replicas.front());
             in_range(term, i++) && node)
-            add_unless_there(nodes, *node);
+            add_node_if_absent(nodes, *node);
     return nodes;
 }
 
@@ -61,7 +61,7 @@ std::vector<NodeId> partition_nodes(SelectorTerm const& term, Situation const& c
         PartitionRegistration const& partition = topic->partition(i);
         auto const add = [&](BrokerId id) {
             if (auto const node = cluster.roster.broker_node(id))
-                add_unless_there(nodes, *node);
+                add_node_if_absent(nodes, *node);
         };
         switch (term.kind) {
         case SelectorKind::leader:
@@ -136,7 +136,7 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
     std::vector<NodeId> nodes;
     auto const add_all = [&](std::vector<NodeId> const& of) {
         for (NodeId const node : of)
-            add_unless_there(nodes, node);
+            add_node_if_absent(nodes, node);
     };
     auto const add_numbered = [&](std::vector<NodeId> const& of) {
         for (std::size_t i = 0; i < of.size(); ++i)
@@ -180,7 +180,7 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
         cluster.image().for_each_partition(
             [&](TopicPartition, PartitionRegistration const& partition) {
                 if (auto const node = roster.broker_node(partition.leader))
-                    add_unless_there(nodes, *node);
+                    add_node_if_absent(nodes, *node);
             });
         std::sort(nodes.begin(), nodes.end());
         break;
@@ -282,7 +282,7 @@ std::vector<NodeId> Selection::resolve(Selector const& selector, Situation const
             });
         else
             for (NodeId const node : meant)
-                add_unless_there(nodes, node);
+                add_node_if_absent(nodes, node);
     }
     return nodes;
 }

@@ -23,7 +23,7 @@ void Watches::count(Condition const& condition)
 void Watches::count(Condition const& condition, sim::Instant now, MetricSource const& metrics)
 {
     count(condition);
-    look_at(counted_.back(), now, metrics);
+    sample_condition(counted_.back(), now, metrics);
 }
 
 void Watches::remove(std::size_t number)
@@ -35,7 +35,7 @@ void Watches::remove(std::size_t number)
 
 void Watches::show(Observation const& fact, Names const& names)
 {
-    has_news_ = true;
+    has_unchecked_event_ = true;
     for (Awaited& one : awaited_)
         one.condition.see(fact, names);
     for (Counted& one : counted_)
@@ -45,7 +45,7 @@ void Watches::show(Observation const& fact, Names const& names)
 
 void Watches::see(WorldEvent const& event)
 {
-    has_news_ = true;
+    has_unchecked_event_ = true;
     for (Awaited& one : awaited_)
         one.condition.see(event);
     for (Counted& one : counted_)
@@ -58,7 +58,7 @@ void Watches::check(sim::Agenda& agenda, Script& script, std::optional<NodeId> t
 {
     if (is_quiet())
         return;
-    has_news_ = false;
+    has_unchecked_event_ = false;
     sim::Instant const now = agenda.now();
     for (auto& [step, condition] : awaited_) {
         if (script.timeline().waits_for_condition(step) && condition.became_true(now, metrics))
@@ -77,10 +77,10 @@ void Watches::look(sim::Instant time, MetricSource const& metrics)
     look_at_ = std::nullopt;
     for (Counted& one : counted_)
         if (!one.removed)
-            look_at(one, time, metrics);
+            sample_condition(one, time, metrics);
 }
 
-void Watches::look_at(Counted& one, sim::Instant time, MetricSource const& metrics)
+void Watches::sample_condition(Counted& one, sim::Instant time, MetricSource const& metrics)
 {
     if (one.condition.became_true(time, metrics))
         ++one.seen;

@@ -33,7 +33,7 @@ public:
     }
     void see(WorldEvent const& event);
     // check() would do nothing.
-    bool is_quiet() const { return only_events_ && !has_news_; }
+    bool is_quiet() const { return only_events_ && !has_unchecked_event_; }
     // Reevaluates the conditions after a change. `there` is the process that caused it.
     void check(sim::Agenda& agenda, Script& script, std::optional<NodeId> there,
                MetricSource const& metrics);
@@ -55,7 +55,7 @@ private:
     };
 
     void show(Observation const& fact, Names const& names);
-    void look_at(Counted& one, sim::Instant time, MetricSource const& metrics);
+    void sample_condition(Counted& one, sim::Instant time, MetricSource const& metrics);
 
     std::vector<Awaited> awaited_;  // By step.
     std::vector<Counted> counted_;
@@ -63,7 +63,7 @@ private:
     // Whether all conditions need an observation or a WorldEvent to become true, and whether one
     // has arrived since the last check.
     bool only_events_{true};
-    bool has_news_{false};
+    bool has_unchecked_event_{false};
     std::optional<sim::Instant> recheck_at_;  // The time of the scheduled recheck event.
     std::optional<sim::Instant> look_at_;
 };

@@ -66,7 +66,7 @@ std::int64_t per_second_of(std::string_view key, std::string const& value)
 }
 
 // FetchContext.getThrottledResponse
-void take_records_out(FetchResponse& response)
+void strip_fetched_records(FetchResponse& response)
 {
     for (FetchPartitionResponse& one : response.partitions) {
         one.batches.clear();
@@ -84,7 +84,7 @@ ClientQuotaManager::ClientQuotaManager(BrokerId broker, BrokerConfig const& conf
       samples_(config.quota_window_num),
       sample_(config.quota_window_size),
       clients_(std::move(clients)),
-      is_owed_(switches.shared_quota_is_owed),
+      uses_token_bucket_(switches.shared_quota_is_owed),
       removal_stops_metering_(switches.quota_removal_stops_metering)
 {
 }
@@ -139,7 +139,7 @@ void ClientQuotaManager::expire_sensors(Env const& env)
         found_.assign(found_.size(), not_found);
 }
 
-ClientQuotaManager::Sensor& ClientQuotaManager::sensor_of(Asked const& asked, Type type)
+ClientQuotaManager::Sensor& ClientQuotaManager::sensor_of(MeteredRequest const& asked, Type type)
 {
     if (asked.sender)
         return sensors_[find_or_add_sensor(asked.sender->user, asked.sender->client_id, type)];
@@ -197,7 +197,8 @@ Duration ClientQuotaManager::record(Env const& env, Sensor& sensor, std::int64_t
 
 // Used only with the switch shared-quota-is-owed, a fix that Kafka does not have: a token bucket,
 // like KIP-599's for the controller. Returns how long the bucket stays empty.
-Duration ClientQuotaManager::owe(Env const& env, Sensor& sensor, std::int64_t bytes) const
+Duration ClientQuotaManager::charge_token_bucket(Env const& env, Sensor& sensor,
+                                                 std::int64_t bytes) const
 {
     if (sensor.per_second == unlimited)
         return {};
@@ -211,9 +212,9 @@ Duration ClientQuotaManager::window() const { return sample_ * samples_; }
 
 std::int32_t ClientQuotaManager::max_fetch_bytes(RequestId request, std::int32_t asked)
 {
-    if (asked_.empty() || asked_.back().request != request)
+    if (metered_requests_.empty() || metered_requests_.back().request != request)
         return asked;
-    Sensor const& sensor = sensor_of(asked_.back(), Type::fetch);
+    Sensor const& sensor = sensor_of(metered_requests_.back(), Type::fetch);
     if (sensor.per_second == unlimited)
         return asked;
     Wide const most = Wide{sensor.per_second} * (samples_ - 1) * (sample_.ns / 1'000'000'000);
@@ -227,9 +228,10 @@ void ClientQuotaManager::on_request(Env const& env, RequestId request, Message c
     if (clients_->find(request.client) == nullptr)
         return;
     // The connection's previous request has had its response, or will never get one.
-    std::erase_if(asked_,
-                  [&](Asked const& one) { return one.request.connection == request.connection; });
-    Asked& asked = asked_.emplace_back();
+    std::erase_if(metered_requests_, [&](MeteredRequest const& one) {
+        return one.request.connection == request.connection;
+    });
+    MeteredRequest& asked = metered_requests_.emplace_back();
     asked.request = request;
     asked.bytes = static_cast<std::int64_t>(wire_size(message));
     asked.worked_ns = env.worked.ns;
@@ -251,18 +253,18 @@ void ClientQuotaManager::on_answers(Env const& env, Out& out)
 {
     using sim::WishKind;
     std::size_t const said = out.wishes().size();
-    for (std::size_t i = 0; i < said && !asked_.empty(); ++i) {
+    for (std::size_t i = 0; i < said && !metered_requests_.empty(); ++i) {
         sim::Wish const& wish = out.wishes()[i];
         if (wish.kind != WishKind::reply && wish.kind != WishKind::finish &&
             wish.kind != WishKind::hang_up)
             continue;
-        auto const place = std::find_if(asked_.begin(), asked_.end(), [&](Asked const& one) {
-            return one.request == wish.request;
-        });
-        if (place == asked_.end())
+        auto const place =
+            std::find_if(metered_requests_.begin(), metered_requests_.end(),
+                         [&](MeteredRequest const& one) { return one.request == wish.request; });
+        if (place == metered_requests_.end())
             continue;
-        Asked const asked = *place;
-        asked_.erase(place);
+        MeteredRequest const asked = *place;
+        metered_requests_.erase(place);
         if (wish.kind != WishKind::hang_up)
             answer(env, asked, wish.kind == WishKind::reply ? &out.messages()[wish.index] : nullptr,
                    out);
@@ -270,7 +272,8 @@ void ClientQuotaManager::on_answers(Env const& env, Out& out)
 }
 
 // KafkaApis.handleProduceRequest and handleFetchRequest; RequestHandlerHelper for other requests.
-void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* answer, Out& out)
+void ClientQuotaManager::answer(Env const& env, MeteredRequest const& asked, Message* answer,
+                                Out& out)
 {
     NodeId const client = asked.request.client;
     Duration throttle;
@@ -292,8 +295,8 @@ void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* ans
         wait(of_time, std::min(record(env, of_time, asked.worked_ns), sample_));
     if (of_bytes != nullptr)
         wait(*of_bytes, record(env, *of_bytes, bytes));
-    if (is_owed_ && asked.type == Type::produce) {
-        wait(*of_bytes, owe(env, *of_bytes, bytes));
+    if (uses_token_bucket_ && asked.type == Type::produce) {
+        wait(*of_bytes, charge_token_bucket(env, *of_bytes, bytes));
     } else if (beyond == of_bytes && asked.type == Type::produce) {
         auto const sensor = static_cast<std::size_t>(of_bytes - sensors_.data());
         if (asked.sender || std::ranges::count(found_, sensor) > 1)
@@ -304,7 +307,7 @@ void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* ans
     auto* const fetched = answer != nullptr ? get_if<FetchResponse>(answer) : nullptr;
     if (beyond != nullptr && fetched != nullptr) {
         record(env, *of_bytes, -bytes);
-        take_records_out(*fetched);
+        strip_fetched_records(*fetched);
         bytes = 0;
     }
     auto* const acquired = answer != nullptr ? get_if<ShareFetchResponse>(answer) : nullptr;
@@ -325,7 +328,7 @@ void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* ans
     else if (auto* const produced = answer != nullptr ? get_if<ProduceResponse>(answer) : nullptr)
         produced->throttle_time.value = throttle;
     out.mute(asked.request, throttle);
-    tell(env, client, *beyond, throttle, out);
+    report_throttling(env, client, *beyond, throttle, out);
 }
 
 // -- Observations and trace events ----------------------------------------------------------------
@@ -335,7 +338,7 @@ static std::string quota_text(std::string_view key, std::string_view owner)
     return fmt::format("{} of {}", key, owner);
 }
 
-void ClientQuotaManager::observe(Env const& env, Asked const& asked, Sensor const& sensor,
+void ClientQuotaManager::observe(Env const& env, MeteredRequest const& asked, Sensor const& sensor,
                                  std::int64_t bytes, Out& out) const
 {
     // Throttling mutes one connection, and any number of connections can name the same sender.
@@ -349,8 +352,8 @@ void ClientQuotaManager::observe(Env const& env, Asked const& asked, Sensor cons
                         bytes, sensor.per_second, sample_ * (samples_ + 1), env.wall});
 }
 
-void ClientQuotaManager::tell(Env const& env, NodeId client, Sensor& sensor, Duration throttle,
-                              Out& out) const
+void ClientQuotaManager::report_throttling(Env const& env, NodeId client, Sensor& sensor,
+                                           Duration throttle, Out& out) const
 {
     std::string const quota =
         quota_text(quota_keys[static_cast<std::size_t>(sensor.type)], sensor.owner);

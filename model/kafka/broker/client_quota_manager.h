@@ -70,7 +70,7 @@ private:
         std::string client_id;
         bool continues_call{false};  // One wire request can become several model requests.
     };
-    struct Asked {
+    struct MeteredRequest {
         RequestId request;
         Type type{Type::request};  // Type::request unless it is a produce or fetch.
         std::int64_t bytes{0};
@@ -78,24 +78,25 @@ private:
         sim::Ref<Sender> sender;
     };
 
-    Sensor& sensor_of(Asked const& asked, Type type);
+    Sensor& sensor_of(MeteredRequest const& asked, Type type);
     std::size_t find_or_add_sensor(std::string const& user, std::string const& client_id,
                                    Type type);
     void expire_sensors(Env const& env);
     // Records the usage and returns the throttle time.
     Duration record(Env const& env, Sensor& sensor, std::int64_t used) const;
-    Duration owe(Env const& env, Sensor& sensor, std::int64_t bytes) const;
+    Duration charge_token_bucket(Env const& env, Sensor& sensor, std::int64_t bytes) const;
     Duration window() const;
-    void answer(Env const& env, Asked const& asked, Message* answer, Out& out);
-    void tell(Env const& env, NodeId client, Sensor& sensor, Duration throttle, Out& out) const;
-    void observe(Env const& env, Asked const& asked, Sensor const& sensor, std::int64_t bytes,
-                 Out& out) const;
+    void answer(Env const& env, MeteredRequest const& asked, Message* answer, Out& out);
+    void report_throttling(Env const& env, NodeId client, Sensor& sensor, Duration throttle,
+                           Out& out) const;
+    void observe(Env const& env, MeteredRequest const& asked, Sensor const& sensor,
+                 std::int64_t bytes, Out& out) const;
 
     BrokerId broker_;
     std::int32_t samples_;
     Duration sample_;
     sim::Ref<ClientDirectory> clients_;
-    bool is_owed_;  // shared-quota-is-owed
+    bool uses_token_bucket_;  // shared-quota-is-owed
     bool removal_stops_metering_;
     bool enabled_{false};
     // By type, a bit for each entity level with a quota; 0: not metered (quotaTypesEnabled).
@@ -105,7 +106,7 @@ private:
     std::vector<Sensor> sensors_;
     // Cached indexes into sensors_, by client and type. Reset after each change.
     std::vector<std::size_t> found_;
-    std::vector<Asked> asked_;  // One for each connection at most.
+    std::vector<MeteredRequest> metered_requests_;  // One for each connection at most.
     sim::Ref<Sender> identified_;
 };
 

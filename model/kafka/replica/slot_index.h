@@ -18,7 +18,7 @@ public:
     {
         // One event usually looks up the same partition several times.
         if (std::uint64_t const key = in_one_word(partition); key != last_.key)
-            last_ = {key, entries_[place_of(key)].slot};
+            last_ = {key, entries_[probe_index(key)].slot};
         return last_.slot;
     }
     // Pass `none` to remove the mapping.
@@ -32,7 +32,7 @@ private:
     };
 
     // The index of the key's entry, or of the free entry where it would be inserted.
-    std::size_t place_of(std::uint64_t key) const
+    std::size_t probe_index(std::uint64_t key) const
     {
         std::size_t const mask = entries_.size() - 1;
         auto place = static_cast<std::size_t>(key * 0x9e3779b97f4a7c15 >> 32) & mask;

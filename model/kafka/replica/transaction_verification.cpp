@@ -65,7 +65,7 @@ bool TransactionVerification::begin(ReplicaContext const& at, PartitionTable& pa
     waiting.request = request;
     waiting.asker = asker;
     waiting.begun = at.env.now;
-    ask(waiting);
+    request_verification(waiting);
     at.out.note(words::AsksCoordinator{.transactional_id = message.transactional_id.value,
                                        .adds_partitions = message.adds_partitions.value});
     waiting_.push_back(std::move(waiting));
@@ -92,7 +92,7 @@ bool TransactionVerification::open(ReplicaContext const& at, PartitionTable& par
     return any;
 }
 
-void TransactionVerification::ask(WaitingProduce const& waiting)
+void TransactionVerification::request_verification(WaitingProduce const& waiting)
 {
     VerificationWish& wish = requests_.emplace_back();
     wish.number = waiting.number;
@@ -163,7 +163,7 @@ void TransactionVerification::ask_again(ReplicaContext const& at, PartitionTable
             waiting.again_at = Instant::never();
             // The previous transaction's marker has cleared the guards, so get new ones.
             open(at, partitions, waiting);
-            ask(waiting);
+            request_verification(waiting);
         }
     arm(at);
 }

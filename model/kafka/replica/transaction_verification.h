@@ -36,7 +36,7 @@ public:
 private:
     // Updates each partition's guard and error. Returns false if none needs verification.
     static bool open(ReplicaContext const& at, PartitionTable& partitions, WaitingProduce& waiting);
-    void ask(WaitingProduce const& waiting);
+    void request_verification(WaitingProduce const& waiting);
     void arm(ReplicaContext const& at) const;
 
     std::vector<VerificationWish> requests_;

@@ -43,12 +43,12 @@ void ControlledShutdown::attempt(Env const& env, Controller controller, Out& out
         return failed(out);
     --left_;
     // If the metadata names no controller, retry with the previous one.
-    if (controller && controller != asked_) {
-        if (asked_)
-            client_.close(*asked_, out);
-        asked_ = controller;
+    if (controller && controller != contacted_controller_) {
+        if (contacted_controller_)
+            client_.close(*contacted_controller_, out);
+        contacted_controller_ = controller;
     }
-    if (!asked_) {
+    if (!contacted_controller_) {
         out.note(words::ServerStep::knows_no_controller);
         return failed(out);
     }
@@ -59,8 +59,8 @@ void ControlledShutdown::attempt(Env const& env, Controller controller, Out& out
 void ControlledShutdown::send(Env const& env, Out& out)
 {
     if (state_ == State::asking && client_.in_flight() == 0 &&
-        client_.make_ready(env, *asked_, out))
-        client_.send(env, *asked_, request_, 0, out);
+        client_.make_ready(env, *contacted_controller_, out))
+        client_.send(env, *contacted_controller_, request_, 0, out);
 }
 
 void ControlledShutdown::failed(Out& out)

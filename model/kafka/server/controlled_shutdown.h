@@ -41,7 +41,7 @@ private:
     Config config_;
     NetworkClient client_;
     ControlledShutdownRequest request_;
-    std::optional<NodeId> asked_;
+    std::optional<NodeId> contacted_controller_;
     int left_{0};
     State state_{State::idle};
 };

@@ -187,7 +187,7 @@ void KafkaServer::report_failed_directories(Env const& env, Out& out)
     if (unreported_directories_ == 0 || life_ >= Life::leaving)
         return;
     auto const tell = [&](zookeeper::ResumableTask& task) {
-        task.ask(zk::Request{zk::Operation{.verb = zk::Verb::create,
+        task.ask(zk::Request{zk::Operation{.verb = zk::OpCode::create,
                                            .path = LogDirEventZNode::sequence_path(),
                                            .data = znode(LogDirEventZNode{broker_.id()}),
                                            .sequential = true}});

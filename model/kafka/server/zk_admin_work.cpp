@@ -33,7 +33,7 @@ Problem write_configs(zookeeper::ResumableTask& task, std::string const& entity,
         return moved("directly when there is a KRaft controller");
     std::string const path = "/config/" + entity;
     zookeeper::ContentsRef const data = znode(ConfigEntityZNode{std::move(configs)});
-    zk::Request set{zk::Operation{.verb = zk::Verb::check,
+    zk::Request set{zk::Operation{.verb = zk::OpCode::check,
                                   .path = ControllerZNode::path(),
                                   .version = controller.results.front().stat.version},
                     zk::set_data(path, data).front()};
@@ -277,7 +277,7 @@ private:
             }
         Problem problem = write_configs(task, entity, std::move(configs));
         if (problem.error == Error::none)
-            zk::ask(task, zk::Request{zk::Operation{.verb = zk::Verb::create,
+            zk::ask(task, zk::Request{zk::Operation{.verb = zk::OpCode::create,
                                                     .path = ConfigChangeZNode::sequence_path(),
                                                     .data = znode(ConfigChangeZNode{entity}),
                                                     .sequential = true}});

@@ -71,7 +71,7 @@ std::optional<BrokerEpoch> ZkRegistration::create(zookeeper::ResumableTask& task
         // The data is set in a second operation, so the znode's version is never 0.
         zookeeper::ClientResponse const& made = zk::ask(
             task,
-            zk::Request{zk::Operation{.verb = zk::Verb::create, .path = path, .ephemeral = true},
+            zk::Request{zk::Operation{.verb = zk::OpCode::create, .path = path, .ephemeral = true},
                         zk::set_data(path, znode(BrokerIdZNode(*node_))).front()});
         if (made.code == zk::Code::ok)
             return BrokerEpoch{made.results.back().stat.czxid};

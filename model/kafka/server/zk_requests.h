@@ -12,32 +12,32 @@ namespace odradek::kafka::zk {
 
 using Request = zookeeper::ResumableTask::Request;
 using zookeeper::Code;
+using zookeeper::OpCode;
 using zookeeper::Operation;
-using zookeeper::Verb;
 
 inline Request get_data(std::string path)
 {
-    return {Operation{.verb = Verb::get_data, .path = std::move(path)}};
+    return {Operation{.verb = OpCode::get_data, .path = std::move(path)}};
 }
 inline Request get_children(std::string path, bool watch = false)
 {
-    return {Operation{.verb = Verb::get_children, .path = std::move(path), .watch = watch}};
+    return {Operation{.verb = OpCode::get_children, .path = std::move(path), .watch = watch}};
 }
 inline Request exists(std::string path)
 {
-    return {Operation{.verb = Verb::exists, .path = std::move(path)}};
+    return {Operation{.verb = OpCode::exists, .path = std::move(path)}};
 }
 inline Request create(std::string path, zookeeper::ContentsRef data = {})
 {
-    return {Operation{.verb = Verb::create, .path = std::move(path), .data = std::move(data)}};
+    return {Operation{.verb = OpCode::create, .path = std::move(path), .data = std::move(data)}};
 }
 inline Request set_data(std::string path, zookeeper::ContentsRef data = {})
 {
-    return {Operation{.verb = Verb::set_data, .path = std::move(path), .data = std::move(data)}};
+    return {Operation{.verb = OpCode::set_data, .path = std::move(path), .data = std::move(data)}};
 }
 inline Request remove(std::string path)
 {
-    return {Operation{.verb = Verb::remove, .path = std::move(path)}};
+    return {Operation{.verb = OpCode::remove, .path = std::move(path)}};
 }
 
 // Thrown to abandon a task whose session has expired.

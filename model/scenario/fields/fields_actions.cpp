@@ -18,7 +18,7 @@ namespace odradek::kafka {
 namespace {
 
 using Wanted = VerbTargets::Field;
-using Whom = VerbTargets::Kind;
+using ActionTargetKind = VerbTargets::Kind;
 
 // -- The fields
 
@@ -100,8 +100,9 @@ void check_target(Decoder& decoder, Fields& fields, VerbRow const& row, std::str
                           : "");
     else if (target == nullptr && row.targets.target == Wanted::required)
         decoder.error(fields.node(), fmt::format("\"{}\" needs a \"target\"", verb),
-                      row.targets.kind == Whom::clients ? "for example, \"client:shop[0]\""
-                      : row.targets.kind == Whom::controllers
+                      row.targets.kind == ActionTargetKind::clients
+                          ? "for example, \"client:shop[0]\""
+                      : row.targets.kind == ActionTargetKind::controllers
                           ? "for example, \"controller:3\""
                           : "for example, \"broker:1\" or \"leader:orders-0\"");
     if (between != nullptr && row.targets.between == Wanted::forbidden)
@@ -208,11 +209,13 @@ void check_directory_target(Decoder& decoder, Node const& target, Verb verb,
                             *term.directory));
 }
 
-void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom whom)
+void check_action_target(Decoder& decoder, Node const& target, Action const& action,
+                         ActionTargetKind whom)
 {
     auto const& features = decoder.scenario().cluster.features;
     auto const version = features.find("kraft.version");
-    if (whom == Whom::controllers && (version == features.end() || version->second != "1"))
+    if (whom == ActionTargetKind::controllers &&
+        (version == features.end() || version->second != "1"))
         decoder.error(target, "voters cannot be added to or removed from a static quorum",
                       "set \"cluster.features\": { \"kraft.version\": 1 } (KIP-853)");
     std::string_view const verb = to_string(action.verb);
@@ -231,21 +234,21 @@ void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom
             term.kind == SelectorKind::controller || term.kind == SelectorKind::controllers;
         if (term.kind == SelectorKind::directory)
             check_directory_target(decoder, target, action.verb, term);
-        if (whom == Whom::brokers && !term.negated &&
+        if (whom == ActionTargetKind::brokers && !term.negated &&
             (client || (controller && !decoder.scenario().cluster.controllers.combined)))
             decoder.error(target, fmt::format("\"{}\" can target only brokers", verb),
                           "for example, \"broker:1\" or \"leader:orders-0\"");
-        if (whom == Whom::servers && client)
+        if (whom == ActionTargetKind::servers && client)
             decoder.error(target,
                           fmt::format("\"{}\" can target only brokers and controllers, not {}",
                                       verb, program ? "programs" : "clients"),
                           program ? R"(use "crash", "shutdown", "restart" or "bounce")"
                           : action.verb == Verb::crash ? "use \"kill-client\""
                                                        : "");
-        if (whom == Whom::controllers && !controller)
+        if (whom == ActionTargetKind::controllers && !controller)
             decoder.error(target, fmt::format("\"{}\" can target only controllers", verb),
                           "for example, \"controller:3\"");
-        if (whom == Whom::clients && !client)
+        if (whom == ActionTargetKind::clients && !client)
             decoder.error(target, fmt::format("\"{}\" can target only clients", verb),
                           "for brokers and controllers use \"crash\"");
     }
@@ -340,7 +343,7 @@ bool check_action(Decoder& decoder, Fields& fields, Action& action)
         fields.get("target") == nullptr && !decoder.scenario().cluster.zookeeper)
         action.target.terms.push_back({.kind = SelectorKind::controllers});
     if (Node const* const target = fields.get("target"))
-        check_whom(decoder, *target, action, row.targets.kind);
+        check_action_target(decoder, *target, action, row.targets.kind);
     check_trigger_selectors(decoder, fields.node(), action);
     return true;
 }

@@ -38,7 +38,7 @@ constexpr FieldType allowed_cause{
     },
     name_node, R"({"type": "string"})"};
 
-constexpr FieldType judge_to_skip{
+constexpr FieldType check_to_skip{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
         return read_word<known_violations>(decoder, node, "invariant or anomaly", into);
     },
@@ -365,7 +365,7 @@ constexpr std::array expect_fields{
             "Invariants to check: \"all\" for the default set, or an array of names. Optional "
             "invariants must be named, as in [\"all\", \"key-order\"].",
             invariants),
-    field<&Expect::skip>("skip", "Invariants to exclude from checking.").as(judge_to_skip),
+    field<&Expect::skip>("skip", "Invariants to exclude from checking.").as(check_to_skip),
     field<&Expect::allow>("allow", "Violations that do not fail the run, each with a reason.")
         .as(allow_shape),
     field<&Expect::require>("require", "Violations that must occur for the scenario to pass.")

@@ -145,9 +145,12 @@ bool read_text(Decoder& decoder, Node const& node, FieldRow const&, void* into)
     return true;
 }
 
-Node tell_later(FieldRow const&, void const*) { return {}; }  // tell_text() writes the field.
+Node defer_field_write(FieldRow const&, void const*)
+{
+    return {};
+}  // write_value_text() writes the field.
 
-constexpr FieldType text_template{read_text, tell_later, R"({"type": "string"})"};
+constexpr FieldType text_template{read_text, defer_field_write, R"({"type": "string"})"};
 
 // Converts the JSON strings that consist of one numeric placeholder into numbers.
 Node with_numbers(Node node)
@@ -186,7 +189,7 @@ constexpr FieldType json_template{
             template_of(decoder, node, with_escaped_choices(to_json_text(with_numbers(node))));
         return true;
     },
-    tell_later, "true"};
+    defer_field_write, "true"};
 
 bool read_headers(Decoder& decoder, Node const& node, FieldRow const&, void* into)
 {
@@ -267,7 +270,7 @@ bool check_value(Decoder& decoder, Fields& fields, ValueSpec& value)
     return true;
 }
 
-void tell_text(ValueSpec const& value, Node& json)
+void write_value_text(ValueSpec const& value, Node& json)
 {
     if (value.gen != ValueSpec::Gen::text)
         return;
@@ -467,7 +470,7 @@ Shape const record_template_shape =
         .tidied<RecordTemplate, write_template_schemas>();
 Shape const key_shape = shape<KeySpec, check_key>("a key", key_fields).kinds();
 Shape const value_shape =
-    shape<ValueSpec, check_value>("a value", value_fields).tidied<ValueSpec, tell_text>();
+    shape<ValueSpec, check_value>("a value", value_fields).tidied<ValueSpec, write_value_text>();
 
 namespace types {
 FieldType const header_templates{read_headers, write_headers, R"({"type": "object",

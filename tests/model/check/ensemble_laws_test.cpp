@@ -15,9 +15,9 @@ using namespace odradek;
 using namespace odradek::kafka;
 using namespace odradek::kafka::check;
 using namespace odradek::kafka::check::test;
+using zookeeper::OpCode;
 using zookeeper::Transaction;
 using zookeeper::TransactionRef;
-using zookeeper::Verb;
 
 namespace {
 
@@ -96,8 +96,8 @@ TEST_CASE("ensemble's laws: a client's session never goes back in time")
 
 TEST_CASE("ensemble's laws: ephemeral znodes go with their session")
 {
-    zookeeper::ZnodeChange const made{Verb::create, "/a", {}, 1, true};
-    zookeeper::ZnodeChange const gone{Verb::remove, "/a"};
+    zookeeper::ZnodeChange const made{OpCode::create, "/a", {}, 1, true};
+    zookeeper::ZnodeChange const gone{OpCode::remove, "/a"};
     Court court;
     commit(court, 0, step(1, {made}));
     commit(court, 0, step(2, {gone}, Transaction::Kind::close_session));

@@ -18,8 +18,8 @@ using namespace odradek;
 using namespace odradek::kafka;
 using namespace odradek::kafka::check;
 using namespace odradek::kafka::check::test;
+using zookeeper::OpCode;
 using zookeeper::Transaction;
-using zookeeper::Verb;
 
 namespace {
 
@@ -30,22 +30,22 @@ struct Ensemble {
 
     Ensemble()
     {
-        write(Verb::create, "/brokers", {});
-        write(Verb::create, TopicZNode::parent(), {});
-        write(Verb::create, ControllerZNode::path(),
+        write(OpCode::create, "/brokers", {});
+        write(OpCode::create, TopicZNode::parent(), {});
+        write(OpCode::create, ControllerZNode::path(),
               znode(ControllerZNode{BrokerId{3000}, {}, Epoch{1}}));
-        write(Verb::create, TopicZNode::path("orders"),
+        write(OpCode::create, TopicZNode::path("orders"),
               znode(TopicZNode{orders.topic, {{{BrokerId{1}, BrokerId{2}}}}}));
-        write(Verb::create, TopicZNode::partitions_path("orders"), {});
-        write(Verb::create, TopicZNode::partition_path("orders", 0), {});
+        write(OpCode::create, TopicZNode::partitions_path("orders"), {});
+        write(OpCode::create, TopicZNode::partition_path("orders", 0), {});
     }
-    void write(Verb verb, std::string path, zookeeper::ContentsRef data)
+    void write(OpCode verb, std::string path, zookeeper::ContentsRef data)
     {
         write({{.verb = verb, .path = std::move(path), .data = std::move(data)}});
     }
-    void elect_controller(Verb verb, int broker, int epoch)
+    void elect_controller(OpCode verb, int broker, int epoch)
     {
-        write({{.verb = Verb::set_data,
+        write({{.verb = OpCode::set_data,
                 .path = ControllerZNode::path(),
                 .data = znode(ControllerZNode{BrokerId{broker}, {}, no_epoch})},
                {.verb = verb,
@@ -62,7 +62,7 @@ struct Ensemble {
         tree.apply(*step, changed, nullptr);
         court.see(ZnodesCommitted{sim::NodeId{0}, true, tree.last(), step});
     }
-    void write_leader(Verb verb, int leader, int leader_epoch = 0)
+    void write_leader(OpCode verb, int leader, int leader_epoch = 0)
     {
         write(verb, TopicPartitionStateZNode::path("orders", 0),
               znode(TopicPartitionStateZNode{
@@ -101,9 +101,9 @@ TEST_CASE("log-before-zookeeper: what is written to ZooKeeper was committed in t
 {
     Ensemble zookeeper;
     zookeeper.court.elected(1, {1, 2}, {1, 2});
-    zookeeper.write_leader(Verb::create, 1);
+    zookeeper.write_leader(OpCode::create, 1);
     CHECK(zookeeper.court.said().empty());
-    zookeeper.write_leader(Verb::set_data, 2);
+    zookeeper.write_leader(OpCode::set_data, 2);
     CHECK(zookeeper.court.said() == "log-before-zookeeper 1");
 }
 
@@ -112,9 +112,9 @@ TEST_CASE("log-before-zookeeper: ZooKeeper does not go back to what the log said
     Ensemble zookeeper;
     zookeeper.court.elected(1, {1, 2}, {1, 2});
     zookeeper.court.elected(2, {1, 2}, {1, 2});
-    zookeeper.write_leader(Verb::create, 2);
+    zookeeper.write_leader(OpCode::create, 2);
     CHECK(zookeeper.court.said().empty());
-    zookeeper.write_leader(Verb::set_data, 1);
+    zookeeper.write_leader(OpCode::set_data, 1);
     CHECK(zookeeper.court.said() == "log-before-zookeeper 1");
 }
 
@@ -122,13 +122,13 @@ TEST_CASE("zookeeper-agrees-with-log: at rest both say the same")
 {
     Ensemble same;
     same.court.elected(1, {1, 2}, {1, 2});
-    same.write_leader(Verb::create, 1);
+    same.write_leader(OpCode::create, 1);
     CHECK(same.end_with_leader(1).empty());
     CHECK(same.court.exercised("zookeeper-agrees-with-log") == 1);
 
     Ensemble behind;
     behind.court.elected(1, {1, 2}, {1, 2});
-    behind.write_leader(Verb::create, 1);
+    behind.write_leader(OpCode::create, 1);
     CHECK(behind.end_with_leader(2) ==
           "orders-0: ZooKeeper has leader 1, leader epoch 0, ISR [1, 2], but the metadata log has "
           "leader 2, leader epoch 0, ISR [1, 2]");
@@ -138,9 +138,9 @@ TEST_CASE("deleted-topic-gone: a topic that was to be deleted is there in the en
 {
     for (bool const is_there : {false, true}) {
         Ensemble zookeeper;
-        zookeeper.write(Verb::create, "/admin", {});
-        zookeeper.write(Verb::create, DeleteTopicZNode::parent(), {});
-        zookeeper.write(Verb::create, DeleteTopicZNode::path("orders"), {});
+        zookeeper.write(OpCode::create, "/admin", {});
+        zookeeper.write(OpCode::create, DeleteTopicZNode::parent(), {});
+        zookeeper.write(OpCode::create, DeleteTopicZNode::path("orders"), {});
         if (is_there)
             zookeeper.court.end.partitions.push_back({orders, BrokerId{1}, Epoch{0}, {}, {}});
         zookeeper.court.end.controller = "broker-1";
@@ -157,31 +157,31 @@ TEST_CASE("deleted-topic-gone: a topic that was to be deleted is there in the en
 TEST_CASE("controller-epoch-once: two brokers are elected in one controller epoch")
 {
     Ensemble zookeeper;
-    zookeeper.elect_controller(Verb::create, 1, 1);
-    zookeeper.elect_controller(Verb::set_data, 2, 2);
+    zookeeper.elect_controller(OpCode::create, 1, 1);
+    zookeeper.elect_controller(OpCode::set_data, 2, 2);
     CHECK(zookeeper.court.said().empty());
-    zookeeper.elect_controller(Verb::set_data, 3, 2);
+    zookeeper.elect_controller(OpCode::set_data, 3, 2);
     CHECK(zookeeper.court.said() == "controller-epoch-once 1");
 }
 
 TEST_CASE("deposed-controller-fenced: a controller writes after its successor was elected")
 {
     Ensemble zookeeper;
-    zookeeper.elect_controller(Verb::create, 1, 1);
-    zookeeper.write_leader(Verb::create, 1);
-    zookeeper.elect_controller(Verb::set_data, 2, 2);
+    zookeeper.elect_controller(OpCode::create, 1, 1);
+    zookeeper.write_leader(OpCode::create, 1);
+    zookeeper.elect_controller(OpCode::set_data, 2, 2);
     CHECK(zookeeper.court.said().empty());
-    zookeeper.write_leader(Verb::set_data, 2);
+    zookeeper.write_leader(OpCode::set_data, 2);
     CHECK(zookeeper.court.said() == "deposed-controller-fenced 1");
 }
 
 TEST_CASE("partition-state-forward: the leader epoch in ZooKeeper goes back")
 {
     Ensemble zookeeper;
-    zookeeper.elect_controller(Verb::create, 1, 1);
-    zookeeper.write_leader(Verb::create, 1, 5);
+    zookeeper.elect_controller(OpCode::create, 1, 1);
+    zookeeper.write_leader(OpCode::create, 1, 5);
     CHECK(zookeeper.court.said().empty());
-    zookeeper.write_leader(Verb::set_data, 2, 4);
+    zookeeper.write_leader(OpCode::set_data, 2, 4);
     CHECK(zookeeper.court.said() == "partition-state-forward 1");
 }
 

@@ -22,32 +22,32 @@ namespace odradek::cli {
 
 namespace {
 
-constexpr std::size_t shelf_memory = std::size_t{4} << 20;
+constexpr std::size_t spill_memory_limit = std::size_t{4} << 20;
 // Files are append-only. Each is closed when no run refers to it any more.
-constexpr std::uint64_t shelf_file_bytes = std::uint64_t{256} << 20;
-constexpr std::size_t not_worth_a_read = 256;
-constexpr std::size_t written_at_once = std::size_t{64} << 10;
+constexpr std::uint64_t spill_file_bytes = std::uint64_t{256} << 20;
+constexpr std::size_t min_spilled_bytes = 256;
+constexpr std::size_t spill_write_bytes = std::size_t{64} << 10;
 
-std::atomic<std::size_t> on_shelf_in_memory{0};
+std::atomic<std::size_t> spill_bytes_in_memory{0};
 
 class CountedBytes final : public sim::ShelvedBytes {
 public:
     explicit CountedBytes(std::string bytes) : bytes_(std::move(bytes))
     {
-        on_shelf_in_memory += bytes_.size();
+        spill_bytes_in_memory += bytes_.size();
     }
     CountedBytes(CountedBytes const&) = delete;
     CountedBytes& operator=(CountedBytes const&) = delete;
-    ~CountedBytes() override { on_shelf_in_memory -= bytes_.size(); }
+    ~CountedBytes() override { spill_bytes_in_memory -= bytes_.size(); }
     std::string bytes() const override { return bytes_; }
 
 private:
     std::string bytes_;
 };
 
-class ShelfFile {
+class SpillFile {
 public:
-    ShelfFile()
+    SpillFile()
     {
         std::error_code error;
         std::filesystem::path const folder = std::filesystem::temp_directory_path(error);
@@ -63,9 +63,9 @@ public:
         if (rlimit limit{}; ::getrlimit(RLIMIT_FSIZE, &limit) == 0)
             room_ = std::min<std::uint64_t>(room_, limit.rlim_cur);
     }
-    ShelfFile(ShelfFile const&) = delete;
-    ShelfFile& operator=(ShelfFile const&) = delete;
-    ~ShelfFile()
+    SpillFile(SpillFile const&) = delete;
+    SpillFile& operator=(SpillFile const&) = delete;
+    ~SpillFile()
     {
         if (descriptor_ >= 0)
             ::close(descriptor_);
@@ -75,22 +75,22 @@ public:
     // memory, and appends return nullopt until a write succeeds.
     std::optional<std::uint64_t> append(std::string const& bytes)
     {
-        std::scoped_lock const lock(turn_);
+        std::scoped_lock const lock(file_mutex_);
         std::uint64_t const from = written_ + unwritten_.size();
         if (descriptor_ < 0 || from + bytes.size() > room_ ||
-            (unwritten_.size() >= written_at_once && !write()))
+            (unwritten_.size() >= spill_write_bytes && !write()))
             return std::nullopt;
         unwritten_ += bytes;
         return from;
     }
     bool is_full() const
     {
-        std::scoped_lock const lock(turn_);
-        return written_ >= shelf_file_bytes;
+        std::scoped_lock const lock(file_mutex_);
+        return written_ >= spill_file_bytes;
     }
     std::string read(std::uint32_t from, std::uint32_t count) const
     {
-        if (std::scoped_lock const lock(turn_); from >= written_)
+        if (std::scoped_lock const lock(file_mutex_); from >= written_)
             return unwritten_.substr(from - written_, count);
         std::string bytes(count, '\0');
         ssize_t got = 0;
@@ -113,8 +113,8 @@ private:
         return true;
     }
 
-    mutable std::mutex turn_;  // Concurrent runs share the file.
-    std::string path_;         // The path before the file was unlinked.
+    mutable std::mutex file_mutex_;  // Concurrent runs share the file.
+    std::string path_;               // The path before the file was unlinked.
     int descriptor_{-1};
     std::uint64_t written_{0};
     std::string unwritten_;
@@ -123,7 +123,7 @@ private:
 
 class BytesInFile final : public sim::ShelvedBytes {
 public:
-    BytesInFile(std::shared_ptr<ShelfFile const> file, std::uint64_t from, std::size_t count)
+    BytesInFile(std::shared_ptr<SpillFile const> file, std::uint64_t from, std::size_t count)
         : from_(static_cast<std::uint32_t>(from)),
           count_(static_cast<std::uint32_t>(count)),
           file_(std::move(file))
@@ -134,23 +134,23 @@ public:
 private:
     std::uint32_t from_;
     std::uint32_t count_;
-    std::shared_ptr<ShelfFile const> file_;
+    std::shared_ptr<SpillFile const> file_;
 };
 
 }  // namespace
 
 sim::Ref<sim::ShelvedBytes> put_on_temporary_shelf(std::string const& bytes)
 {
-    if (bytes.size() < not_worth_a_read)
+    if (bytes.size() < min_spilled_bytes)
         return {};
-    if (on_shelf_in_memory + bytes.size() <= shelf_memory)
+    if (spill_bytes_in_memory + bytes.size() <= spill_memory_limit)
         return sim::share<CountedBytes>(bytes);
     static std::mutex turn;
-    static std::weak_ptr<ShelfFile> newest;
+    static std::weak_ptr<SpillFile> newest;
     std::scoped_lock const lock(turn);
-    std::shared_ptr<ShelfFile> file = newest.lock();
+    std::shared_ptr<SpillFile> file = newest.lock();
     if (!file || file->is_full()) {
-        file = std::make_shared<ShelfFile>();
+        file = std::make_shared<SpillFile>();
         newest = file;
     }
     std::optional<std::uint64_t> const from = file->append(bytes);

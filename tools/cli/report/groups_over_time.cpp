@@ -32,7 +32,7 @@ GroupsOverTime::Group& GroupsOverTime::group(std::string const& name)
     return group;
 }
 
-void GroupsOverTime::tell_owners(sim::Instant now, Group& group) const
+void GroupsOverTime::record_partition_owners(sim::Instant now, Group& group) const
 {
     auto const& told = group.recorded.owners.changes();
     bool const is_due =
@@ -61,7 +61,7 @@ void GroupsOverTime::see(kafka::Cluster const& cluster, kafka::Observation const
     };
     auto const give_back = [&](auto const& is) {
         Group& of = group(is.group);
-        tell_owners(now, of);
+        record_partition_owners(now, of);
         for (kafka::TopicPartition const partition : is.partitions) {
             auto const owner = of.owners.find(partitions.place_of(cluster, partition));
             // Another member may own the partition by now.
@@ -78,7 +78,7 @@ void GroupsOverTime::see(kafka::Cluster const& cluster, kafka::Observation const
         of.recorded.state.set(now, {std::string(name_of(state->to)), state->generation});
     } else if (auto const* const assigned = get_if<kafka::PartitionsAssigned>(&fact)) {
         Group& of = group(assigned->group);
-        tell_owners(now, of);
+        record_partition_owners(now, of);
         for (kafka::TopicPartition const partition : assigned->owned)
             of.owners[partitions.place_of(cluster, partition)] = process_of(assigned->client);
         note_change(now, of);
@@ -101,7 +101,7 @@ void GroupsOverTime::see(kafka::Cluster const& cluster, kafka::Observation const
 void GroupsOverTime::gone(sim::Instant now, Place process)
 {
     for (auto& [name, group] : groups_) {
-        tell_owners(now, group);
+        record_partition_owners(now, group);
         if (std::erase_if(group.owners,
                           [&](auto const& owner) { return owner.second == process; }) != 0)
             note_change(now, group);
@@ -128,7 +128,7 @@ void GroupsOverTime::see_transaction(sim::Instant now, std::string const& id, st
 void GroupsOverTime::finish(RecordedRun& run) &&
 {
     for (auto& [name, group] : groups_) {
-        tell_owners(sim::Instant::never(), group);
+        record_partition_owners(sim::Instant::never(), group);
         run.groups.push_back(std::move(group.recorded));
     }
     for (auto& [id, of] : transactions_) {

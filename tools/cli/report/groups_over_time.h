@@ -39,7 +39,7 @@ private:
 
     Group& group(std::string const& name);
     // Call these before and after a change, respectively.
-    void tell_owners(sim::Instant now, Group& group) const;
+    void record_partition_owners(sim::Instant now, Group& group) const;
     static void note_change(sim::Instant now, Group& group);
     void see_transaction(sim::Instant now, std::string const& id, std::string state);
 

@@ -23,10 +23,10 @@ using kafka::explain::Weight;
 using Number = CausalGraph::Step;
 
 // Keeps the page usable. The least important steps are dropped first.
-constexpr std::size_t most_steps = 4000;
+constexpr std::size_t max_report_steps = 4000;
 // The limit on steps per finding. The most important and nearest are kept.
-constexpr std::size_t most_that_led_there = 16;
-constexpr std::size_t most_findings = 40;
+constexpr std::size_t max_causal_steps = 16;
+constexpr std::size_t max_report_findings = 40;
 
 // Selects the steps to show, and traces their causes through the hidden steps.
 class Selection {
@@ -35,7 +35,7 @@ public:
         : places_(chronicle.steps().size())
     {
         std::uint8_t least = 0;
-        while (count(chronicle, needed, least) > most_steps && least < 3)
+        while (count(chronicle, needed, least) > max_report_steps && least < 3)
             ++least;
         for (Number number = 0; number < chronicle.effect(); ++number)
             if (is_shown(chronicle, needed, number, least)) {
@@ -103,7 +103,7 @@ private:
 };
 
 // The steps that are evidence of the failure, and their most important and nearest causes.
-std::vector<Number> steps_behind(Chronicle const& chronicle, cli::Complaint const& complaint)
+std::vector<Number> causal_steps_of(Chronicle const& chronicle, cli::Complaint const& complaint)
 {
     std::vector<std::optional<std::uint32_t>> distances(chronicle.graph().size());
     std::vector<Number> steps;
@@ -129,7 +129,7 @@ std::vector<Number> steps_behind(Chronicle const& chronicle, cli::Complaint cons
     }
     std::sort(candidates.rbegin(), candidates.rend());
     for (auto const& [merit, number] : candidates)
-        if (steps.size() < most_that_led_there)
+        if (steps.size() < max_causal_steps)
             steps.push_back(number);
     std::sort(steps.begin(), steps.end());
     return steps;
@@ -309,9 +309,9 @@ void add_steps(Chronicle const& chronicle, std::vector<cli::Complaint> const& co
     std::vector<std::vector<Number>> behind;
     std::set<Number> needed;
     for (cli::Complaint const& complaint : complaints) {
-        if (behind.size() == most_findings)
+        if (behind.size() == max_report_findings)
             break;
-        behind.push_back(steps_behind(chronicle, complaint));
+        behind.push_back(causal_steps_of(chronicle, complaint));
         needed.insert(behind.back().begin(), behind.back().end());
     }
     std::map<std::uint64_t, Number> const by_event = steps_of_events(chronicle, found_out);

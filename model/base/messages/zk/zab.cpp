@@ -9,16 +9,16 @@ namespace odradek::zookeeper {
 namespace {
 
 // ZooDefs.OpCode
-std::int32_t number_of(Verb verb)
+std::int32_t number_of(OpCode verb)
 {
     switch (verb) {
-    case Verb::create:
+    case OpCode::create:
         return 1;
-    case Verb::remove:
+    case OpCode::remove:
         return 2;
-    case Verb::set_data:
+    case OpCode::set_data:
         return 5;
-    case Verb::check:
+    case OpCode::check:
         return 13;
     default:
         return -1;
@@ -58,16 +58,16 @@ template <class Jute>
 void write_change(Jute& jute, ZnodeChange const& change)
 {
     jute.text(change.path);
-    if (change.verb == Verb::create) {
+    if (change.verb == OpCode::create) {
         jute.contents(change.data);
         jute.number(std::int32_t{1});  // One ACL: all permissions for world:anyone.
         jute.number(std::int32_t{31});
         jute.text("world");
         jute.text("anyone");
         jute.number(static_cast<std::uint8_t>(change.ephemeral));
-    } else if (change.verb == Verb::set_data)
+    } else if (change.verb == OpCode::set_data)
         jute.contents(change.data);
-    if (change.verb != Verb::remove)
+    if (change.verb != OpCode::remove)
         jute.number(change.version);
 }
 

@@ -24,7 +24,7 @@ inline constexpr ServerId no_server{-1};
 
 // A transaction's effect on one znode. The leader determines it, and every server applies it.
 struct ZnodeChange {
-    Verb verb{};  // create, remove, set_data; check changes nothing.
+    OpCode verb{};  // create, remove, set_data; check changes nothing.
     std::string path;
     ContentsRef data{};
     std::int32_t version{0};  // set_data: the new version. create: the parent's cversion.

@@ -28,22 +28,22 @@ char const* to_string(Code code)
     return "?";
 }
 
-char const* to_string(Verb verb)
+char const* to_string(OpCode verb)
 {
     switch (verb) {
-    case Verb::create:
+    case OpCode::create:
         return "create";
-    case Verb::remove:
+    case OpCode::remove:
         return "delete";
-    case Verb::set_data:
+    case OpCode::set_data:
         return "setData";
-    case Verb::check:
+    case OpCode::check:
         return "check";
-    case Verb::get_data:
+    case OpCode::get_data:
         return "getData";
-    case Verb::exists:
+    case OpCode::exists:
         return "exists";
-    case Verb::get_children:
+    case OpCode::get_children:
         return "getChildren";
     }
     return "?";

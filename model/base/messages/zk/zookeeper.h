@@ -66,7 +66,7 @@ enum class Code : std::int8_t {
 };
 char const* to_string(Code code);
 
-enum class Verb : std::uint8_t {
+enum class OpCode : std::uint8_t {
     create,
     remove,
     set_data,
@@ -75,10 +75,10 @@ enum class Verb : std::uint8_t {
     exists,
     get_children,
 };
-char const* to_string(Verb verb);
+char const* to_string(OpCode verb);
 
 struct Operation {
-    Verb verb{};
+    OpCode verb{};
     std::string path;
     ContentsRef data{};
     std::int32_t version{-1};  // -1: any.

@@ -35,7 +35,7 @@ public:
     void attach(TopicPartition id);
     // False: the cleaner is replacing segments, which cannot be interrupted.
     bool abort_cleaning(TopicPartition id);
-    // Removes what the current log does not have.
+    // Truncates the records that the current log does not have.
     void truncate(TopicPartition id);
     struct Copied {
         Offset from;

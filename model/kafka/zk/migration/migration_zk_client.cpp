@@ -10,14 +10,14 @@ namespace {
 
 using zookeeper::ClientResponse;
 using zookeeper::Code;
+using zookeeper::OpCode;
 using zookeeper::Operation;
 using zookeeper::Result;
-using zookeeper::Verb;
 using Request = zookeeper::ResumableTask::Request;
 
 Operation check_of(std::string path, std::int32_t version)
 {
-    return {.verb = Verb::check, .path = std::move(path), .version = version};
+    return {.verb = OpCode::check, .path = std::move(path), .version = version};
 }
 
 // The state of a partition that has never had a leader: all replicas count as in sync.
@@ -67,7 +67,7 @@ MigrationZNode MigrationZkClient::node() const
 void MigrationZkClient::recover()
 {
     ask({{Operation{
-        .verb = Verb::create, .path = MigrationZNode::path(), .data = znode(MigrationZNode{})}}});
+        .verb = OpCode::create, .path = MigrationZNode::path(), .data = znode(MigrationZNode{})}}});
     Result const& found = read(MigrationZNode::path());
     auto const& is = kafka::read<MigrationZNode>(found.data);
     leadership_.metadata_offset = is.metadata_offset;
@@ -89,15 +89,15 @@ BrokerId MigrationZkClient::claim(Instant wall)
     }
     if (!is_mine) {
         Epoch const next = kafka::read<ControllerEpochZNode>(epoch.data).epoch.next();
-        Request request{Operation{.verb = Verb::set_data,
+        Request request{Operation{.verb = OpCode::set_data,
                                   .path = ControllerEpochZNode::path(),
                                   .data = znode(ControllerEpochZNode{next}),
                                   .version = epoch.stat.version}};
         if (controller.code == Code::ok)
-            request.push_back({.verb = Verb::remove,
+            request.push_back({.verb = OpCode::remove,
                                .path = ControllerZNode::path(),
                                .version = controller.stat.version});
-        request.push_back({.verb = Verb::create,
+        request.push_back({.verb = OpCode::create,
                            .path = ControllerZNode::path(),
                            .data = znode(ControllerZNode{leadership_.controller, wall,
                                                          leadership_.kraft_epoch})});
@@ -110,11 +110,11 @@ BrokerId MigrationZkClient::claim(Instant wall)
     if (!switches_.new_driver_writes_first)
         return no_broker;
     ask({{Operation{
-        .verb = Verb::create, .path = MigrationZNode::path(), .data = znode(MigrationZNode{})}}});
+        .verb = OpCode::create, .path = MigrationZNode::path(), .data = znode(MigrationZNode{})}}});
     // Only an unconditional write establishes the znode's version for certain (KAFKA-16667).
     ClientResponse const& written =
         ask({{Operation{
-                .verb = Verb::set_data, .path = MigrationZNode::path(), .data = znode(node())}}})
+                .verb = OpCode::set_data, .path = MigrationZNode::path(), .data = znode(node())}}})
             .front();
     leadership_.migration_version = written.results.front().stat.version;
     return no_broker;
@@ -126,7 +126,7 @@ void MigrationZkClient::set_metadata_offset(Offset offset, Epoch epoch)
     leadership_.metadata_epoch = epoch;
     ClientResponse const& written =
         ask({{check_of(ControllerEpochZNode::path(), leadership_.controller_epoch_version),
-              Operation{.verb = Verb::set_data,
+              Operation{.verb = OpCode::set_data,
                         .path = MigrationZNode::path(),
                         .data = znode(node()),
                         .version = leadership_.migration_version}}})
@@ -140,7 +140,7 @@ void MigrationZkClient::set_metadata_offset(Offset offset, Epoch epoch)
 
 Result const& MigrationZkClient::read(std::string path)
 {
-    return ask({{Operation{.verb = Verb::get_data, .path = std::move(path)}}})
+    return ask({{Operation{.verb = OpCode::get_data, .path = std::move(path)}}})
         .front()
         .results.front();
 }
@@ -149,7 +149,7 @@ std::vector<Result> MigrationZkClient::read_all(std::vector<std::string> const& 
 {
     std::vector<Request> requests;
     for (std::string const& path : paths)
-        requests.push_back({Operation{.verb = Verb::get_data, .path = path}});
+        requests.push_back({Operation{.verb = OpCode::get_data, .path = path}});
     std::vector<Result> results;
     for (ClientResponse const& answer : ask(std::move(requests)))
         results.push_back(answer.results.front());
@@ -158,7 +158,7 @@ std::vector<Result> MigrationZkClient::read_all(std::vector<std::string> const& 
 
 std::vector<std::string> MigrationZkClient::children(std::string path)
 {
-    return ask({{Operation{.verb = Verb::get_children, .path = std::move(path)}}})
+    return ask({{Operation{.verb = OpCode::get_children, .path = std::move(path)}}})
         .front()
         .results.front()
         .children;
@@ -264,7 +264,7 @@ std::vector<Code> MigrationZkClient::write(std::vector<Operation> operations)
     for (std::size_t i = 0; i < count; ++i) {
         Operation migration = check_of(MigrationZNode::path(), leadership_.migration_version);
         if (i + 1 == count) {
-            migration.verb = Verb::set_data;
+            migration.verb = OpCode::set_data;
             migration.data = znode(node());
         }
         requests.push_back(
@@ -292,7 +292,7 @@ std::vector<Code> MigrationZkClient::write(std::vector<Operation> operations)
 void MigrationZkClient::pass_topic_id(TopicId id)
 {
     while (static_cast<std::uint32_t>(read(TopicZNode::parent()).stat.version) < id.value)
-        write({Operation{.verb = Verb::set_data, .path = TopicZNode::parent()}});
+        write({Operation{.verb = OpCode::set_data, .path = TopicZNode::parent()}});
 }
 
 }  // namespace odradek::kafka

@@ -9,8 +9,8 @@ namespace odradek::kafka {
 namespace {
 
 using zookeeper::Code;
+using zookeeper::OpCode;
 using zookeeper::Result;
-using zookeeper::Verb;
 
 constexpr std::int32_t ids_in_block = 1000;
 
@@ -52,8 +52,8 @@ void MigrationZkWriter::add_partition(TopicView const& topic, std::int32_t parti
     PartitionRegistration const& is = topic.partition(partition);
     if (is_new)
         into.push_back(
-            {.verb = Verb::create, .path = TopicZNode::partition_path(topic.name(), partition)});
-    into.push_back({.verb = is_new ? Verb::create : Verb::set_data,
+            {.verb = OpCode::create, .path = TopicZNode::partition_path(topic.name(), partition)});
+    into.push_back({.verb = is_new ? OpCode::create : OpCode::set_data,
                     .path = TopicPartitionStateZNode::path(topic.name(), partition),
                     .data = znode(TopicPartitionStateZNode{is.leader, is.leader_epoch, is.isr,
                                                            zk_.epoch_of_states(), is.recovery})});
@@ -63,10 +63,10 @@ void MigrationZkWriter::create_topic(TopicView const& topic)
 {
     zk_.pass_topic_id(topic.id());
     std::vector<Operation> operations{
-        {.verb = Verb::create,
+        {.verb = OpCode::create,
          .path = TopicZNode::path(topic.name()),
          .data = znode(topic_node_of(topic))},
-        {.verb = Verb::create, .path = TopicZNode::partitions_path(topic.name())}};
+        {.verb = OpCode::create, .path = TopicZNode::partitions_path(topic.name())}};
     for (std::int32_t i = 0; i < topic.partition_count(); ++i)
         add_partition(topic, i, true, operations);
     zk_.write(std::move(operations));
@@ -75,7 +75,7 @@ void MigrationZkWriter::create_topic(TopicView const& topic)
 void MigrationZkWriter::delete_topic(std::string const& name, std::int32_t partitions)
 {
     auto const remove = [](std::string path) {
-        return Operation{.verb = Verb::remove, .path = std::move(path)};
+        return Operation{.verb = OpCode::remove, .path = std::move(path)};
     };
     std::vector<Operation> operations;
     for (std::int32_t i = 0; i < partitions; ++i) {
@@ -105,7 +105,7 @@ void MigrationZkWriter::reconcile_topic(TopicView const& topic)
     }
     std::vector<Operation> operations;
     if (known.partitions != wanted.partitions)
-        operations.push_back({.verb = Verb::set_data,
+        operations.push_back({.verb = OpCode::set_data,
                               .path = TopicZNode::path(topic.name()),
                               .data = znode(TopicZNode(wanted))});
     for (std::int32_t i = 0; i < topic.partition_count(); ++i) {
@@ -113,7 +113,7 @@ void MigrationZkWriter::reconcile_topic(TopicView const& topic)
         bool const is_new = state.code != Code::ok;
         if (is_new)  // The topic's `partitions` znode may be missing too.
             operations.push_back(
-                {.verb = Verb::create, .path = TopicZNode::partitions_path(topic.name())});
+                {.verb = OpCode::create, .path = TopicZNode::partitions_path(topic.name())});
         if (is_new ||
             !matches_registration(read<TopicPartitionStateZNode>(state.data), topic.partition(i)))
             add_partition(topic, i, is_new, operations);
@@ -129,21 +129,21 @@ void MigrationZkWriter::write_configs(std::string const& resource, ConfigMap con
     std::optional<std::string> const path = path_of_configs(resource);
     if (!path)
         return;
-    auto const write = [&](Verb verb) {
+    auto const write = [&](OpCode verb) {
         return zk_
             .write(
                 {Operation{.verb = verb, .path = *path, .data = znode(ConfigEntityZNode{configs})}})
             .front();
     };
-    if (write(Verb::set_data) == Code::no_node && !configs.empty())
-        write(Verb::create);
+    if (write(OpCode::set_data) == Code::no_node && !configs.empty())
+        write(OpCode::create);
 }
 
 void MigrationZkWriter::write_producer_ids(ProducerId next)
 {
     if (next.value == 0)
         return;
-    zk_.write({Operation{.verb = Verb::set_data,
+    zk_.write({Operation{.verb = OpCode::set_data,
                          .path = ProducerIdBlockZNode::path(),
                          .data = znode(ProducerIdBlockZNode{leadership_.controller,
                                                             ProducerId{next.value - ids_in_block},
@@ -206,7 +206,7 @@ void MigrationZkWriter::write(MetadataImage const& before, MetadataImage const& 
             if (!known)
                 create_topic(*topic);
             else if (topic_node_of(*known).partitions != topic_node_of(*topic).partitions)
-                operations.push_back({.verb = Verb::set_data,
+                operations.push_back({.verb = OpCode::set_data,
                                       .path = TopicZNode::path(topic->name()),
                                       .data = znode(topic_node_of(*topic))});
         }

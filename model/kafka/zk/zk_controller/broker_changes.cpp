@@ -21,8 +21,8 @@ namespace {
 using Replica = ControllerContext::Replica;
 using ReplicaState = ControllerContext::ReplicaState;
 using Seen = words::BrokerSeen;
+using zookeeper::OpCode;
 using zookeeper::Operation;
-using zookeeper::Verb;
 
 void replicas_became_offline(ControllerThread& thread, std::vector<Replica> const& replicas)
 {
@@ -79,7 +79,7 @@ void brokers_went(ControllerThread& thread, std::vector<BrokerId> const& brokers
     replicas_became_offline(thread, replicas);
 }
 
-void say_seen(ControllerThread& thread, BrokerId broker, BrokerEpoch epoch, Seen::As as)
+void trace_broker_change(ControllerThread& thread, BrokerId broker, BrokerEpoch epoch, Seen::As as)
 {
     thread.note(Seen{broker, epoch, as, thread.context.image().replicas_of(broker).size()});
 }
@@ -92,7 +92,7 @@ std::vector<BrokerRegistration> read_brokers(ControllerThread& thread)
     std::vector<std::string> const ids = zk.children(BrokerIdZNode::parent());
     std::vector<BrokerRegistration> brokers;
     for (zookeeper::ClientResponse const& response : zk.read_all(ids.size(), [&](std::size_t i) {
-             return Operation{.verb = Verb::get_data,
+             return Operation{.verb = OpCode::get_data,
                               .path = BrokerIdZNode::parent() + '/' + ids[i]};
          })) {
         zookeeper::Result const& result = response.results.front();
@@ -151,20 +151,20 @@ void on_broker_change(ControllerThread& thread)
         brokers_went(thread, brokers);
     };
     for (BrokerRegistration const& broker : came)
-        say_seen(thread, broker.id, broker.epoch, Seen::As::came);
+        trace_broker_change(thread, broker.id, broker.epoch, Seen::As::came);
     if (!came.empty())
         add(came);
     if (!bounced.empty()) {
         std::vector<BrokerId> ids;
         for (BrokerRegistration const& broker : bounced) {
-            say_seen(thread, broker.id, broker.epoch, Seen::As::bounced);
+            trace_broker_change(thread, broker.id, broker.epoch, Seen::As::bounced);
             ids.push_back(broker.id);
         }
         remove(ids);
         add(bounced);
     }
     for (BrokerId const broker : gone)
-        say_seen(thread, broker, no_broker_epoch, Seen::As::went);
+        trace_broker_change(thread, broker, no_broker_epoch, Seen::As::went);
     if (!gone.empty())
         remove(gone);
 }
@@ -178,7 +178,7 @@ void on_log_dir_event(ControllerThread& thread)
     std::vector<std::string> const names = zk.children(parent);
     std::set<BrokerId> brokers;
     for (zookeeper::ClientResponse const& response : zk.read_all(names.size(), [&](std::size_t i) {
-             return Operation{.verb = Verb::get_data, .path = parent + '/' + names[i]};
+             return Operation{.verb = OpCode::get_data, .path = parent + '/' + names[i]};
          }))
         if (response.results.front().code == zookeeper::Code::ok)
             brokers.insert(read<LogDirEventZNode>(response.results.front().data).broker);
@@ -188,7 +188,7 @@ void on_log_dir_event(ControllerThread& thread)
             replicas.push_back(replica);
     ReplicaStateMachine(thread).change(replicas, ReplicaState::online);
     zk.write_all(names.size(), [&](std::size_t i) {
-        return Operation{.verb = Verb::remove, .path = parent + '/' + names[i], .version = -1};
+        return Operation{.verb = OpCode::remove, .path = parent + '/' + names[i], .version = -1};
     });
 }
 

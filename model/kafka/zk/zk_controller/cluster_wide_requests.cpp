@@ -14,8 +14,8 @@ namespace odradek::kafka {
 namespace {
 
 using zookeeper::Code;
+using zookeeper::OpCode;
 using zookeeper::Operation;
-using zookeeper::Verb;
 
 constexpr std::int32_t producer_ids_in_block = 1000;
 
@@ -57,11 +57,11 @@ void on_allocate_producer_ids(ControllerThread& thread, RequestId request,
     ControllerZkClient zk(thread);
     while (response.error == Error::none && response.count == 0) {
         zookeeper::Result const& latest =
-            zk.read({.verb = Verb::get_data, .path = ProducerIdBlockZNode::path()});
+            zk.read({.verb = OpCode::get_data, .path = ProducerIdBlockZNode::path()});
         ProducerId const first =
             latest.data ? read<ProducerIdBlockZNode>(latest.data).last.next() : ProducerId{0};
         ProducerId const last{first.value + producer_ids_in_block - 1};
-        if (zk.read({.verb = Verb::set_data,
+        if (zk.read({.verb = OpCode::set_data,
                      .path = ProducerIdBlockZNode::path(),
                      .data = znode(ProducerIdBlockZNode{message.broker, first, last}),
                      .version = latest.stat.version})

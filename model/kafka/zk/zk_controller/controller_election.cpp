@@ -9,20 +9,20 @@ namespace odradek::kafka {
 namespace {
 
 using zookeeper::Code;
+using zookeeper::OpCode;
 using zookeeper::Operation;
 using zookeeper::Result;
-using zookeeper::Verb;
 
 void watch_controller(ControllerThread& thread)
 {
     ControllerZkClient(thread).read(
-        {.verb = Verb::exists, .path = ControllerZNode::path(), .watch = true});
+        {.verb = OpCode::exists, .path = ControllerZNode::path(), .watch = true});
 }
 
 BrokerId read_controller(ControllerThread& thread)
 {
     Result const& result = ControllerZkClient(thread).read(
-        {.verb = Verb::get_data, .path = ControllerZNode::path(), .watch = true});
+        {.verb = OpCode::get_data, .path = ControllerZNode::path(), .watch = true});
     return result.code == Code::ok ? read<ControllerZNode>(result.data).broker : no_broker;
 }
 
@@ -33,11 +33,11 @@ struct EpochRead {
 
 EpochRead read_epoch(ControllerThread& thread)
 {
-    Operation const get{.verb = Verb::get_data, .path = ControllerEpochZNode::path()};
+    Operation const get{.verb = OpCode::get_data, .path = ControllerEpochZNode::path()};
     Result result = ControllerZkClient(thread).read(get);
     if (result.code == Code::no_node) {  // The first election of this cluster.
         Result const& made =
-            ControllerZkClient(thread).read({.verb = Verb::create,
+            ControllerZkClient(thread).read({.verb = OpCode::create,
                                              .path = ControllerEpochZNode::path(),
                                              .data = znode(ControllerEpochZNode{})});
         if (made.code == Code::ok)
@@ -78,11 +78,11 @@ void elect_controller(ControllerThread& thread)
     EpochRead const before = read_epoch(thread);
     Epoch const epoch = before.epoch.next();
     zookeeper::ClientResponse const& response =
-        thread.zk.ask({Operation{.verb = Verb::create,
+        thread.zk.ask({Operation{.verb = OpCode::create,
                                  .path = ControllerZNode::path(),
                                  .data = znode(ControllerZNode{thread.is.id, thread.env.wall}),
                                  .ephemeral = true},
-                       Operation{.verb = Verb::set_data,
+                       Operation{.verb = OpCode::set_data,
                                  .path = ControllerEpochZNode::path(),
                                  .data = znode(ControllerEpochZNode{epoch}),
                                  .version = before.version}});

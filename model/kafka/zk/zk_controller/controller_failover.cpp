@@ -22,8 +22,8 @@ namespace odradek::kafka {
 
 namespace {
 
+using zookeeper::OpCode;
 using zookeeper::Operation;
-using zookeeper::Verb;
 
 constexpr Duration first_balance{5'000'000'000};
 
@@ -31,10 +31,10 @@ constexpr Duration first_balance{5'000'000'000};
 void set_up_features(ControllerThread& thread)
 {
     ControllerZkClient zk(thread);
-    Operation const get{.verb = Verb::get_data, .path = FeatureZNode::path(), .watch = true};
+    Operation const get{.verb = OpCode::get_data, .path = FeatureZNode::path(), .watch = true};
     if (zk.read(get).code != zookeeper::Code::no_node)
         return;
-    zk.read({.verb = Verb::create, .path = FeatureZNode::path(), .data = znode(FeatureZNode{})});
+    zk.read({.verb = OpCode::create, .path = FeatureZNode::path(), .data = znode(FeatureZNode{})});
     zk.read(get);
 }
 
@@ -44,7 +44,7 @@ void delete_notifications(ControllerThread& thread, std::string const& parent)
     ControllerZkClient zk(thread);
     std::vector<std::string> const names = zk.children(parent);
     zk.write_all(names.size(), [&](std::size_t i) {
-        return Operation{.verb = Verb::remove, .path = parent + '/' + names[i], .version = -1};
+        return Operation{.verb = OpCode::remove, .path = parent + '/' + names[i], .version = -1};
     });
 }
 

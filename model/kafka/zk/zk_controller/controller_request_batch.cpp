@@ -9,7 +9,7 @@ namespace odradek::kafka {
 
 namespace {
 
-LiveBroker as_told(BrokerRegistration const& broker)
+LiveBroker to_live_broker(BrokerRegistration const& broker)
 {
     return {broker.id, broker.node, broker.epoch, broker.rack};
 }
@@ -94,7 +94,7 @@ void ControllerRequestBatch::send_leader_and_isr(BrokerId broker,
     }
     for (BrokerRegistration const& live : image.brokers())
         if (leaders.count(live.id) != 0)
-            request.leaders.push_back(as_told(live));
+            request.leaders.push_back(to_live_broker(live));
     thread_.send(broker, std::move(request));
 }
 
@@ -127,7 +127,7 @@ void ControllerRequestBatch::send_update_metadata()
             update.last_internal_partitions.push_back(
                 {named.topic, image.topic(named.topic)->partition_count() - 1});
     for (BrokerRegistration const& live : image.brokers())
-        update.brokers.push_back(as_told(live));
+        update.brokers.push_back(to_live_broker(live));
     for (BrokerRegistration const& live : image.brokers())
         if (update_everybody_ || update_metadata_.count(live.id) != 0)
             thread_.send(live.id, UpdateMetadataRequest{header_for(live.id), false, shared});

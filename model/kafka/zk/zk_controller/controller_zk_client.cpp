@@ -7,9 +7,9 @@ namespace odradek::kafka {
 namespace {
 
 using zookeeper::ClientResponse;
+using zookeeper::OpCode;
 using zookeeper::Operation;
 using zookeeper::Result;
-using zookeeper::Verb;
 
 constexpr std::int32_t any_version{-1};
 
@@ -46,7 +46,7 @@ zookeeper::ResumableTask::Request ControllerZkClient::fenced(Operation operation
 {
     if (!thread_.is.switches.controller_writes_fenced)
         return {std::move(operation)};
-    return {Operation{.verb = Verb::check,
+    return {Operation{.verb = OpCode::check,
                       .path = ControllerEpochZNode::path(),
                       .version = thread_.context.epoch_version},
             std::move(operation)};
@@ -72,7 +72,7 @@ ControllerZkClient::Written ControllerZkClient::write(Operation operation)
 
 std::vector<std::string> const& ControllerZkClient::children(std::string const& path)
 {
-    return read({.verb = Verb::get_children, .path = path, .watch = true}).children;
+    return read({.verb = OpCode::get_children, .path = path, .watch = true}).children;
 }
 
 std::string ControllerZkClient::state_path(TopicPartition partition) const
@@ -87,7 +87,7 @@ ControllerZkClient::partition_states(std::vector<TopicPartition> const& partitio
     std::vector<std::optional<PartitionStateRead>> states;
     states.reserve(partitions.size());
     for (ClientResponse const& response : read_all(partitions.size(), [&](std::size_t i) {
-             return Operation{.verb = Verb::get_data, .path = state_path(partitions[i])};
+             return Operation{.verb = OpCode::get_data, .path = state_path(partitions[i])};
          })) {
         Result const& result = response.results.front();
         if (result.code != Code::ok) {
@@ -107,7 +107,7 @@ std::vector<ControllerZkClient::Written> ControllerZkClient::set_partition_state
 {
     return write_all(states.size(), [&](std::size_t i) {
         auto const& [partition, is] = states[i];
-        return Operation{.verb = Verb::set_data,
+        return Operation{.verb = OpCode::set_data,
                          .path = state_path(partition),
                          .data = znode(is.written_by(thread_.context.epoch)),
                          .version = is.partition_epoch.value};
@@ -124,18 +124,18 @@ std::vector<ControllerZkClient::Written> ControllerZkClient::create_partition_st
             topics.push_back(name);
     }
     write_all(topics.size(), [&](std::size_t i) {
-        return Operation{.verb = Verb::create, .path = TopicZNode::partitions_path(topics[i])};
+        return Operation{.verb = OpCode::create, .path = TopicZNode::partitions_path(topics[i])};
     });
     write_all(states.size(), [&](std::size_t i) {
         TopicPartition const partition = states[i].first;
         return Operation{
-            .verb = Verb::create,
+            .verb = OpCode::create,
             .path = TopicZNode::partition_path(
                 thread_.context.image().topic(partition.topic)->name(), partition.partition)};
     });
     return write_all(states.size(), [&](std::size_t i) {
         auto const& [partition, is] = states[i];
-        return Operation{.verb = Verb::create,
+        return Operation{.verb = OpCode::create,
                          .path = state_path(partition),
                          .data = znode(is.written_by(thread_.context.epoch))};
     });
@@ -147,7 +147,7 @@ void ControllerZkClient::set_topic_assignment(TopicId topic)
     TopicZNode says{topic, {}};
     for (std::int32_t i = 0; i < view->partition_count(); ++i)
         says.partitions.push_back(thread_.context.assignment({topic, i}));
-    write({.verb = Verb::set_data,
+    write({.verb = OpCode::set_data,
            .path = TopicZNode::path(view->name()),
            .data = znode(std::move(says)),
            .version = any_version});
@@ -158,7 +158,7 @@ void ControllerZkClient::delete_recursive(std::string const& path)
     std::vector<std::string> const& names = children(path);
     thread_.zk.complete_each(names.size(),
                              [&](std::size_t i) { delete_recursive(path + '/' + names[i]); });
-    write({.verb = Verb::remove, .path = path, .version = any_version});
+    write({.verb = OpCode::remove, .path = path, .version = any_version});
 }
 
 }  // namespace odradek::kafka

@@ -74,7 +74,7 @@ IsrValidation validate_isr_request(ControllerThread const& thread, BrokerId lead
     return {};
 }
 
-void answer_with(PartitionRegistration const& now, AlterPartitionPartitionResponse& answer)
+void fill_isr_response(PartitionRegistration const& now, AlterPartitionPartitionResponse& answer)
 {
     answer.leader = now.leader;
     answer.leader_epoch = now.leader_epoch;
@@ -121,7 +121,7 @@ void write_isrs(ControllerThread& thread,
     for (auto const& [place, is] : isrs)
         if (AlterPartitionPartitionResponse& answer = response.partitions[place];
             answer.error == Error::none)
-            answer_with(*thread.context.leadership(answer.partition), answer);
+            fill_isr_response(*thread.context.leadership(answer.partition), answer);
 }
 
 }  // namespace
@@ -159,7 +159,7 @@ void on_alter_partition(ControllerThread& thread, RequestId request,
             continue;
         }
         PartitionRegistration const& now = *context.leadership(wanted.partition);
-        answer_with(now, answer);
+        fill_isr_response(now, answer);
         if (validation.already_applied)
             continue;
         thread.note(words::IsrAccepted{

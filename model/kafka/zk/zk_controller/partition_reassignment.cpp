@@ -41,8 +41,8 @@ ReplicaAssignment reassigned(ReplicaAssignment const& now, Ids const& target)
     return next;
 }
 
-std::string reassignment_flaw_of(ControllerContext const& context, ReplicaAssignment const& now,
-                                 Ids const& target)
+std::string reassignment_error_of(ControllerContext const& context, ReplicaAssignment const& now,
+                                  Ids const& target)
 {
     if (target.empty())
         return "Empty replica list specified in partition reassignment.";
@@ -84,7 +84,7 @@ PartitionReassignment::Refusal PartitionReassignment::alter_one(ReassignablePart
     ControllerContext& context = thread_.context;
     ReplicaAssignment const now = context.assignment(wanted.partition);
     if (wanted.replicas)
-        if (std::string flaw = reassignment_flaw_of(context, now, *wanted.replicas); !flaw.empty())
+        if (std::string flaw = reassignment_error_of(context, now, *wanted.replicas); !flaw.empty())
             return {Error::invalid_replica_assignment, std::move(flaw)};
     if (!wanted.replicas && !now.being_reassigned())
         return {Error::no_reassignment_in_progress, "No partition reassignment is in progress."};

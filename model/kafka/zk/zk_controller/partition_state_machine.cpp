@@ -157,7 +157,7 @@ void PartitionStateMachine::elect_once(std::vector<TopicPartition>& partitions,
     for (Candidate const& candidate : candidates) {
         ElectedLeader leader = elect_leader_by(strategy, context, candidate.partition,
                                                candidate.now, candidate.unclean, recovers);
-        tell(candidate, strategy, leader);
+        trace_election(candidate, strategy, leader);
         if (!leader.is) {
             done.push_back({candidate.partition, in_vain});
             continue;
@@ -211,7 +211,7 @@ void PartitionStateMachine::allow_unclean(std::vector<Candidate>& candidates,
     for (auto const& [name, enabled] : topics)
         names.push_back(name);
     auto const& answers = ControllerZkClient(thread_).read_all(names.size(), [&](std::size_t i) {
-        return zookeeper::Operation{.verb = zookeeper::Verb::get_data,
+        return zookeeper::Operation{.verb = zookeeper::OpCode::get_data,
                                     .path = ConfigEntityZNode::path("topics", names[i])};
     });
     for (std::size_t i = 0; i < names.size(); ++i) {
@@ -226,8 +226,8 @@ void PartitionStateMachine::allow_unclean(std::vector<Candidate>& candidates,
         candidate->unclean = topics[topic];
 }
 
-void PartitionStateMachine::tell(Candidate const& candidate, ElectionStrategy strategy,
-                                 ElectedLeader const& elected)
+void PartitionStateMachine::trace_election(Candidate const& candidate, ElectionStrategy strategy,
+                                           ElectedLeader const& elected)
 {
     if (!thread_.is_heard())
         return;

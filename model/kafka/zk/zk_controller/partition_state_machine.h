@@ -43,7 +43,8 @@ private:
     void elect_once(std::vector<TopicPartition>& partitions, ElectionStrategy strategy,
                     std::vector<Election>& done);
     void allow_unclean(std::vector<Candidate>& candidates, ElectionStrategy strategy);
-    void tell(Candidate const& candidate, ElectionStrategy strategy, ElectedLeader const& elected);
+    void trace_election(Candidate const& candidate, ElectionStrategy strategy,
+                        ElectedLeader const& elected);
 
     ControllerThread& thread_;
     ControllerRequestBatch* batch_{nullptr};  // Set during change().

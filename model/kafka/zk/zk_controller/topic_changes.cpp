@@ -15,8 +15,8 @@ namespace {
 
 using PartitionState = ControllerContext::PartitionState;
 using ReplicaState = ControllerContext::ReplicaState;
+using zookeeper::OpCode;
 using zookeeper::Operation;
-using zookeeper::Verb;
 
 // Reads and watches each topic's znode. Skips topics that have been deleted meanwhile.
 std::vector<std::pair<std::string, TopicZNode>> read_topics(ControllerThread& thread,
@@ -24,7 +24,8 @@ std::vector<std::pair<std::string, TopicZNode>> read_topics(ControllerThread& th
 {
     std::vector<std::pair<std::string, TopicZNode>> topics;
     auto const& answers = ControllerZkClient(thread).read_all(names.size(), [&](std::size_t i) {
-        return Operation{.verb = Verb::get_data, .path = TopicZNode::path(names[i]), .watch = true};
+        return Operation{
+            .verb = OpCode::get_data, .path = TopicZNode::path(names[i]), .watch = true};
     });
     for (std::size_t i = 0; i < names.size(); ++i)
         if (zookeeper::Result const& result = answers[i].results.front();

@@ -19,10 +19,10 @@ namespace {
 using PartitionState = ControllerContext::PartitionState;
 using DeletionState = ControllerContext::ReplicaState;
 using Step = words::TopicDeletion::Step;
+using zookeeper::OpCode;
 using zookeeper::Operation;
-using zookeeper::Verb;
 
-void say_deletion(ControllerThread& thread, TopicId topic, Step step)
+void trace_topic_deletion(ControllerThread& thread, TopicId topic, Step step)
 {
     thread.note(words::TopicDeletion{thread.context.image().topic(topic)->name(), step});
 }
@@ -62,7 +62,7 @@ void TopicDeletionManager::on_topic_deletion()
             unknown.push_back(name);
     zk.write_all(unknown.size(), [&](std::size_t i) {
         return Operation{
-            .verb = Verb::remove, .path = DeleteTopicZNode::path(unknown[i]), .version = -1};
+            .verb = OpCode::remove, .path = DeleteTopicZNode::path(unknown[i]), .version = -1};
     });
     if (topics.empty())
         return;
@@ -85,7 +85,7 @@ void TopicDeletionManager::halt_for_reassignment(TopicId topic)
     if (!thread_.context.is_to_be_deleted(topic))
         return;
     halt(topic);
-    say_deletion(thread_, topic, Step::waits_for_reassignment);
+    trace_topic_deletion(thread_, topic, Step::waits_for_reassignment);
 }
 
 void TopicDeletionManager::resume(std::set<TopicId> const& topics)
@@ -135,7 +135,7 @@ void TopicDeletionManager::begin(std::set<TopicId> const& topics)
         all.insert(all.end(), partitions.begin(), partitions.end());
         if (context.topics_deletion_begun.count(topic) != 0)
             continue;
-        say_deletion(thread_, topic, Step::begins);
+        trace_topic_deletion(thread_, topic, Step::begins);
         PartitionStateMachine(thread_).change(partitions, PartitionState::offline);
         PartitionStateMachine(thread_).change(partitions, PartitionState::non_existent);
         context.topics_deletion_begun.insert(topic);
@@ -165,7 +165,7 @@ void TopicDeletionManager::delete_replicas(std::set<TopicId> const& topics)
     replicas.change(alive, DeletionState::deletion_started);
     for (TopicId const topic : halted) {
         halt(topic);
-        say_deletion(thread_, topic, Step::waits_for_replica);
+        trace_topic_deletion(thread_, topic, Step::waits_for_replica);
     }
 }
 
@@ -183,7 +183,7 @@ void TopicDeletionManager::fail(std::vector<Replica> const& replicas)
     ReplicaStateMachine(thread_).change(failed, DeletionState::deletion_ineligible);
     for (TopicId const topic : topics) {
         halt(topic);
-        say_deletion(thread_, topic, Step::waits_for_replica);
+        trace_topic_deletion(thread_, topic, Step::waits_for_replica);
     }
     resume();
 }
@@ -212,9 +212,9 @@ void TopicDeletionManager::complete_delete(TopicId topic)
     ControllerZkClient zk(thread_);
     zk.delete_recursive(TopicZNode::path(name));
     zk.write(
-        {.verb = Verb::remove, .path = ConfigEntityZNode::path("topics", name), .version = -1});
-    zk.write({.verb = Verb::remove, .path = DeleteTopicZNode::path(name), .version = -1});
-    say_deletion(thread_, topic, Step::done);
+        {.verb = OpCode::remove, .path = ConfigEntityZNode::path("topics", name), .version = -1});
+    zk.write({.verb = OpCode::remove, .path = DeleteTopicZNode::path(name), .version = -1});
+    trace_topic_deletion(thread_, topic, Step::done);
     thread_.context.remove_topic(topic);
     thread_.observe(TopicDeleted{topic, name});
     resume();

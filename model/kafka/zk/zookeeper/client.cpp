@@ -64,9 +64,9 @@ void Client::connect(Env const& env, Out& out)
     wake(env, out);
 }
 
-void Client::tell(Told::Now now, Out& out) const
+void Client::tell(SessionTraceEvent::Now now, Out& out) const
 {
-    out.note(Told{now, server().node, session_, timeout_});
+    out.note(SessionTraceEvent{now, server().node, session_, timeout_});
 }
 
 // Tries the next server after a backoff of up to a second, plus a second once all have been tried.
@@ -81,7 +81,7 @@ void Client::try_next(Env const& env, Out& out)
     wake(env, out);
 }
 
-void Client::lose(Env const& env, Told::Now how, Out& out)
+void Client::lose(Env const& env, SessionTraceEvent::Now how, Out& out)
 {
     bool const was_connected = state_ == State::connected;
     for (PendingRequest& asked : in_flight_)
@@ -163,7 +163,7 @@ void Client::on_channel(Env const& env, ChannelEvent const& event, Out& out)
         break;
     case ChannelEvent::Kind::disconnected:
         if (state_ != State::pausing)
-            lose(env, Told::Now::disconnected, out);
+            lose(env, SessionTraceEvent::Now::disconnected, out);
         break;
     case ChannelEvent::Kind::response:
         if (state_ == State::pausing)
@@ -198,7 +198,7 @@ void Client::on_message(Env const& env, std::int32_t correlation, kafka::Message
 void Client::on_granted(Env const& env, ConnectResponse const& granted, Out& out)
 {
     if (granted.session == no_session) {
-        tell(Told::Now::expired, out);
+        tell(SessionTraceEvent::Now::expired, out);
         out.observe(kafka::ZooKeeperSessionExpired{env.self, session_});
         out.close(server());
         for (PendingRequest& asked : waiting_)
@@ -213,7 +213,7 @@ void Client::on_granted(Env const& env, ConnectResponse const& granted, Out& out
     state_ = State::connected;
     session_ = granted.session;
     timeout_ = granted.timeout;
-    tell(is_new ? Told::Now::begun : Told::Now::resumed, out);
+    tell(is_new ? SessionTraceEvent::Now::begun : SessionTraceEvent::Now::resumed, out);
     last_connected_ = at_;
     if (!watches_.empty()) {
         sent_ = env.now;
@@ -272,7 +272,7 @@ void Client::on_timer(Env const& env, Timer, Out& out)
             return connect(env, out);
     } else if (env.now >= silent_at()) {
         out.close(server());
-        return lose(env, Told::Now::silent, out);
+        return lose(env, SessionTraceEvent::Now::silent, out);
     } else if (state_ == State::connected && env.now >= sent_ + ping_after()) {
         sent_ = env.now;
         out.send(server(), ping_number, PingRequest{});

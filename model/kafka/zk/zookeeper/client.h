@@ -79,9 +79,9 @@ private:
     kafka::Peer server() const;
     void begin_session(Env const& env, Out& out);
     void connect(Env const& env, Out& out);
-    using Told = kafka::words::ZooKeeperSession;
-    void tell(Told::Now now, Out& out) const;
-    void lose(Env const& env, Told::Now how, Out& out);
+    using SessionTraceEvent = kafka::words::ZooKeeperSession;
+    void tell(SessionTraceEvent::Now now, Out& out) const;
+    void lose(Env const& env, SessionTraceEvent::Now how, Out& out);
     void try_next(Env const& env, Out& out);
     void end(Out& out);
     void fail(PendingRequest const& asked, Code code);

@@ -21,7 +21,7 @@ bool is_same(RequestId const& a, RequestId const& b)
 
 bool writes(ClientRequest const& request)
 {
-    return request.operations.size() != 1 || request.operations.front().verb <= Verb::check;
+    return request.operations.size() != 1 || request.operations.front().verb <= OpCode::check;
 }
 
 // Whether the response must wait for a transaction.
@@ -126,16 +126,16 @@ void ClientConnections::read(NodeId client, PendingRequest const& asked, DataTre
 Result ClientConnections::read(NodeId client, Operation const& operation, DataTree const& tree)
 {
     Znode const* const node = tree.find(operation.path);
-    if (operation.watch && (node != nullptr || operation.verb == Verb::exists))
-        watch(operation.verb == Verb::get_children ? child_watches_ : data_watches_, operation.path,
-              client);
+    if (operation.watch && (node != nullptr || operation.verb == OpCode::exists))
+        watch(operation.verb == OpCode::get_children ? child_watches_ : data_watches_,
+              operation.path, client);
     if (node == nullptr)
         return {Code::no_node};
     Result result;
     result.stat = node->shown();
-    if (operation.verb == Verb::get_data)
+    if (operation.verb == OpCode::get_data)
         result.data = node->data;
-    else if (operation.verb == Verb::get_children) {
+    else if (operation.verb == OpCode::get_children) {
         result.children.reserve(node->children.size());
         for (auto const& [name, child] : node->children)
             result.children.push_back(name);

@@ -16,8 +16,8 @@ public:
     void remember(Operation const& operation, Code code)
     {
         if (code == Code::ok)
-            (operation.verb == Verb::get_children ? children_ : data_).insert(operation.path);
-        else if (code == Code::no_node && operation.verb == Verb::exists)
+            (operation.verb == OpCode::get_children ? children_ : data_).insert(operation.path);
+        else if (code == Code::no_node && operation.verb == OpCode::exists)
             existence_.insert(operation.path);
     }
     void forget(WatcherEvent const& event)

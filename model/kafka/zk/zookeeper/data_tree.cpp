@@ -116,18 +116,18 @@ void DataTree::apply(Transaction const& transaction, std::vector<WatcherEvent>& 
     for (ZnodeChange const& change : is.changes) {
         Result result;
         switch (change.verb) {
-        case Verb::create:
+        case OpCode::create:
             create(is, change);
             changed.push_back({Change::created, change.path});
             changed.push_back({Change::children_changed, std::string(parent_of(change.path))});
             result.path = change.path;
             break;
-        case Verb::remove:
+        case OpCode::remove:
             remove(is, change.path);
             changed.push_back({Change::deleted, change.path});
             changed.push_back({Change::children_changed, std::string(parent_of(change.path))});
             break;
-        case Verb::set_data:
+        case OpCode::set_data:
             set_data(is, change);
             changed.push_back({Change::data_changed, change.path});
             break;
@@ -136,7 +136,7 @@ void DataTree::apply(Transaction const& transaction, std::vector<WatcherEvent>& 
         }
         if (results == nullptr)
             continue;
-        if (change.verb == Verb::create || change.verb == Verb::set_data)
+        if (change.verb == OpCode::create || change.verb == OpCode::set_data)
             result.stat = find(change.path)->shown();
         results->push_back(std::move(result));
     }

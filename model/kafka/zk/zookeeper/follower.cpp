@@ -13,7 +13,7 @@ using kafka::Message;
 
 namespace {
 
-constexpr int attempts_at_most = 5;
+constexpr int max_leader_connect_attempts = 5;
 constexpr sim::Duration between_attempts = 100_ms;  // leaderConnectDelayDuringRetryMs
 
 }  // namespace
@@ -29,7 +29,7 @@ kafka::Peer Follower::peer() const
 
 void Follower::begin(Env const& env, Out& out)
 {
-    heard_ = env.now;
+    last_contact_ = env.now;
     out.connect(peer());
     watch_leader(env, out);
 }
@@ -53,7 +53,7 @@ void Follower::on_disconnected(Out& out)
 {
     if (phase_ == Phase::lost)
         return;
-    if (phase_ > Phase::meeting || ++attempts_ == attempts_at_most) {
+    if (phase_ > Phase::meeting || ++attempts_ == max_leader_connect_attempts) {
         phase_ = Phase::lost;
         return;
     }
@@ -64,7 +64,7 @@ void Follower::on_disconnected(Out& out)
 void Follower::on_message(Env const& env, Replica& replica, Message const& message,
                           EnsembleLinks& links, Out& out)
 {
-    heard_ = env.now;
+    last_contact_ = env.now;
     if (phase_ == Phase::lost)
         return;
     if (auto const* const proposal = get_if<Proposal>(&message)) {
@@ -162,7 +162,7 @@ void Follower::watch_leader(Env const& env, Out& out) const
 {
     int const ticks = phase_ == Phase::following ? config_.sync_limit : config_.init_limit;
     out.arm(server_timer(ServerTimer::leader),
-            std::max(heard_ + config_.tick_time * ticks - env.now, 0_ms));
+            std::max(last_contact_ + config_.tick_time * ticks - env.now, 0_ms));
 }
 
 void Follower::ping_again(Out& out) const
@@ -185,7 +185,7 @@ void Follower::on_timer(Env const& env, kafka::Timer timer, EnsembleLinks& links
         touched_.clear();
     } else if (timer == server_timer(ServerTimer::leader)) {
         int const ticks = phase_ == Phase::following ? config_.sync_limit : config_.init_limit;
-        if (env.now >= heard_ + config_.tick_time * ticks)
+        if (env.now >= last_contact_ + config_.tick_time * ticks)
             return lose(out);
         watch_leader(env, out);
     }

@@ -53,7 +53,7 @@ private:
     Zxid history_end_{0};                  // The leader's last zxid at synchronization.
     std::deque<TransactionRef> proposed_;  // Not committed.
     std::set<SessionId> touched_;
-    sim::Instant heard_;
+    sim::Instant last_contact_;
 };
 
 }  // namespace odradek::zookeeper

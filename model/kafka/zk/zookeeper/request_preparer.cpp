@@ -49,7 +49,7 @@ Code RequestPreparer::create(DataTree const& tree, Transaction::Is& is, Operatio
     made.owner = operation.ephemeral ? is.session : no_session;
     change(path, made);
     is.changes.push_back(
-        {Verb::create, std::move(path), operation.data, parent.cversion, operation.ephemeral});
+        {OpCode::create, std::move(path), operation.data, parent.cversion, operation.ephemeral});
     return Code::ok;
 }
 
@@ -67,23 +67,23 @@ Code RequestPreparer::remove(DataTree const& tree, Transaction::Is& is, Operatio
     --parent.children;
     change(above, parent);
     change(operation.path, {});
-    is.changes.push_back({Verb::remove, operation.path});
+    is.changes.push_back({OpCode::remove, operation.path});
     return Code::ok;
 }
 
 Code RequestPreparer::prepare_one(DataTree const& tree, Transaction::Is& is,
                                   Operation const& operation)
 {
-    if (operation.verb == Verb::create)
+    if (operation.verb == OpCode::create)
         return create(tree, is, operation);
-    if (operation.verb == Verb::remove)
+    if (operation.verb == OpCode::remove)
         return remove(tree, is, operation);
     Record node = record_of(tree, operation.path);
     if (!node.exists)
         return Code::no_node;
     if (operation.version != -1 && operation.version != node.version)
         return Code::bad_version;
-    if (operation.verb == Verb::set_data) {
+    if (operation.verb == OpCode::set_data) {
         ++node.version;
         change(operation.path, node);
     }
@@ -124,7 +124,7 @@ TransactionRef RequestPreparer::close_session(DataTree const& tree, Transaction:
             paths.push_back(path);
     std::sort(paths.begin(), paths.end());
     paths.erase(std::unique(paths.begin(), paths.end()), paths.end());
-    Operation operation{Verb::remove};
+    Operation operation{OpCode::remove};
     for (std::string& path : paths) {
         operation.path = std::move(path);
         remove(tree, is, operation);

@@ -61,9 +61,9 @@ bool ResumableTask::take(Env const& env, Client& client, Client::Event const& ev
         return false;
     }
     found->answer = event.response;
-    if (++answered_ < pending_.size())
+    if (++response_count_ < pending_.size())
         return false;
-    answered_ = 0;
+    response_count_ = 0;
     expected_ = 0;
     std::vector<ClientResponse>& answers = responses_.emplace_back();
     for (Pending& each : pending_)

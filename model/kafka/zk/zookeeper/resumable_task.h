@@ -92,8 +92,8 @@ private:
     // The responses of each ask(), and placeholders for await() and complete_each().
     std::vector<std::vector<ClientResponse>> responses_;
     std::vector<Pending> pending_;
-    std::size_t answered_{0};  // The number of pending requests with a response.
-    std::size_t expected_{0};  // The index in `pending_` of the next expected response.
+    std::size_t response_count_{0};  // The number of pending requests with a response.
+    std::size_t expected_{0};        // The index in `pending_` of the next expected response.
     std::size_t next_{0};
 };
 

@@ -21,7 +21,7 @@ void Shell::go_on(Env const& env, Out& out)
 {
     bool const done = task_.go_on(env, client_, out, [&](ResumableTask& zk) {
         for (std::string const& path : paths_)
-            zk.ask({Operation{.verb = Verb::remove, .path = path}});
+            zk.ask({Operation{.verb = OpCode::remove, .path = path}});
     });
     if (done) {
         is_done_ = true;

@@ -43,7 +43,7 @@ std::string help_for(Setting const& setting)
     return fmt::format("{}; the lesson uses {}", setting.name, kafka::quoted_list(tried, "and"));
 }
 
-WebResponse in_words(unsigned status, std::string text)
+WebResponse plain_text_response(unsigned status, std::string text)
 {
     return {status, "text/plain; charset=utf-8", std::move(text) + "\n", {}};
 }
@@ -85,19 +85,20 @@ WebResponse LessonSite::answer(WebRequest const& request)
     Page const* const page =
         course_.find(request.path.empty() ? "" : from_address(request.path.substr(1)));
     if (page == nullptr)
-        return in_words(not_found, fmt::format("unknown lesson \"{}\"", request.path));
+        return plain_text_response(not_found, fmt::format("unknown lesson \"{}\"", request.path));
     Lesson const lesson = read_lesson(course_, *page);
     LessonScenario const* shown = lesson.scenarios.empty() ? nullptr : &lesson.scenarios.front();
     if (request.query.starts_with(scenario_is)) {
         std::string const name = from_address(request.query.substr(scenario_is.size()));
         shown = lesson.find(name);
         if (shown == nullptr)
-            return in_words(not_found, fmt::format("this lesson has no scenario \"{}\"", name));
+            return plain_text_response(not_found,
+                                       fmt::format("this lesson has no scenario \"{}\"", name));
     }
     if (!request.is_post)
         return page_of(lesson, shown);
     if (shown == nullptr)
-        return in_words(not_found, "this lesson has no scenario to run");
+        return plain_text_response(not_found, "this lesson has no scenario to run");
     try {
         return run_again(lesson, *shown, request.body);
     } catch (cli::UserError const& error) {

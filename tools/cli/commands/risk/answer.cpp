@@ -105,7 +105,7 @@ std::string answer(Risks const& risks, RiskRow const& row, Harm const& harm)
                                         : share_words(hits, row.runs));
 }
 
-std::string what_runs_are(Risks const& risks)
+std::string runs_description(Risks const& risks)
 {
     bool has_marks = false;
     for (RiskRow const& row : risks.rows)
@@ -225,7 +225,7 @@ std::string risks_text(Risks const& risks, bool verbose, Paint const& paint)
                                       sim::one_line(longest->sentence)),
                           100);
     text += "\n" + table_text(risk_table(risks)) + risk_ties_text(risks);
-    text += paragraph("  ", 2, what_runs_are(risks));
+    text += paragraph("  ", 2, runs_description(risks));
     return text + ways_to_see(risks, verbose);
 }
 
@@ -236,7 +236,7 @@ std::string risks_markdown(Risks const& risks)
     if (TieWarning const ties = tie_warning(risks, in_markdown); !ties.text.empty())
         text += fmt::format("{0}\n\n{1}\n{2}\n{1}\n\n", ties.text,
                             longer_than_any_in(ties.command, 3), ties.command);
-    return text + what_runs_are(risks) + "\n";
+    return text + runs_description(risks) + "\n";
 }
 
 std::string risks_json(Risks const& risks)

@@ -58,7 +58,8 @@ private:
 };
 
 // Describes the first differing observation. The digests agree at `from` and differ at `to`.
-std::string first_other_fact(RunRequest const& request, sim::Instant from, sim::Instant to)
+std::string first_differing_observation(RunRequest const& request, sim::Instant from,
+                                        sim::Instant to)
 {
     DigestedRun reckoned(request, true, from);
     DigestedRun made(request, false, from);
@@ -90,7 +91,7 @@ void compare_outcomes(RunRecord& record, RunRequest const& request,
         reckoned.cluster().run_until(to);
         made.cluster().run_until(to);
         if (reckoned.digest() != made.digest()) {
-            record.divergence += first_other_fact(request, from, to);
+            record.divergence += first_differing_observation(request, from, to);
             return;
         }
     }

@@ -15,7 +15,7 @@ namespace odradek::cli {
 namespace {
 
 // The distinct names of the violated invariants.
-std::string laws_broken(kafka::RunResult const& result)
+std::string violated_invariants_text(kafka::RunResult const& result)
 {
     std::vector<std::string> names;
     for (kafka::check::Violation const& violation : result.violations)
@@ -67,7 +67,7 @@ TunedRow row_of(Trial const& trial, kafka::Scenario const& scenario, RunRecord c
     row.error = run.error;
     kafka::RunResult const& result = run.result;
     row.cross_rack = result.cross_rack;
-    row.broken = laws_broken(result);
+    row.broken = violated_invariants_text(result);
     for (kafka::ClientResult const& client : result.clients) {
         if (client.producer)
             add_producer(row, client);

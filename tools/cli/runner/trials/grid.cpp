@@ -18,21 +18,21 @@ namespace {
 using kafka::Scope;
 
 // A shorthand for a setting that is not a Kafka key, with its JSON pointer.
-struct KnobWord {
+struct SettingShorthand {
     std::string_view name;
     std::string_view place;  // "*" is each topic that is written to, or each producer.
 };
-constexpr std::array knob_words{
-    KnobWord{"partitions", "/topics/*/partitions"},
-    KnobWord{"replicationFactor", "/topics/*/replicationFactor"},
-    KnobWord{"rate", "/workloads/*/rate"},
-    KnobWord{"producers", "/workloads/*/count"},
-    KnobWord{"brokers", "/cluster/brokers/count"},
-    KnobWord{"racks", "/cluster/brokers/racks"},
-    KnobWord{"cores", "/cluster/brokers/machine/cores"},
-    KnobWord{"memory", "/cluster/brokers/machine/memory"},
-    KnobWord{"heap", "/cluster/brokers/machine/heap"},
-    KnobWord{"gc", "/cluster/brokers/machine/gc"},
+constexpr std::array setting_shorthands{
+    SettingShorthand{"partitions", "/topics/*/partitions"},
+    SettingShorthand{"replicationFactor", "/topics/*/replicationFactor"},
+    SettingShorthand{"rate", "/workloads/*/rate"},
+    SettingShorthand{"producers", "/workloads/*/count"},
+    SettingShorthand{"brokers", "/cluster/brokers/count"},
+    SettingShorthand{"racks", "/cluster/brokers/racks"},
+    SettingShorthand{"cores", "/cluster/brokers/machine/cores"},
+    SettingShorthand{"memory", "/cluster/brokers/machine/memory"},
+    SettingShorthand{"heap", "/cluster/brokers/machine/heap"},
+    SettingShorthand{"gc", "/cluster/brokers/machine/gc"},
 };
 
 // Escapes a name for use in a JSON pointer.
@@ -72,9 +72,10 @@ bool is_written(kafka::Topic const& topic, kafka::Scenario const& scenario)
 
 // The JSON pointers to `field` in each topic that is written to. The topics of a range such as
 // "t-[0-3]" share one pointer.
-template <class IsMeant>
-std::vector<std::string> places_of_topics(kafka::Scenario const& scenario, std::string_view field,
-                                          IsMeant const& is_meant)
+template <class TopicPredicate>
+std::vector<std::string> topic_field_pointers(kafka::Scenario const& scenario,
+                                              std::string_view field,
+                                              TopicPredicate const& is_meant)
 {
     std::vector<std::string> places;
     for (kafka::Topic const& topic : scenario.topics) {
@@ -90,7 +91,8 @@ std::vector<std::string> places_of_topics(kafka::Scenario const& scenario, std::
     return places;
 }
 
-std::vector<std::string> places_of(KnobWord const& word, kafka::Scenario const& scenario)
+std::vector<std::string> setting_pointers(SettingShorthand const& word,
+                                          kafka::Scenario const& scenario)
 {
     std::size_t const star = word.place.find('*');
     if (star == std::string_view::npos)
@@ -98,8 +100,8 @@ std::vector<std::string> places_of(KnobWord const& word, kafka::Scenario const& 
     std::vector<std::string> places;
     // An explicit assignment already fixes the numbers of partitions and replicas.
     if (word.place.starts_with("/topics"))
-        return places_of_topics(scenario, word.place.substr(star + 1),
-                                [](auto const& topic) { return topic.assignment.empty(); });
+        return topic_field_pointers(scenario, word.place.substr(star + 1),
+                                    [](auto const& topic) { return topic.assignment.empty(); });
     for (std::string const& name : producers_of(scenario))
         places.push_back(fmt::format("{}{}{}", word.place.substr(0, star), pointer_step(name),
                                      word.place.substr(star + 1)));
@@ -107,7 +109,8 @@ std::vector<std::string> places_of(KnobWord const& word, kafka::Scenario const& 
 }
 
 // Clients take precedence, because most keys that brokers also have are tuned on the client.
-std::vector<std::string> places_of_key(std::string const& key, kafka::Scenario const& scenario)
+std::vector<std::string> config_key_pointers(std::string const& key,
+                                             kafka::Scenario const& scenario)
 {
     std::vector<std::string> places;
     auto const add = [&](kafka::Workload const& workload, char const* config) {
@@ -134,28 +137,31 @@ std::vector<std::string> places_of_key(std::string const& key, kafka::Scenario c
     bool const of_brokers = kafka::find_key(key, Scope::broker) != nullptr;
     // A topic's own value overrides the broker default, so it must change too.
     if (kafka::find_key(key, Scope::topic) != nullptr)
-        places = places_of_topics(scenario, "/config/" + pointer_step(key), [&](auto const& topic) {
-            return !of_brokers || topic.config.contains(key);
-        });
+        places =
+            topic_field_pointers(scenario, "/config/" + pointer_step(key), [&](auto const& topic) {
+                return !of_brokers || topic.config.contains(key);
+            });
     if (of_brokers)
         places.push_back("/cluster/config/" + pointer_step(key));
     return places;
 }
 
-std::vector<std::string> places_of(std::string const& key, kafka::Scenario const& scenario)
+std::vector<std::string> setting_pointers(std::string const& key, kafka::Scenario const& scenario)
 {
     if (key.starts_with('/'))
         return {key};
-    auto const* const word = std::find_if(knob_words.begin(), knob_words.end(),
-                                          [&](KnobWord const& one) { return one.name == key; });
-    return word != knob_words.end() ? places_of(*word, scenario) : places_of_key(key, scenario);
+    auto const* const word =
+        std::find_if(setting_shorthands.begin(), setting_shorthands.end(),
+                     [&](SettingShorthand const& one) { return one.name == key; });
+    return word != setting_shorthands.end() ? setting_pointers(*word, scenario)
+                                            : config_key_pointers(key, scenario);
 }
 
 [[noreturn]] void refuse_knob(std::string const& key, kafka::Scenario const& scenario)
 {
     bool const is_known = !kafka::find_key(key).empty() ||
-                          std::any_of(knob_words.begin(), knob_words.end(),
-                                      [&](KnobWord const& one) { return one.name == key; });
+                          std::any_of(setting_shorthands.begin(), setting_shorthands.end(),
+                                      [&](SettingShorthand const& one) { return one.name == key; });
     if (is_known)
         throw usage_error(fmt::format("--try {}: this setting does not apply to anything in {}",
                                       key, scenario.name));
@@ -235,10 +241,10 @@ Knob read_knob(std::string const& text, kafka::Scenario const& scenario)
         throw usage_error(fmt::format("--try {}: no values given", text),
                           "list the values, as in --try linger.ms=0,5,50");
     Knob knob{text.substr(0, equals), values_in(text.substr(equals + 1))};
-    if (places_of(knob.key, scenario).empty() ||
+    if (setting_pointers(knob.key, scenario).empty() ||
         (!knob.key.starts_with('/') && kafka::find_key(knob.key).empty() &&
-         std::none_of(knob_words.begin(), knob_words.end(),
-                      [&](KnobWord const& one) { return one.name == knob.key; })))
+         std::none_of(setting_shorthands.begin(), setting_shorthands.end(),
+                      [&](SettingShorthand const& one) { return one.name == knob.key; })))
         refuse_knob(knob.key, scenario);
     return knob;
 }
@@ -252,7 +258,7 @@ Grid every_combination(std::vector<Knob> const& knobs, kafka::Scenario const& sc
         if (grid.trials.size() * knob.values.size() > most)
             throw usage_error(fmt::format("--try: the limit is {} combinations", most),
                               "try fewer values");
-        std::vector<std::string> const places = places_of(knob.key, scenario);
+        std::vector<std::string> const places = setting_pointers(knob.key, scenario);
         std::vector<Trial> longer;
         for (Trial const& head : grid.trials)
             for (std::string const& value : knob.values)
@@ -285,7 +291,7 @@ Grid one_by_one(std::vector<Knob> const& knobs, kafka::Scenario const& scenario)
     Trial const unchanged{std::vector<std::string>(knobs.size()), {}};
     grid.trials.push_back(unchanged);
     for (std::size_t i = 0; i < knobs.size(); ++i) {
-        std::vector<std::string> const places = places_of(knobs[i].key, scenario);
+        std::vector<std::string> const places = setting_pointers(knobs[i].key, scenario);
         std::optional<std::string> const present = present_value(knobs[i].key, scenario);
         for (std::string const& value : knobs[i].values)
             if (value != present && !places.empty())

@@ -59,13 +59,13 @@ void ServiceBench::change(zookeeper::Operation operation)
 
 void ServiceBench::write(std::string const& path, zookeeper::ContentsRef const& data)
 {
-    for (zookeeper::Verb const verb : {zookeeper::Verb::create, zookeeper::Verb::set_data})
+    for (zookeeper::OpCode const verb : {zookeeper::OpCode::create, zookeeper::OpCode::set_data})
         change({.verb = verb, .path = path, .data = data});
 }
 
 void ServiceBench::remove(std::string path)
 {
-    change({.verb = zookeeper::Verb::remove, .path = std::move(path)});
+    change({.verb = zookeeper::OpCode::remove, .path = std::move(path)});
 }
 
 void ServiceBench::pass(Timer timer)

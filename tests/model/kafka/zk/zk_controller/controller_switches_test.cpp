@@ -50,7 +50,7 @@ void reassign(ControllerWorld& world, std::initializer_list<int> replicas)
 void depose(ControllerWorld& world)
 {
     int const before = world.controller();
-    world.write({{.verb = zookeeper::Verb::remove, .path = "/controller"}});
+    world.write({{.verb = zookeeper::OpCode::remove, .path = "/controller"}});
     world.until("another term begins", [&] {
         return world.controller() != 0 &&
                (world.controller() != before || world.context().epoch > Epoch{1});
@@ -72,7 +72,7 @@ TEST_CASE("controller-writes-fenced: what a deposed controller writes is refused
         sim::Network& network = world.engine.network();
         network.block(world.engine.host_of(world.id(0)), world.engine.host_of(world.id(zombie)));
         world.write_by(follower_of(world),
-                       {{.verb = zookeeper::Verb::remove, .path = "/controller"}});
+                       {{.verb = zookeeper::OpCode::remove, .path = "/controller"}});
         world.until("there is another one",
                     [&] { return world.controller() != 0 && world.controller() != zombie; });
         world.tell(zombie, proposal(world, 1, {1, 2}, 0));

@@ -59,7 +59,7 @@ TEST_CASE("a new topic is led by its first replicas, and every broker hears so")
     {
         TopicZNode more = *world.find<TopicZNode>("/brokers/topics/orders");
         more.partitions.push_back({{BrokerId{2}, BrokerId{1}}});
-        world.write({{.verb = zookeeper::Verb::set_data,
+        world.write({{.verb = zookeeper::OpCode::set_data,
                       .path = "/brokers/topics/orders",
                       .data = znode(more)}});
         world.until("all have the fourth", [&] { return has_metadata_of(world, 3, 4); });
@@ -190,7 +190,7 @@ TEST_CASE("a deleted topic goes when all its replicas are deleted, and waits for
     int const away = another_than(world.controller());
     SUBCASE("all are there")
     {
-        world.write({{.verb = zookeeper::Verb::create, .path = "/admin/delete_topics/orders"}});
+        world.write({{.verb = zookeeper::OpCode::create, .path = "/admin/delete_topics/orders"}});
         world.until("its name is free",
                     [&] { return world.tree().find("/brokers/topics/orders") == nullptr; });
         world.settle();
@@ -204,7 +204,7 @@ TEST_CASE("a deleted topic goes when all its replicas are deleted, and waits for
     {
         world.crash(away);
         world.until("it is missed", [&] { return world.context().image().brokers().size() == 2; });
-        world.write({{.verb = zookeeper::Verb::create, .path = "/admin/delete_topics/orders"}});
+        world.write({{.verb = zookeeper::OpCode::create, .path = "/admin/delete_topics/orders"}});
         world.run_for(30_s);
         CHECK(world.tree().find("/brokers/topics/orders") != nullptr);
         world.start(away);

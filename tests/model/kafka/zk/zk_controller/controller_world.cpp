@@ -13,8 +13,8 @@ template class odradek::sim::Engine<odradek::kafka::test::ControllerWorldModel>;
 namespace odradek::kafka::test {
 
 using namespace sim::literals;
+using zookeeper::OpCode;
 using zookeeper::Operation;
-using zookeeper::Verb;
 
 // -- A broker -------------------------------------------------------------------------------------
 
@@ -37,20 +37,20 @@ void ControlledBroker::register_broker(Env const& env, Out& out)
     bool const done = registration_.go_on(env, zookeeper, out, [&](zookeeper::ResumableTask& zk) {
         std::vector<zookeeper::ResumableTask::Request> paths;
         for (std::string const& path : persistent_zk_paths())
-            paths.push_back({Operation{.verb = Verb::create, .path = path}});
+            paths.push_back({Operation{.verb = OpCode::create, .path = path}});
         zk.ask(std::move(paths));
-        Operation const create{.verb = Verb::create,
+        Operation const create{.verb = OpCode::create,
                                .path = BrokerIdZNode::path(id_),
                                .data = znode(BrokerIdZNode{id_, env.self}),
                                .ephemeral = true};
         if (zk.ask({create}).code == zookeeper::Code::node_exists) {
-            zk.ask({Operation{.verb = Verb::remove, .path = BrokerIdZNode::path(id_)}});
+            zk.ask({Operation{.verb = OpCode::remove, .path = BrokerIdZNode::path(id_)}});
             zk.ask({create});
         }
-        epoch =
-            BrokerEpoch{zk.ask({Operation{.verb = Verb::exists, .path = BrokerIdZNode::path(id_)}})
-                            .results.front()
-                            .stat.czxid};
+        epoch = BrokerEpoch{
+            zk.ask({Operation{.verb = OpCode::exists, .path = BrokerIdZNode::path(id_)}})
+                .results.front()
+                .stat.czxid};
     });
     if (!done)
         return;
@@ -294,7 +294,8 @@ void ControllerWorld::create_topic(std::string const& name,
         for (int const one : list)
             assignment.replicas.push_back(BrokerId{one});
     }
-    write({Operation{.verb = Verb::create, .path = TopicZNode::path(name), .data = znode(topic)}});
+    write(
+        {Operation{.verb = OpCode::create, .path = TopicZNode::path(name), .data = znode(topic)}});
 }
 
 void ControllerWorld::write(std::vector<Operation> operations)

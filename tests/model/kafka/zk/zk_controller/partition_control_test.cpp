@@ -200,7 +200,7 @@ TEST_CASE("replicas in a directory that has failed leave their ISR")
 {
     Orders world;
     world.broker(1).broken.insert(orders_0);
-    world.write({{.verb = zookeeper::Verb::create,
+    world.write({{.verb = zookeeper::OpCode::create,
                   .path = LogDirEventZNode::sequence_path(),
                   .data = znode(LogDirEventZNode{BrokerId{1}}),
                   .sequential = true}});

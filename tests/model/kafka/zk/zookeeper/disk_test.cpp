@@ -38,7 +38,7 @@ TEST_CASE("disk: what was acknowledged outlives a loss of power, snapshots or no
         world.engine.start(world.server_node(0));
         CHECK(world.get(0, "/a") == "49");
         CHECK(world.children(0, "/") == "a mine");
-        CHECK(world.ask(0, {read_op(Verb::exists, "/a")}).results[0].stat.version == 50);
+        CHECK(world.ask(0, {read_op(OpCode::exists, "/a")}).results[0].stat.version == 50);
     }
 }
 

@@ -228,13 +228,14 @@ std::string EnsembleWorld::set(int client, std::string path, std::string data, s
 }
 std::string EnsembleWorld::remove(int client, std::string path, std::int32_t version)
 {
-    Operation operation = read_op(Verb::remove, std::move(path));
+    Operation operation = read_op(OpCode::remove, std::move(path));
     operation.version = version;
     return code(client, operation);
 }
 std::string EnsembleWorld::get(int client, std::string path, bool watch)
 {
-    ClientResponse const response = ask(client, {read_op(Verb::get_data, std::move(path), watch)});
+    ClientResponse const response =
+        ask(client, {read_op(OpCode::get_data, std::move(path), watch)});
     if (response.code != Code::ok)
         return to_string(response.code);
     ContentsRef const& data = response.results.front().data;
@@ -243,7 +244,7 @@ std::string EnsembleWorld::get(int client, std::string path, bool watch)
 std::string EnsembleWorld::children(int client, std::string path, bool watch)
 {
     ClientResponse const response =
-        ask(client, {read_op(Verb::get_children, std::move(path), watch)});
+        ask(client, {read_op(OpCode::get_children, std::move(path), watch)});
     std::string names;
     for (std::string const& name : response.results.front().children)
         names += (names.empty() ? "" : " ") + name;
@@ -258,7 +259,7 @@ std::string EnsembleWorld::told(int client)
 
 Operation create_op(std::string path, std::string data, bool ephemeral, bool sequential)
 {
-    Operation operation{Verb::create, std::move(path)};
+    Operation operation{OpCode::create, std::move(path)};
     operation.data = sim::share<Contents>(std::move(data));
     operation.ephemeral = ephemeral;
     operation.sequential = sequential;
@@ -266,9 +267,9 @@ Operation create_op(std::string path, std::string data, bool ephemeral, bool seq
 }
 Operation set_op(std::string path, std::string data, std::int32_t version)
 {
-    return {Verb::set_data, std::move(path), sim::share<Contents>(std::move(data)), version};
+    return {OpCode::set_data, std::move(path), sim::share<Contents>(std::move(data)), version};
 }
-Operation read_op(Verb verb, std::string path, bool watch)
+Operation read_op(OpCode verb, std::string path, bool watch)
 {
     Operation operation{verb, std::move(path)};
     operation.watch = watch;

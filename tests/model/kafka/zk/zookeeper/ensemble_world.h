@@ -144,7 +144,7 @@ private:
 Operation create_op(std::string path, std::string data = {}, bool ephemeral = false,
                     bool sequential = false);
 Operation set_op(std::string path, std::string data, std::int32_t version = -1);
-Operation read_op(Verb verb, std::string path, bool watch = false);
+Operation read_op(OpCode verb, std::string path, bool watch = false);
 
 }  // namespace odradek::zookeeper::test
 

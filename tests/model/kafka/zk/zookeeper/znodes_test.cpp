@@ -19,18 +19,18 @@ TEST_CASE("znodes: what was written is read, and versions count its changes")
     CHECK(world.get(0, "/a") == "one");
     CHECK(world.set(0, "/a", "two", 1) == "BADVERSION");
     CHECK(world.set(0, "/a", "two", 0) == "OK");
-    CHECK(world.ask(0, {read_op(Verb::exists, "/a")}).results[0].stat.version == 1);
+    CHECK(world.ask(0, {read_op(OpCode::exists, "/a")}).results[0].stat.version == 1);
     CHECK(world.create(0, "/a/x") == "/a/x");
     CHECK(world.children(0, "/a") == "x");
     CHECK(world.remove(0, "/a") == "NOTEMPTY");
     CHECK(world.remove(0, "/a/x") == "OK");
-    CHECK(world.ask(0, {read_op(Verb::exists, "/a")}).results[0].stat.cversion == 2);
+    CHECK(world.ask(0, {read_op(OpCode::exists, "/a")}).results[0].stat.cversion == 2);
     CHECK(world.remove(0, "/a", 0) == "BADVERSION");
     CHECK(world.remove(0, "/a", 1) == "OK");
     CHECK(world.get(0, "/a") == "NONODE");
     // A recreated znode starts at version 0.
     CHECK(world.create(0, "/a") == "/a");
-    CHECK(world.ask(0, {read_op(Verb::exists, "/a")}).results[0].stat.version == 0);
+    CHECK(world.ask(0, {read_op(OpCode::exists, "/a")}).results[0].stat.version == 0);
 }
 
 TEST_CASE("znodes: sequential ones are numbered by their parent")
@@ -47,7 +47,7 @@ TEST_CASE("znodes: of several operations all are done or none")
 {
     EnsembleWorld world({});
     world.create(0, "/epoch", "1");
-    Operation const fence{Verb::check, "/epoch", {}, 0};
+    Operation const fence{OpCode::check, "/epoch", {}, 0};
     ClientResponse const done =
         world.ask(0, {fence, create_op("/a", "x"), set_op("/a", "y"), create_op("/a/b")});
     CHECK(done.code == Code::ok);
@@ -67,7 +67,7 @@ TEST_CASE("znodes: of several operations all are done or none")
 TEST_CASE("watches: each comes true once, before the newer state can be read")
 {
     EnsembleWorld world({.clients = 2});
-    CHECK(world.code(0, read_op(Verb::exists, "/a", true)) == "NONODE");
+    CHECK(world.code(0, read_op(OpCode::exists, "/a", true)) == "NONODE");
     world.children(0, "/", true);
     world.create(1, "/a", "one");
     world.run_for(10_ms);
