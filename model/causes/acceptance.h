@@ -8,7 +8,7 @@
 #include "model/causes/attribution.h"
 #include "model/cluster/result.h"
 
-namespace odradek::kafka::explain {
+namespace odradek::kafka::causes {
 
 // False if the run has no violation whose cause needs to be reported or counted.
 bool needs_causes(Expect const& expect, RunResult const& result);
@@ -21,4 +21,10 @@ std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
                                                 RunResult& result,
                                                 std::function<bool()> const& interrupted);
 
+}  // namespace odradek::kafka::causes
+
+// For the files in .ci/not-linted, which use this namespace.
+namespace odradek::kafka::explain {
+using causes::find_and_accept_causes;
+using causes::needs_causes;
 }  // namespace odradek::kafka::explain

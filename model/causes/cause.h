@@ -16,7 +16,7 @@ namespace odradek::kafka {
 struct Switch;
 }
 
-namespace odradek::kafka::explain {
+namespace odradek::kafka::causes {
 
 struct Cause {
     using Kind = CauseCategory;
@@ -71,4 +71,10 @@ struct Attribution {
     }
 };
 
+}  // namespace odradek::kafka::causes
+
+// For the files in .ci/not-linted, which use this namespace.
+namespace odradek::kafka::explain {
+using causes::Attribution;
+using causes::Cause;
 }  // namespace odradek::kafka::explain

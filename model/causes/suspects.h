@@ -8,7 +8,7 @@
 #include "model/causes/cause.h"
 #include "model/scenario/scenario.h"
 
-namespace odradek::kafka::explain {
+namespace odradek::kafka::causes {
 
 struct Suspect {
     Cause cause;
@@ -23,4 +23,4 @@ struct Suspect {
 
 std::vector<Suspect> suspects_of(Scenario const& scenario);
 
-}  // namespace odradek::kafka::explain
+}  // namespace odradek::kafka::causes

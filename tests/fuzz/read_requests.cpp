@@ -70,7 +70,7 @@ void parse_and_store(std::string bytes, std::int16_t version)
 
 void decode(std::string_view bytes, KafkaVersion release)
 {
-    wire::RequestFrame const frame = wire::decode_request(bytes, release);
+    serving::RequestFrame const frame = serving::decode_request(bytes, release);
     ENSURE(frame.problem.empty() ? frame.api != nullptr : !frame.body.has_value(),
            "a request must be either identified or rejected");
 }

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-namespace odradek::kafka::explain {
+namespace odradek::kafka::causes {
 
 void ShareDetector::see(check::Fact const& fact)
 {
@@ -201,4 +201,4 @@ void ShareDetector::on_election(BecameLeader const& leader)
     }
 }
 
-}  // namespace odradek::kafka::explain
+}  // namespace odradek::kafka::causes

@@ -8,7 +8,7 @@
 #include "model/base/protocol/remote_log_metadata.h"
 #include "model/check/verdicts.h"
 
-namespace odradek::kafka::explain {
+namespace odradek::kafka::causes {
 
 std::string TierDetector::remote_range(RemoteSegment const& segment)
 {
@@ -328,4 +328,4 @@ void TierDetector::on_size_retention(RemoteSegmentChanged const& change)
     }
 }
 
-}  // namespace odradek::kafka::explain
+}  // namespace odradek::kafka::causes

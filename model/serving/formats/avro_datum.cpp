@@ -8,7 +8,7 @@
 #include "model/base/text/utf8.h"
 #include "model/serving/formats/json_values.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -228,4 +228,4 @@ std::string write_avro_datum(AvroDatum& datum)
     return bytes;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -9,7 +9,7 @@
 
 #include "model/serving/formats/avro_schema.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 inline constexpr std::size_t max_avro_values = 200'000;  // In one record.
 
@@ -30,4 +30,4 @@ std::string write_avro_datum(AvroDatum& datum);
 AvroDatum avro_datum_from_json(AvroType const& type, Node const& value);
 std::string avro_datum_to_json(AvroDatum const& datum);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -2,7 +2,7 @@
 #include "model/serving/formats/avro_datum.h"
 #include "model/serving/formats/format.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -41,4 +41,4 @@ RecordSchemaRef compile_avro(std::vector<SchemaFile> const& files)
     return std::make_shared<AvroFormat const>(files);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -5,7 +5,7 @@
 
 #include <avro.h>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static std::mutex avro_library_mutex;
 
@@ -31,4 +31,4 @@ void* AvroCall::allocate(void* call, void* old, std::size_t old_size, std::size_
     return block.get();
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

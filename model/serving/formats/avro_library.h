@@ -7,7 +7,7 @@
 #include <mutex>
 #include <vector>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Owns all that the library allocates during the calls that use it.
 struct AvroArena {
@@ -30,4 +30,4 @@ private:
     std::size_t max_allocation_bytes_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 #include "model/serving/formats/json_values.h"
 #include "model/serving/programs/program_text.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -194,4 +194,4 @@ void AvroSchema::describe_parts(AvroType& type, Node& json)
     }
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

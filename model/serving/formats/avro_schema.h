@@ -12,7 +12,7 @@
 #include "model/serving/formats/avro_library.h"
 #include "model/serving/formats/format.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct AvroType {
     // A field, a union's branch, or the items of an array or map.
@@ -57,4 +57,4 @@ private:
     std::string identity_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -14,7 +14,7 @@
 #include "model/serving/formats/exact_number.h"
 #include "model/serving/formats/json_values.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -401,4 +401,4 @@ std::string avro_datum_to_json(AvroDatum const& datum)
     return json;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

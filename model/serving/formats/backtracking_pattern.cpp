@@ -11,7 +11,7 @@
 #include "model/serving/formats/format.h"
 #include "model/serving/programs/program_text.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -98,4 +98,4 @@ PatternSearch backtracking_search(std::string_view expression)
     };
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -5,11 +5,11 @@
 #include <string>
 #include <string_view>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 using PatternSearch = std::function<bool(std::string const& text)>;
 
 // The search throws a FormatLimitError if the expression is unreadable, or a text costs too much.
 PatternSearch backtracking_search(std::string_view expression);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -5,7 +5,7 @@
 
 #include "model/serving/formats/json_values.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 std::optional<ExactNumber> ExactNumber::parse(std::string_view text)
 {
@@ -66,4 +66,4 @@ std::strong_ordering ExactNumber::operator<=>(ExactNumber const& other) const
     return left.integer_digits() <=> right.integer_digits();
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

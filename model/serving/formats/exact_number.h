@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The value is digits * 10^exponent. The digits neither begin nor end with 0, so zero has none.
 struct ExactNumber {
@@ -27,4 +27,4 @@ struct ExactNumber {
     std::strong_ordering operator<=>(ExactNumber const& other) const;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static void check_schema_size(SchemaFile const& file)
 {
@@ -37,4 +37,4 @@ char const* format_name(SchemaFormat format)
                                               : "JSON Schema";
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

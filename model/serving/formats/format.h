@@ -15,7 +15,7 @@
 #include "model/scenario/json.h"
 #include "model/scenario/schemas.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 inline constexpr std::size_t max_schema_bytes = 1 << 20;  // Of each file.
 inline constexpr std::size_t max_schema_files = 100;      // Of one schema, with its references.
@@ -97,4 +97,4 @@ RecordSchemaRef compile_json_schema(std::vector<SchemaFile> const& files);
 std::vector<std::string> protobuf_imports(SchemaFile const& file);
 std::vector<std::string> json_schema_references(SchemaFile const& file);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

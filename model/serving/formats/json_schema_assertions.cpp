@@ -12,7 +12,7 @@
 #include "model/serving/formats/json_values.h"
 #include "model/serving/programs/program_text.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -150,4 +150,4 @@ Node const& json_schema_argument(Member const& keyword, Node::Kind kind)
     return keyword.value;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -5,7 +5,7 @@
 
 #include "model/scenario/json.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // `keyword` is a member of `schema`. The result is empty if the value satisfies it, and for other
 // keywords. Throws a FormatError if the keyword's argument is invalid.
@@ -14,4 +14,4 @@ std::string json_assertion_problem(Node const& schema, Member const& keyword, No
 // Returns the keyword's argument. Throws a FormatError if it has another kind.
 Node const& json_schema_argument(Member const& keyword, Node::Kind kind);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

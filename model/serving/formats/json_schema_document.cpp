@@ -6,7 +6,7 @@
 #include "model/base/config/values.h"
 #include "model/serving/formats/json_values.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -139,4 +139,4 @@ Node const* JsonSchemaDocument::find(Reference const& reference) const
     return nullptr;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

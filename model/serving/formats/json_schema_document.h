@@ -9,7 +9,7 @@
 
 #include "model/serving/formats/format.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The last one also covers 2020-12, whose keywords do not conflict with those of 2019-09.
 enum class JsonSchemaDraft : std::uint8_t { draft_4, draft_6, draft_7, draft_2019 };
@@ -53,4 +53,4 @@ private:
     std::set<std::string> patterns_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

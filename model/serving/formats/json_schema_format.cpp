@@ -9,7 +9,7 @@
 #include "model/serving/formats/json_schema_validator.h"
 #include "model/serving/formats/json_values.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -99,4 +99,4 @@ std::vector<std::string> json_schema_references(SchemaFile const& file)
     return names;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,7 +7,7 @@
 
 #include "model/base/text/datetime.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -105,4 +105,4 @@ bool has_json_schema_format(std::string const& text, std::string_view format)
     return format != "date-time" || is_rfc_3339_moment(text);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -6,7 +6,7 @@
 
 #include "model/serving/formats/backtracking_pattern.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The expression has JavaScript's syntax. If RE2 can read it, the search takes linear time.
 PatternSearch compile_json_schema_pattern(std::string_view expression);
@@ -14,4 +14,4 @@ PatternSearch compile_json_schema_pattern(std::string_view expression);
 // Checks "date", "time" and "date-time" by RFC 3339. Any text has the other formats.
 bool has_json_schema_format(std::string const& text, std::string_view format);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -13,7 +13,7 @@
 #include "model/serving/formats/json_values.h"
 #include "model/serving/programs/program_text.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -377,4 +377,4 @@ std::vector<UncheckedRule> JsonSchemaValidator::unchecked_rules() const
     return {rules.begin(), rules.end()};
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

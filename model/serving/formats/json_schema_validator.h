@@ -9,7 +9,7 @@
 #include "model/serving/formats/json_schema_document.h"
 #include "model/serving/formats/json_schema_strings.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct JsonMismatch {
     std::string pointer;
@@ -34,4 +34,4 @@ private:
     std::map<std::string, PatternSearch> patterns_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -12,7 +12,7 @@
 #include "model/serving/formats/format.h"
 #include "model/serving/programs/program_text.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -181,4 +181,4 @@ std::optional<std::int64_t> placeholder_number(Node const& node)
     return number ? number : datetime_ms(node.text);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 
 #include "model/scenario/json.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 inline constexpr std::size_t max_json_depth = 256;
 
@@ -35,4 +35,4 @@ inline bool is_placeholder(Node const& node)
 // The number in {key}, or the milliseconds of {time}.
 std::optional<std::int64_t> placeholder_number(Node const& node);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -16,7 +16,7 @@
 #include "model/serving/formats/protobuf_messages.h"
 #include "model/serving/programs/program_text.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -260,4 +260,4 @@ protobuf::FileDescriptor const& build_protobuf_files(protobuf::DescriptorPool& p
 #endif
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,11 +7,11 @@
 
 #include "model/serving/formats/format.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Adds the files and their built-in imports to the pool, and returns the last file. Throws a
 // FormatError.
 google::protobuf::FileDescriptor const& build_protobuf_files(google::protobuf::DescriptorPool& pool,
                                                              std::vector<SchemaFile> const& files);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -17,7 +17,7 @@
 #include "model/serving/formats/protobuf_messages.h"
 #include "model/serving/programs/program_text.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -287,4 +287,4 @@ RecordSchemaRef compile_protobuf(std::vector<SchemaFile> const& files)
     return std::make_shared<ProtobufFormat const>(files);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

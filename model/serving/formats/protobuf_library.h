@@ -17,7 +17,7 @@
 #include <google/protobuf/stubs/strutil.h>
 #endif
 
-namespace odradek::kafka::wire::protobuf_library {
+namespace odradek::kafka::serving::protobuf_library {
 
 // Receives the errors of the parser and of the pool.
 struct ErrorCollector : google::protobuf::io::ErrorCollector,
@@ -69,4 +69,4 @@ inline google::protobuf::util::JsonPrintOptions complete_json()
     return options;
 }
 
-}  // namespace odradek::kafka::wire::protobuf_library
+}  // namespace odradek::kafka::serving::protobuf_library

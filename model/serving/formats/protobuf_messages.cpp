@@ -8,7 +8,7 @@
 
 #include "model/serving/formats/format.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -117,4 +117,4 @@ std::string with_opaque_members(std::string const& json)
     }
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,7 +7,7 @@
 
 #include <google/protobuf/message.h>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The library has no JSON form for an Any of an unknown type. During the conversion, such an Any is
 // therefore packed into another, as this message with the same fields.
@@ -25,4 +25,4 @@ std::string canonical_protobuf_bytes(google::protobuf::Message& message, std::si
 // Replaces each packed Any in the library's compact JSON.
 std::string with_opaque_members(std::string const& json);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

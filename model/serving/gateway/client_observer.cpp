@@ -12,7 +12,7 @@
 #include "model/serving/observer/fetched_records.h"
 #include "model/serving/wire/messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 ClientObserver::ClientObserver(Scenario const& scenario)
 {
@@ -368,4 +368,4 @@ std::string ClientObserver::inconclusive_reason() const
     return reason.empty() ? programs_->flows.inconclusive_reason() : reason;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -19,7 +19,7 @@
 #include "model/serving/observer/produce_observer.h"
 #include "model/serving/wire/payloads.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // A Message is one of the model's requests or responses, after translation by the broker.
 class ClientObserver {
@@ -108,4 +108,4 @@ private:
     mutable Findings findings_;  // check_end() adds notices for describe().
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

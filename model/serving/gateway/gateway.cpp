@@ -10,7 +10,7 @@
 #include "model/serving/gateway/request_intake.h"
 #include "model/serving/wire/broker/listener.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -444,4 +444,4 @@ void use_wire_protocol(ExternalSetup& setup)
     setup.make_listener = make_listener;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -4,7 +4,7 @@
 #include "model/base/external/setup.h"
 #include "model/cluster/external/gateway.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // A cluster with this setup gets a gateway, and a listener on each broker.
 void use_wire_protocol(ExternalSetup& setup);
@@ -17,4 +17,4 @@ std::shared_ptr<SecurityState const> const& security_state_of(ExternalGateway co
 // Null if the connection is closed.
 SaslSession const* sasl_session_of(ExternalGateway const& gateway, ConnectionId connection);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -11,7 +11,7 @@
 #include "model/serving/schemas/registry_server.h"
 #include "model/serving/security/security_monitor.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class Gateway final : public ExternalGateway {
 public:
@@ -123,4 +123,4 @@ private:
     std::vector<ExternalOutput> outputs_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,7 +7,7 @@
 #include "model/base/protocol/topic_uuid.h"
 #include "model/serving/wire/messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Newer versions identify a topic by ID instead of by name.
 static std::string const& requested_topic(std::string const& name, Uuid id, Names const& names)
@@ -69,4 +69,4 @@ std::vector<std::string> topics_of(RequestPayload const& request, Names const& n
     return topics;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

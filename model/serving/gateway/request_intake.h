@@ -8,7 +8,7 @@
 #include "model/serving/gateway/client_observer.h"
 #include "model/serving/wire/payloads.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Validates the record batches of a decoded request, and numbers their records. The request's
 // `origin` and `setup` must be set, and `context` must refer to that origin.
@@ -21,4 +21,4 @@ void add_cost_equivalent(RequestPayload& request, Names const& names);
 // The topics of a Produce request; empty for other APIs.
 std::vector<std::string> topics_of(RequestPayload const& request, Names const& names);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

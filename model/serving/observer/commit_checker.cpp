@@ -10,7 +10,7 @@
 #include "model/check/groups/committed_offsets.h"
 #include "sim/trace/one_line.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 bool CommitChecker::History::allows(Offset offset) const
 {
@@ -247,4 +247,4 @@ void CommitChecker::finish(Context const& context, check::ClusterEnd const& end)
     }
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -22,7 +22,7 @@
 #include "model/serving/observer/offsets_topic.h"
 #include "model/serving/observer/transaction_observer.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class CommitChecker {
 public:
@@ -96,4 +96,4 @@ private:
     std::set<std::string> deleted_topics_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

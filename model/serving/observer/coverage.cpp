@@ -4,7 +4,7 @@
 
 #include "model/base/catalog/law_table.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static void add_invariant_limits(std::vector<CoverageLimit>& limits, ExternalKind kind)
 {
@@ -92,4 +92,4 @@ void add_share_coverage_limits(ExternalResult& external, std::vector<Notice>& no
                        "records, and that a record was processed before it was acknowledged"});
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -5,7 +5,7 @@
 
 #include "model/cluster/result.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 enum class ExternalKind : std::uint8_t { served_clients, programs };
 
@@ -14,4 +14,4 @@ void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices,
 // The same for a run in which an external client has used a share group.
 void add_share_coverage_limits(ExternalResult& external, std::vector<Notice>& notices);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

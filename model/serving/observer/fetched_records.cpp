@@ -7,7 +7,7 @@
 #include "model/base/observations/clients.h"
 #include "model/base/record_bytes/control_record.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static RecordsConsumed fetched_records(std::uint32_t client, BrokerId broker, bool read_committed,
                                        FetchPartitionResponse const& response)
@@ -58,4 +58,4 @@ void report_fetched_records(ObserverContext const& context, std::uint32_t client
     }
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -6,11 +6,11 @@
 #include "model/base/messages/fetch.h"
 #include "model/serving/observer/observer_context.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Each range covers whole batches, and any gap between the requested offset and the first batch.
 void report_fetched_records(ObserverContext const& context, std::uint32_t client,
                             kafka::FetchRequest const& request,
                             kafka::FetchResponse const& response);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void Findings::notice(std::string name, std::string about, std::string what)
 {
@@ -35,4 +35,4 @@ void Findings::add_to(std::vector<Notice>& all) const
                            : fmt::format("{} (first of {} occurrences)", one.first, one.count)});
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -10,7 +10,7 @@
 #include "model/check/verdicts.h"
 #include "model/cluster/result.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class Findings {
 public:
@@ -31,4 +31,4 @@ private:
     std::map<std::pair<std::string, std::string>, Repeated> notices_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -3,7 +3,7 @@
 #include "model/base/observations/controller.h"
 #include "model/base/observations/replicas.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void KnownPartitions::see(Observation const& observation)
 {
@@ -34,4 +34,4 @@ Offset KnownPartitions::initial_end(TopicPartition id) const
     return known != initial_ends_.end() ? known->second.value_or(Offset{0}) : Offset{0};
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

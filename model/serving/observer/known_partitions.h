@@ -9,7 +9,7 @@
 #include "model/base/observations/observation.h"
 #include "model/base/protocol/types.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class KnownPartitions {
 public:
@@ -26,4 +26,4 @@ private:
     std::map<TopicPartition, std::optional<Offset>> initial_ends_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Further clients, and those without an ID, are reported under the name of their endpoint.
 constexpr std::size_t max_named_clients = 1000;
@@ -32,4 +32,4 @@ LogicalClient& LogicalClients::sender(ObserverContext const& context)
                unused_client_name(key.second, context.names), endpoint)};
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 
 #include "model/serving/observer/observer_context.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct LogicalClient {
     std::uint32_t index{0};  // In Names.
@@ -25,4 +25,4 @@ private:
     std::map<std::uint32_t, LogicalClient> others_;                         // By endpoint.
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -9,7 +9,7 @@
 #include "model/serving/wire/origin.h"
 #include "sim/time.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class SchemaRegistry;
 
@@ -22,4 +22,4 @@ struct ObserverContext {
     SchemaRegistry const* registry{nullptr};  // The built-in one, wherever records are observed.
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

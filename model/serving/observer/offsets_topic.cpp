@@ -2,7 +2,7 @@
 
 #include "model/base/protocol/transaction_state.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void OffsetsTopic::see(Observation const& observation)
 {
@@ -45,4 +45,4 @@ bool OffsetsTopic::is_catching_up(std::string const& group) const
     return partition && catching_up_.contains(*partition);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

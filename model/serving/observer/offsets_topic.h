@@ -8,7 +8,7 @@
 
 #include "model/check/groups/group_coordinators.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class OffsetsTopic {
 public:
@@ -27,4 +27,4 @@ private:
     std::map<TopicPartition, BecameLeader> catching_up_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 #include "model/base/catalog/law_table.h"
 #include "sim/trace/one_line.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void OwnershipChecker::on_dispatched(ConnectionId connection,
                                      kafka::ConsumerGroupHeartbeatRequest const& request)
@@ -73,4 +73,4 @@ void OwnershipChecker::on_response(ObserverContext const& context,
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

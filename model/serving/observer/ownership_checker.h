@@ -14,7 +14,7 @@
 #include "model/serving/observer/observer_context.h"
 #include "model/serving/observer/offsets_topic.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class OwnershipChecker {
 public:
@@ -36,4 +36,4 @@ private:
     std::map<std::string, std::map<std::string, Member>> groups_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 #include "model/base/record_bytes/control_record.h"
 #include "model/check/batch_words.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // A broker recognizes retries of 5 batches, and a connection has up to 32 requests outstanding.
 constexpr std::size_t remembered_batches = 40;
@@ -340,4 +340,4 @@ void ProduceObserver::finish(Names const& names, Findings& findings) const
                                                        : "an unknown partition"));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

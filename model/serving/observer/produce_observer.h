@@ -19,7 +19,7 @@
 #include "model/serving/observer/resend_detector.h"
 #include "model/serving/observer/transaction_observer.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class ProduceObserver {
 public:
@@ -93,4 +93,4 @@ private:
     ResendDetector resends_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void ResendDetector::on_appended(Contents const& contents, Offset offset)
 {
@@ -39,4 +39,4 @@ void ResendDetector::finish(Names const& names, Findings& findings) const
     }
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -10,7 +10,7 @@
 #include "model/base/process/names.h"
 #include "model/serving/observer/findings.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class ResendDetector {
 public:
@@ -27,4 +27,4 @@ private:
     std::map<std::pair<Contents, Offset>, Offset> unacknowledged_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 TransactionObserver::Session TransactionObserver::make_session(ObserverContext const& context,
                                                                LogicalClient const& sender,
@@ -126,4 +126,4 @@ TransactionSerial TransactionObserver::current(ProducerAndEpoch producer) const
                                                                           : 0;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -16,7 +16,7 @@
 #include "model/base/observations/transactions.h"
 #include "model/serving/observer/logical_clients.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 using ProducerAndEpoch = std::pair<ProducerId, std::int16_t>;
 // Unique within a run. 0 means that there is no transaction, or that its boundaries are ambiguous.
@@ -70,4 +70,4 @@ private:
     std::uint64_t ambiguous_boundaries_{0};
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

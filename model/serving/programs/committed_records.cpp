@@ -9,7 +9,7 @@
 #include "model/kafka/log/log.h"
 #include "model/serving/application/flows/id_location.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static std::map<Offset, BatchRef> committed_batches(Log const& log)
 {
@@ -45,4 +45,4 @@ void visit_committed_records(Cluster const& cluster, std::string const& topic,
     }
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

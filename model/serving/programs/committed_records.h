@@ -8,7 +8,7 @@
 #include "model/base/record_bytes/batch_reader.h"
 #include "model/cluster/cluster.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 using RecordVisitor = std::function<void(std::int32_t partition, RecordInFile const& record)>;
 
@@ -17,4 +17,4 @@ using RecordVisitor = std::function<void(std::int32_t partition, RecordInFile co
 void visit_committed_records(Cluster const& cluster, std::string const& topic,
                              RecordVisitor const& visit);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

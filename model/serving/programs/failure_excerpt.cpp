@@ -6,7 +6,7 @@
 
 #include "model/serving/programs/program_text.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -69,4 +69,4 @@ MessageParts FailureExcerpt::message(std::string title, sim::Instant now) const
     return {std::move(title), std::move(text), {stderr_tail_.begin(), stderr_tail_.end()}};
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -9,7 +9,7 @@
 #include "model/base/text/message_parts.h"
 #include "sim/time.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class FailureExcerpt {
 public:
@@ -24,4 +24,4 @@ private:
     sim::Instant error_time_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

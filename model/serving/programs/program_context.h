@@ -12,7 +12,7 @@
 #include "model/serving/gateway/client_observer.h"
 #include "model/serving/streams/stream_network.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct ProgramContext {
     ExternalGateway::World const& world;
@@ -46,4 +46,4 @@ inline bool is_checked(Expect const& expect, std::string_view invariant)
            std::ranges::count(expect.skip, invariant) == 0;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

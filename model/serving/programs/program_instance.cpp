@@ -7,7 +7,7 @@
 #include "model/cluster/situation.h"
 #include "model/serving/programs/program_text.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -358,4 +358,4 @@ void ProgramInstance::add_notices(std::vector<Notice>& notices) const
                                        to_string(workload_->stop_timeout))});
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -11,7 +11,7 @@
 #include "model/serving/programs/program_context.h"
 #include "model/serving/programs/readiness_probe.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class ProgramInstance {
 public:
@@ -111,4 +111,4 @@ private:
     std::uint64_t stop_timeouts_{0};
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -13,7 +13,7 @@
 #include "model/serving/programs/program_text.h"
 #include "model/serving/programs/start_order.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -450,4 +450,4 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
                                          .parts = std::move(parts)});
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -17,7 +17,7 @@
 #include "model/serving/programs/recovery_rounds.h"
 #include "model/serving/streams/http_caller.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class ProgramPhases {
 public:
@@ -83,4 +83,4 @@ private:
     mutable bool end_was_checked_{false};
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

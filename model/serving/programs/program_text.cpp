@@ -5,7 +5,7 @@
 
 #include "model/base/text/utf8.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The size of the first character, or 0 if it is invalid or a control character.
 static std::size_t printable_character_size(std::string_view bytes)
@@ -68,4 +68,4 @@ std::string without_ansi_sequences(std::string_view line)
     return plain;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

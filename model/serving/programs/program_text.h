@@ -8,7 +8,7 @@
 
 #include "model/base/text/message_parts.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // "exited with status 1" or "was terminated by signal 11".
 std::string exit_status_text(std::int32_t status);
@@ -19,4 +19,4 @@ std::string joined_message(MessageParts const& parts);
 // Removes ANSI control sequences, such as colours.
 std::string without_ansi_sequences(std::string_view line);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -4,7 +4,7 @@
 
 #include "model/serving/streams/http_step.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void ReadinessProbe::advance(ProgramContext const& context, std::uint32_t server,
                              std::uint16_t port, std::string const& path)
@@ -45,4 +45,4 @@ void ReadinessProbe::close(ProgramContext const& context)
                                               .connection = std::exchange(stream_, 0)});
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,7 +7,7 @@
 
 #include "model/serving/programs/program_context.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class ReadinessProbe {
 public:
@@ -26,4 +26,4 @@ private:
     unsigned status_{0};
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,7 +7,7 @@
 #include "model/cluster/situation.h"
 #include "sim/random/words.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -212,4 +212,4 @@ std::string RecoveryRounds::describe(std::vector<InputAssessment> const& assessm
     return reason;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -13,7 +13,7 @@
 #include "model/serving/programs/program_instance.h"
 #include "model/serving/streams/http_caller.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class RecoveryRounds {
 public:
@@ -51,4 +51,4 @@ private:
 
 bool any_simulated_producer_runs(Situation const& cluster);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

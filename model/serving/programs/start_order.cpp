@@ -1,6 +1,6 @@
 #include "model/serving/programs/start_order.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 std::string awaited_dependency(RecoveryRounds::Instances const& instances,
                                ProgramInstance const& instance)
@@ -39,4 +39,4 @@ ProgramInstance const* find_unready_instance(RecoveryRounds::Instances const& in
     return nullptr;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

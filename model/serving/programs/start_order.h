@@ -5,7 +5,7 @@
 
 #include "model/serving/programs/recovery_rounds.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The first entry of its `dependsOn` that is not ready, or nothing. A program needs one ready
 // instance, or the exit of all of them.
@@ -15,4 +15,4 @@ HttpCaller::Servers ready_servers(RecoveryRounds::Instances const& instances);
 // An instance of a program that should be ready and is not, beyond its standbys; or null.
 ProgramInstance const* find_unready_instance(RecoveryRounds::Instances const& instances);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -202,7 +202,7 @@ bool SavedState::apply(std::string_view entry, std::uint64_t position)
         return set_metadata(entry.substr(1));
     if (kind == EntryKind::security) {
         security_ = entry.substr(1);
-        return wire::decode_saved_security(security_).has_value();
+        return serving::decode_saved_security(security_).has_value();
     }
     SavedLog& log = logs_[{TopicId{in.u32()}, in.i32()}];
     if (kind == EntryKind::batch)

@@ -78,7 +78,7 @@ private:
 
 // Replaces the metadata, and removes the logs of deleted topics.
 std::string metadata_entry(SavedMetadata const& metadata);
-// Replaces the users and ACLs with a result of wire::encode_saved_security().
+// Replaces the users and ACLs with a result of serving::encode_saved_security().
 std::string security_entry(std::string_view encoded);
 // Sets the offset range of a log, and removes the batches outside of it.
 std::string range_entry(TopicPartition partition, Offset start, Offset end);

@@ -11,7 +11,7 @@
 #include "model/base/record_bytes/byte_reader.h"
 #include "model/serving/formats/format.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 inline constexpr std::size_t schema_id_prefix_bytes = 5;
 
@@ -50,4 +50,4 @@ inline MessageIndexes take_message_indexes(std::string_view& bytes)
     return count == 0 ? MessageIndexes{0} : indexes;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

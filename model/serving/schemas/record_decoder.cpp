@@ -9,7 +9,7 @@
 #include "model/serving/schemas/framing.h"
 #include "model/serving/schemas/scenario_schemas.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -207,4 +207,4 @@ void DecodedRecord::apply_to(RecordInFile& record) const
         record.value = value.json;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

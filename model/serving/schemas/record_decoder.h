@@ -13,7 +13,7 @@ struct FlowEndpoint;
 struct Scenario;
 }  // namespace odradek::kafka
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class SchemaRegistry;
 struct DeclaredSchema;
@@ -65,4 +65,4 @@ private:
     Part value_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -9,7 +9,7 @@
 #include "model/base/text/utf8.h"
 #include "model/serving/formats/json_values.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -402,4 +402,4 @@ try {
     return registry_error_response({42201, fmt::format("Invalid schema: {}", error.what())});
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,7 +7,7 @@
 #include "model/serving/schemas/schema_registry.h"
 #include "model/serving/streams/http_request.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct RegistryResponse {
     std::int32_t status{200};
@@ -17,4 +17,4 @@ struct RegistryResponse {
 RegistryResponse handle_registry_request(SchemaRegistry& registry, HttpRequest const& request);
 RegistryResponse registry_error_response(RegistryError const& error);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

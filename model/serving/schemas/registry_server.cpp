@@ -11,7 +11,7 @@
 #include "model/serving/schemas/scenario_schemas.h"
 #include "model/serving/streams/stream_network.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static std::string registry_response_bytes(RegistryResponse const& response, bool keeps_alive)
 {
@@ -117,4 +117,4 @@ void RegistryServer::add_notices(std::vector<Notice>& notices) const
                              level)});
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

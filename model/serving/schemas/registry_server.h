@@ -11,7 +11,7 @@
 #include "model/cluster/situation.h"
 #include "model/serving/schemas/schema_registry.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class StreamNetwork;
 
@@ -43,4 +43,4 @@ private:
 std::uint32_t registry_client(Situation const& cluster);  // An index into Cluster::clients().
 bool is_registry_listening(Situation const& cluster);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 #include "model/serving/formats/format.h"
 #include "model/serving/formats/json_values.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -190,4 +190,4 @@ SampleRecords read_sample_file(RecordTemplate const& record)
     return SampleFileReader(record).read();
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

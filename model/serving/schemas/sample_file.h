@@ -9,7 +9,7 @@
 #include "model/scenario/json.h"
 #include "model/scenario/scenario.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct SamplePart {
     Node json{};
@@ -31,4 +31,4 @@ struct SampleRecords {
 // The file must be in the template's contents. Throws a FormatError.
 SampleRecords read_sample_file(RecordTemplate const& record);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -11,7 +11,7 @@
 #include "model/serving/schemas/framing.h"
 #include "sim/storage/storage.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -353,4 +353,4 @@ SchemaRegistry initial_registry(Scenario const& scenario)
     return starting_schemas(scenario).first;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

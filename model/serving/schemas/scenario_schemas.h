@@ -10,7 +10,7 @@
 #include "model/serving/schemas/schema_registry.h"
 #include "model/serving/schemas/template_records.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct DeclaredSchema {
     SchemaSpec spec;  // Without `contents`.
@@ -37,4 +37,4 @@ std::shared_ptr<ScenarioSchemas const> schemas_of(Scenario const& scenario);  //
 // The restored schemas, and then the scenario's. Throws a sim::StorageError if they conflict.
 SchemaRegistry initial_registry(Scenario const& scenario);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 
 #include "model/base/text/utf8.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -133,4 +133,4 @@ std::vector<SchemaSource> read_schema_sources(SchemaSpec const& spec, ScenarioFi
     return sources;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -9,7 +9,7 @@
 #include "model/scenario/reader.h"
 #include "model/serving/formats/format.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Its functions throw a FormatError.
 class ScenarioFiles {
@@ -36,4 +36,4 @@ struct SchemaSource {
 // The schema's own file is the last.
 std::vector<SchemaSource> read_schema_sources(SchemaSpec const& spec, ScenarioFiles& files);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 
 #include "model/serving/formats/json_values.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -354,4 +354,4 @@ Node schema_references_json(std::vector<SchemaReference> const& references)
     return list;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -13,7 +13,7 @@
 
 #include "model/serving/formats/format.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The codes are those of Confluent's registry. Their first three digits are the HTTP status.
 struct RegistryError : std::runtime_error {
@@ -110,4 +110,4 @@ SchemaFormat read_schema_type(Node const& object);
 std::vector<SchemaReference> read_schema_references(Node const& object);
 Node schema_references_json(std::vector<SchemaReference> const& references);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -9,7 +9,7 @@
 #include "sim/random/words.h"
 #include "sim/storage/storage.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -219,4 +219,4 @@ bool uses_placeholder(JsonTemplate const& pattern, TextTemplate::Fill fill)
            std::ranges::any_of(pattern.parts, uses);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

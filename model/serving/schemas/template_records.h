@@ -13,7 +13,7 @@
 #include "model/serving/formats/format.h"
 #include "model/serving/schemas/sample_file.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // A JSON value whose strings and member names have placeholders.
 struct JsonTemplate {
@@ -56,4 +56,4 @@ make_record_source(std::shared_ptr<std::vector<RecordPattern> const> patterns, P
                    PartEncoder value);
 bool uses_placeholder(JsonTemplate const& pattern, TextTemplate::Fill fill);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

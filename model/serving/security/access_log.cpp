@@ -6,7 +6,7 @@
 
 #include "sim/trace/one_line.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 std::string AccessLog::record(std::string const& principal, AccessCheck const& check,
                               std::string const& request, sim::Instant now)
@@ -80,4 +80,4 @@ std::set<std::vector<std::string>> AccessLog::required_acls() const
     return commands;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

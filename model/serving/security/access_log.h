@@ -10,7 +10,7 @@
 #include "model/cluster/result.h"
 #include "model/serving/security/authorizer.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class AccessLog {
 public:
@@ -34,4 +34,4 @@ private:
     bool is_incomplete_{false};
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

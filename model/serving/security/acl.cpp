@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 bool Acl::covers(std::string_view resource_name) const
 {
@@ -93,4 +93,4 @@ std::vector<std::string> kafka_acls_arguments(Acl const& acl)
     return arguments;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

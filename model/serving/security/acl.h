@@ -10,7 +10,7 @@
 
 #include "model/scenario/security.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The values of these two are those of the wire protocol.
 enum class AclPattern : std::uint8_t { unknown, any, match, literal, prefixed };
@@ -52,4 +52,4 @@ std::string describe_access(AclOperation operation, AclResource resource, std::s
 // The arguments of `kafka-acls --add`.
 std::vector<std::string> kafka_acls_arguments(Acl const& acl);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,7 +7,7 @@
 
 #include "model/base/catalog/law_table.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // A client that shuts down closes all of its connections within this time.
 constexpr sim::Duration max_shutdown_time{250'000'000};
@@ -118,4 +118,4 @@ void AuthenticationChecker::finish(check::Verdicts& verdicts) const
     verdicts.violated(invariant, std::move(violation));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -10,7 +10,7 @@
 
 #include "model/check/verdicts.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class AuthenticationChecker {
 public:
@@ -63,4 +63,4 @@ private:
     std::map<std::uint32_t, sim::Instant> last_closes_;  // Of a working connection, by its client.
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

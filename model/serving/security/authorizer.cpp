@@ -5,7 +5,7 @@
 
 #include "model/base/text/ipv4_range.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Only an entry that allows an operation implies others.
 static bool acl_includes(Acl const& acl, AclOperation wanted)
@@ -87,4 +87,4 @@ bool Authorizer::may_write_any_topic() const
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

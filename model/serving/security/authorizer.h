@@ -8,7 +8,7 @@
 
 #include "model/serving/security/security_state.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 enum class AclDecision : std::uint8_t { allowed, no_acl, denied };
 
@@ -36,4 +36,4 @@ private:
     bool applies_to_client(Acl const& acl) const;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 #include "model/base/record_bytes/big_endian.h"
 #include "model/serving/wire/messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -203,4 +203,4 @@ SaslResult SaslSession::fail(SaslStep const& step) const
             step.user};
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

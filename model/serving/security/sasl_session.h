@@ -11,7 +11,7 @@
 #include "model/scenario/security.h"
 #include "model/serving/wire/codec/frame.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The transport verifies each token of a client, and replaces it with this result.
 // tools/manual/reference/results.md documents the encoding, which recordings contain.
@@ -96,4 +96,4 @@ std::vector<std::string> enabled_mechanisms(SecuritySpec const& spec);
 // For a connection that needs no login, or has completed it.
 Admission admit_without_login(RequestFrame const& frame);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

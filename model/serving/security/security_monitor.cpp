@@ -6,7 +6,7 @@
 #include "model/serving/wire/messages.h"
 #include "sim/trace/one_line.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // In `serve`, many applications share one simulated client, so only the ID tells them apart.
 static std::string describe_secure_client(std::string const& name, std::string const& client_id)
@@ -251,4 +251,4 @@ void SecurityMonitor::describe(ExternalResult& external, std::vector<Notice>& no
         external.required_acls = accesses_.required_acls();
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -18,7 +18,7 @@
 #include "model/serving/security/authentication_checker.h"
 #include "model/serving/wire/payloads.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct ConnectionSecurity {
     std::string client_name;  // "app[0]"
@@ -88,4 +88,4 @@ private:
     std::vector<std::string> warnings_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

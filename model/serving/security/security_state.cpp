@@ -3,7 +3,7 @@
 #include "model/base/record_bytes/big_endian.h"
 #include "model/base/record_bytes/byte_reader.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -102,4 +102,4 @@ std::optional<SecurityState> decode_saved_security(std::string_view bytes)
     return in.good() ? std::optional{state} : std::nullopt;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

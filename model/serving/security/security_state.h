@@ -12,7 +12,7 @@
 #include "model/base/versions/version.h"
 #include "model/serving/security/acl.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The scenario sets its entries again at every start, so only the others are saved.
 enum class CreatedBy : std::uint8_t { scenario, client };
@@ -51,4 +51,4 @@ struct SecurityState {
 std::string encode_saved_security(SecurityState const& state);
 std::optional<SecurityState> decode_saved_security(std::string_view bytes);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -9,7 +9,7 @@
 #include "model/serving/programs/program_text.h"
 #include "sim/random/words.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -323,4 +323,4 @@ std::vector<InputHistory> call_histories(std::vector<HttpCaller> const& callers)
     return histories;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -13,7 +13,7 @@
 #include "model/serving/programs/program_context.h"
 #include "model/serving/streams/http_step.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class HttpCaller {
 public:
@@ -94,4 +94,4 @@ private:
 // One for each workload.
 std::vector<InputHistory> call_histories(std::vector<HttpCaller> const& callers);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

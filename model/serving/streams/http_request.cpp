@@ -3,7 +3,7 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 HttpRequest parse_http_request(std::string_view bytes, std::size_t max_body_bytes)
 {
@@ -34,4 +34,4 @@ HttpRequest parse_http_request(std::string_view bytes, std::size_t max_body_byte
             request.count(http::field::origin) != 0};
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

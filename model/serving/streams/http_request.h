@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct HttpRequest {
     enum class State : std::uint8_t { incomplete, complete, malformed, too_large };
@@ -24,4 +24,4 @@ struct HttpRequest {
 // Parses the first request in the bytes received so far.
 HttpRequest parse_http_request(std::string_view bytes, std::size_t max_body_bytes);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -5,7 +5,7 @@
 
 #include "model/base/record_bytes/compression.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 constexpr std::size_t max_http_body_bytes = 16 << 20;
 
@@ -60,4 +60,4 @@ HttpResponse parse_http_response(std::string_view bytes, bool is_for_head, bool 
     }
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

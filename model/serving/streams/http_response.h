@@ -9,7 +9,7 @@
 
 #include "model/base/external/setup.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct HttpResponse {
     enum class State : std::uint8_t { incomplete, complete, malformed };
@@ -24,4 +24,4 @@ struct HttpResponse {
 HttpResponse parse_http_response(std::string_view bytes, bool is_for_head, bool has_ended,
                                  ProgramRules rules = ExternalSetup{}.program_rules);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

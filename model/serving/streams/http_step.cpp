@@ -7,7 +7,7 @@
 #include "model/scenario/json.h"
 #include "model/serving/application/flows/id_location.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -148,4 +148,4 @@ std::string capture_values(HttpStep const& step, HttpResponse const& response, C
     return {};
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

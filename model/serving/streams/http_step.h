@@ -9,7 +9,7 @@
 #include "model/scenario/services.h"
 #include "model/serving/streams/http_response.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 using CapturedValues = std::map<std::string, std::string>;
 
@@ -29,4 +29,4 @@ StepRequest render_step(HttpStep const& step, TextTemplate::Facts const& facts,
 std::string capture_values(HttpStep const& step, HttpResponse const& response,
                            CapturedValues& into);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

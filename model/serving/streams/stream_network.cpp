@@ -10,7 +10,7 @@
 #include "model/cluster/situation.h"
 #include "sim/trace/digest.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -299,4 +299,4 @@ void StreamNetwork::receive(World const& world, Segment const& segment,
         ServiceRequest{end.client, workload_name_at(world, node), printable_parts(segment.bytes)});
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -17,7 +17,7 @@
 #include "sim/network/connection.h"
 #include "sim/trace/note.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class StreamNetwork {
 public:
@@ -93,4 +93,4 @@ private:
     std::vector<ExternalOutput> outputs_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -6,7 +6,7 @@
 
 #include "model/base/external/input.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct Origin {
     ConnectionId connection{0};
@@ -15,4 +15,4 @@ struct Origin {
     std::string client_id{};
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -2,7 +2,7 @@
 
 #include "model/base/record_bytes/crc32c.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Not CRC-32C: a record batch contains its own CRC-32C, which could cancel the batch's contents.
 void measure_frame(WirePayload& payload, std::string_view bytes)
@@ -11,4 +11,4 @@ void measure_frame(WirePayload& payload, std::string_view bytes)
     payload.hash = crc32_ieee(bytes);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -14,7 +14,7 @@
 #include "model/serving/wire/codec/frame.h"
 #include "model/serving/wire/origin.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct RequestPayload : WirePayload {
     Origin origin;
@@ -50,4 +50,4 @@ struct ResponsePayload : WirePayload {
 // Sets the size and the hash, through which the bytes enter the run's digest.
 void measure_frame(WirePayload& payload, std::string_view bytes);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

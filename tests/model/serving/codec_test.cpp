@@ -11,7 +11,7 @@
 
 namespace odradek::tests::wire_codec {
 
-using namespace kafka::wire;
+using namespace kafka::serving;
 
 constexpr kafka::KafkaVersion release{4, 4};
 

@@ -43,8 +43,8 @@ constexpr EntryPoints entry_points{
     .real_confirmation = is_complete && has_real ? real_confirmation_options : nullptr,
     .real_exhibits = is_complete && has_real ? run_real_exhibits : nullptr,
     .recording = is_complete ? with_recording : nullptr,
-    .compile_schemas =
-        is_complete ? kafka::wire::compile_scenario_schemas : compile_schemas_in_complete_program,
+    .compile_schemas = is_complete ? kafka::serving::compile_scenario_schemas
+                                   : compile_schemas_in_complete_program,
 };
 
 void initialize_program(char** argv)

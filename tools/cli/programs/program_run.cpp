@@ -25,7 +25,7 @@ RunRequest with_driver_setup(RunRequest request, ProgramDriver& driver)
     kafka::ExternalSetup setup;
     setup.start_date = kafka::run_begins;
     setup.advertised_host = program_broker_host;
-    kafka::wire::use_wire_protocol(setup);
+    kafka::serving::use_wire_protocol(setup);
     kafka::Cluster rehearsal(with_external_setup(*request.scenario, setup), request.seed);
     driver.prepare(rehearsal, setup);
     request.scenario = with_external_setup(*request.scenario, std::move(setup));
@@ -135,7 +135,7 @@ private:
         if (output.status != 0 && !watch_.interrupted)
             throw UserError{ExitCode::io, "--setup",
                             "the command failed: " +
-                                kafka::wire::printable_line(output.tail(), SIZE_MAX),
+                                kafka::serving::printable_line(output.tail(), SIZE_MAX),
                             "it must exit with 0 before every run"};
     }
 

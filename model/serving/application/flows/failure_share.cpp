@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void FailureShare::add(InputResult const& input, Period period)
 {
@@ -87,4 +87,4 @@ FailureShare::Change FailureShare::change() const
                                       : Change::none;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 
 #include "model/serving/application/flows/input_history.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The inputs of one sender, in order. They must outlive it.
 class FailureShare {
@@ -48,4 +48,4 @@ private:
     std::optional<std::int64_t> successes_since_failure_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -10,7 +10,7 @@
 #include "model/serving/application/flows/missing_outputs.h"
 #include "model/serving/application/flows/unexpected_outputs.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -375,4 +375,4 @@ void FlowChecker::finish(Names const& names, Findings& findings) const
     }
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -17,7 +17,7 @@
 #include "model/serving/observer/findings.h"
 #include "model/serving/observer/observer_context.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The functions correspond to those of ClientObserver.
 class FlowChecker {
@@ -89,4 +89,4 @@ private:
     mutable std::string inconclusive_reason_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 #include "model/check/history.h"
 #include "model/scenario/application.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct FlowItem {
     enum class State : std::uint8_t {
@@ -52,4 +52,4 @@ struct FlowItem {
     }
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

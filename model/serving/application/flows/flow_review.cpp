@@ -6,7 +6,7 @@
 
 #include "model/serving/programs/program_text.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 std::string flow_time_text(sim::Instant time) { return check::to_ms(time - sim::Instant{}); }
 std::string flow_id_text(std::string const& id) { return printable_line(id, 64); }
@@ -164,4 +164,4 @@ void FlowReview::set_inconclusive(std::string const& reason)
         inconclusive_reason = fmt::format("the flow \"{}\" {}", flow_id_text(flow.name), reason);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

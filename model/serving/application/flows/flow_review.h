@@ -12,7 +12,7 @@
 #include "model/serving/application/flows/program_activity.h"
 #include "model/serving/observer/findings.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct FlowReview {
     using Items = std::vector<FlowItem const*>;
@@ -64,4 +64,4 @@ std::string flow_id_text(std::string const& id);
 
 void add_clause(check::Violation& violation, std::string const& clause);  // Ignores an empty one.
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -9,7 +9,7 @@
 #include "model/base/record_bytes/batch_reader.h"
 #include "model/check/history.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct HttpCall {
     std::string workload;
@@ -28,4 +28,4 @@ struct HttpCall {
     bool has_succeeded() const { return is_complete && status / 100 == 2; }
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

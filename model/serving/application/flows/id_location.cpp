@@ -9,7 +9,7 @@
 #include "model/scenario/json.h"
 #include "model/serving/programs/program_text.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -131,4 +131,4 @@ std::string record_sample(RecordInFile const& record)
                        headers.empty() ? "no headers" : "headers " + shown(headers));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

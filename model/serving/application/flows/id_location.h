@@ -7,7 +7,7 @@
 #include "model/base/record/record.h"
 #include "model/base/record_bytes/batch_reader.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class IdLocation {
 public:
@@ -27,4 +27,4 @@ std::vector<RecordInFile> producer_records(RecordBatch const& batch);
 // The start of the key and the value, and the header names, as printable text.
 std::string record_sample(RecordInFile const& record);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

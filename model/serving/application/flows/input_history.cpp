@@ -10,7 +10,7 @@
 
 #include "model/serving/application/flows/failure_share.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -282,4 +282,4 @@ InputAssessment assess_inputs(InputHistory const& history, FaultPeriods const& f
     return result;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

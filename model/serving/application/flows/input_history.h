@@ -14,7 +14,7 @@
 #include "model/check/records/account.h"
 #include "model/cluster/faults/fault_periods.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct InputResult {
     check::InputOutcome outcome{};
@@ -66,4 +66,4 @@ struct InputAssessment {
 InputAssessment assess_inputs(InputHistory const& history, FaultPeriods const& faults,
                               sim::Instant recovery_start, ProgramRules rules);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -13,7 +13,7 @@
 #include "model/serving/programs/program_text.h"
 #include "sim/trace/digest.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -333,4 +333,4 @@ std::string ItemStream::why_empty() const
                        items_.front().sample);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

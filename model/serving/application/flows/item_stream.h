@@ -18,7 +18,7 @@
 #include "model/serving/observer/observer_context.h"
 #include "model/serving/schemas/record_decoder.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class ItemStream {
 public:
@@ -97,4 +97,4 @@ private:
     std::optional<sim::Instant> last_query_;  // That succeeded.
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

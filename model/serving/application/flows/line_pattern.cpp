@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -123,4 +123,4 @@ bool LinePattern::resembles(std::string_view line) const
            line.end();
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

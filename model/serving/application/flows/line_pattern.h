@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class LinePattern {
 public:
@@ -37,4 +37,4 @@ private:
     std::string first_word_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

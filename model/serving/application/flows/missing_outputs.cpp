@@ -6,7 +6,7 @@
 
 #include "model/base/catalog/law_table.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -285,4 +285,4 @@ void check_missing_outputs(FlowReview& review)
               "retain the input records for longer");
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -3,7 +3,7 @@
 
 #include "model/serving/application/flows/flow_review.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The latest inputs of a source that never stops may still be in flight at the final SIGTERM. This
 // bounds their age, as does half the length of the drain phase.
@@ -11,4 +11,4 @@ inline constexpr sim::Duration flow_in_flight_time{45'000'000'000};
 
 void check_missing_outputs(FlowReview& review);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

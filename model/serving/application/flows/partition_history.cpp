@@ -5,7 +5,7 @@
 #include "model/base/record_bytes/control_record.h"
 #include "model/check/offset_ranges.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 std::span<FlowItem> PartitionHistory::items_of(Context context, std::size_t batch) const
 {
@@ -154,4 +154,4 @@ void PartitionHistory::on_compacted(Context context, LogCompacted const& compact
             }
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

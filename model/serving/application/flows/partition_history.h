@@ -13,7 +13,7 @@
 #include "model/base/observations/replicas.h"
 #include "model/serving/application/flows/flow_item.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class PartitionHistory {
 public:
@@ -61,4 +61,4 @@ private:
     std::map<ProducerId, std::vector<std::size_t>> open_transactions_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -3,7 +3,7 @@
 #include "model/base/messages/groups/offset_commit.h"
 #include "model/base/observations/groups.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void GroupCommits::on_dispatched(ObserverContext const& context, Message const& request)
 {
@@ -71,4 +71,4 @@ std::string ProgramActivity::third_topic(Flow const& flow,
     return {};
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -13,7 +13,7 @@
 #include "model/serving/application/flows/flow_item.h"
 #include "model/serving/observer/observer_context.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class GroupCommits {
 public:
@@ -57,4 +57,4 @@ struct ProgramActivity {
     std::string third_topic(Flow const& flow, std::optional<std::uint32_t> writer = {}) const;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

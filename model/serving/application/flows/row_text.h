@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 inline constexpr std::string_view escaped_row_characters = "\\\n\r\t";
 inline constexpr std::string_view row_escape_letters = "\\nrt";
@@ -32,4 +32,4 @@ inline std::string unescape_row(std::string_view line)
     return id;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

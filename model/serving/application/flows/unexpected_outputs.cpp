@@ -7,7 +7,7 @@
 
 #include "model/base/catalog/law_table.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -257,4 +257,4 @@ void check_outputs_without_input(FlowReview& review)
                                    {review.name(first) + " has an output but no input", what}));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -3,7 +3,7 @@
 
 #include "model/serving/application/flows/flow_review.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // An ID that occurs in n inputs may have n outputs.
 void check_duplicated_outputs(FlowReview& review);
@@ -14,4 +14,4 @@ void check_output_order(FlowReview& review);
 void check_undecodable_outputs(FlowReview& review);
 void check_outputs_without_input(FlowReview& review);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

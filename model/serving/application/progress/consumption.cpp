@@ -13,7 +13,7 @@
 #include "model/base/observations/controller.h"
 #include "model/base/observations/groups.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void Consumption::on_started(ObserverContext const& context)
 {
@@ -332,4 +332,4 @@ void Consumption::on_committed(std::string const& name, TopicPartition partition
         group.worked_on_backlog = now;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

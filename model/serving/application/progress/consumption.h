@@ -16,7 +16,7 @@
 #include "model/serving/observer/known_partitions.h"
 #include "model/serving/observer/observer_context.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // A consumer that keeps up commits a record within this time. It exceeds the commit interval of
 // Kafka Streams (30 s), and equals the default session timeout.
@@ -151,4 +151,4 @@ private:
     sim::Instant last_activity_{};
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

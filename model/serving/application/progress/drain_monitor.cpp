@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -157,4 +157,4 @@ bool DrainMonitor::has_caught_up(Context const& context) const
            oldest + consumer_grace_period > now;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -11,7 +11,7 @@
 
 #include "model/serving/application/progress/group_backlog.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The state of the declared flows.
 struct ExpectedOutputs {
@@ -48,4 +48,4 @@ private:
     sim::Instant last_failed_write_{};
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

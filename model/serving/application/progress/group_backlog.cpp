@@ -7,7 +7,7 @@
 #include "model/base/catalog/law_table.h"
 #include "sim/trace/one_line.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -227,4 +227,4 @@ std::string check_stuck_groups(Consumption const& consumption, sim::Instant drai
     return unexplained;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -11,7 +11,7 @@
 #include "model/serving/application/progress/consumption.h"
 #include "model/serving/observer/findings.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Of one group in one partition. The pointers are valid until the Consumption changes.
 struct GroupBacklog {
@@ -47,4 +47,4 @@ std::string check_stuck_groups(Consumption const& consumption, sim::Instant drai
                                FlowProgress flows, ObserverContext const& context,
                                Findings& findings);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

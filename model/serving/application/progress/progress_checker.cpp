@@ -5,7 +5,7 @@
 #include "model/serving/application/progress/skipped_records.h"
 #include "model/serving/wire/messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static bool has_failed_write(ResponsePayload const& response)
 {
@@ -103,4 +103,4 @@ std::string ProgressChecker::inconclusive_reason() const
     return unexplained_stall_;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

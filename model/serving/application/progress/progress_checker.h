@@ -11,7 +11,7 @@
 #include "model/serving/application/progress/storm_checker.h"
 #include "model/serving/application/progress/usage_notices.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The functions correspond to those of ClientObserver, and ignore clients that are not programs.
 class ProgressChecker {
@@ -57,4 +57,4 @@ private:
     std::string unexplained_stall_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

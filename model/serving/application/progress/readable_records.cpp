@@ -5,7 +5,7 @@
 #include "model/base/observations/controller.h"
 #include "model/base/record_bytes/control_record.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void add_offsets_except(check::OffsetRanges& target, std::int64_t from, std::int64_t to,
                         check::OffsetRanges const& excluded)
@@ -156,4 +156,4 @@ sim::Instant ReadableRecords::oldest_unstable() const
     return oldest;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -11,7 +11,7 @@
 #include "model/base/observations/replicas.h"
 #include "model/check/offset_ranges.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class ReadableRecords {
 public:
@@ -69,4 +69,4 @@ private:
 void add_offsets_except(check::OffsetRanges& target, std::int64_t from, std::int64_t to,
                         check::OffsetRanges const& excluded);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

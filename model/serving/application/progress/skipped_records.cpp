@@ -5,7 +5,7 @@
 #include "model/base/catalog/law_table.h"
 #include "sim/trace/one_line.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static void report_skipped_records(std::string const& group, TopicPartition partition,
                                    ConsumingGroup::Skip const& skip, Names const& names,
@@ -53,4 +53,4 @@ void check_skipped_records(Consumption const& consumption, Names const& names, F
     }
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -5,8 +5,8 @@
 #include "model/serving/application/progress/consumption.h"
 #include "model/serving/observer/findings.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void check_skipped_records(Consumption const& consumption, Names const& names, Findings& findings);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,7 +7,7 @@
 #include "model/base/catalog/law_table.h"
 #include "model/base/messages/share_fetch.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -105,4 +105,4 @@ void StormChecker::close(ObserverContext const& context, std::string_view api, W
     findings.verdicts.violated(law("request-storm"), std::move(violation));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -12,7 +12,7 @@
 #include "model/serving/observer/findings.h"
 #include "model/serving/wire/payloads.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class StormChecker {
 public:
@@ -45,4 +45,4 @@ private:
     sim::Instant last_excess_{};
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,7 +7,7 @@
 #include "model/base/messages/share_fetch.h"
 #include "sim/trace/one_line.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void UsageNotices::on_batch(std::string const& workload, std::string const& topic,
                             ClientBatch const& parsed)
@@ -107,4 +107,4 @@ void UsageNotices::finish(ReadableRecords const& records, Names const& names,
                                         key.first, names.partition(key.second), count));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

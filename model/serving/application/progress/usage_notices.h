@@ -14,7 +14,7 @@
 #include "model/serving/application/progress/readable_records.h"
 #include "model/serving/observer/findings.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class UsageNotices {
 public:
@@ -48,4 +48,4 @@ private:
     std::map<std::pair<std::string, TopicPartition>, check::OffsetRanges> read_uncommitted_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -3,7 +3,7 @@
 #include "model/base/protocol/topic_uuid.h"
 #include "model/kafka/broker/broker.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 KafkaVersion Call::release() const { return broker_.config().version; }
 MetadataImage const& Call::image() const { return broker_.image(); }
@@ -154,7 +154,7 @@ Codec Call::begin_response(ApiKey key)
 {
     ENSURE(key == payload().frame.api->key, "a response belongs to the API of its request");
     decide(CallState::Next::respond);
-    return wire::begin_response(payload().frame, state_.result.bytes);
+    return serving::begin_response(payload().frame, state_.result.bytes);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -24,7 +24,7 @@ class Broker;
 class MetadataImage;
 }  // namespace odradek::kafka
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The part of a call that is kept between inputs.
 struct CallState {
@@ -192,4 +192,4 @@ private:
     Env const& env_;
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

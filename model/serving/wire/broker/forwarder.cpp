@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void Forwarder::enqueue(Env const& env, RequestId id, Message request)
 {
@@ -38,4 +38,4 @@ void Forwarder::send(Env const& env, std::optional<NodeId> controller, Out& out)
         channel_.send(env, queue_.front().request, out);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

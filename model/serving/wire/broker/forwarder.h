@@ -7,7 +7,7 @@
 
 #include "model/base/network/controller_channel.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class Forwarder {
 public:
@@ -31,4 +31,4 @@ private:
     std::deque<Queued> queue_;  // The first may be in flight.
 };
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -10,7 +10,7 @@
 #include "model/serving/wire/handlers/security/error_responses.h"
 #include "model/serving/wire/handlers/security/request_access.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -201,4 +201,4 @@ void Listener::complete(Turn& turn, RequestId id)
 
 std::unique_ptr<WireListener> make_listener() { return std::make_unique<Listener>(); }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

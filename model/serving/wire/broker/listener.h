@@ -5,8 +5,8 @@
 
 #include "model/cluster/external/wire_listener.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 std::unique_ptr<WireListener> make_listener();
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -11,7 +11,7 @@
 #include "model/base/versions/version.h"
 #include "model/serving/wire/codec/codec.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 class Call;
 enum class ApiKey : std::int16_t;
@@ -65,4 +65,4 @@ constexpr Api make_api(std::string_view name, char const* request_name, char con
             first_flexible,   ranges, decode,       dispatch};
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

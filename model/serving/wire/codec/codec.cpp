@@ -7,7 +7,7 @@
 
 #include "model/base/record_bytes/big_endian.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static constexpr std::int64_t max_string_bytes = 32'767;
 
@@ -147,4 +147,4 @@ void transfer(Codec& codec, std::optional<Bytes>& value, bool nullable)
         codec.characters((value ? *value : value.emplace()).data, static_cast<std::size_t>(size));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

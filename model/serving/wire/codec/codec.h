@@ -16,7 +16,7 @@
 #include "model/base/protocol/errors.h"
 #include "model/base/record_bytes/byte_reader.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 using Uuid = DirectoryId;
 struct Bytes {
@@ -121,4 +121,4 @@ void transfer(Codec& codec, std::optional<Struct>& value, bool nullable)
         transfer(codec, value ? *value : value.emplace());
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,7 +7,7 @@
 #include "model/base/record_bytes/big_endian.h"
 #include "model/serving/wire/messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static Codec::Format body_format(RequestFrame const& frame)
 {
@@ -96,4 +96,4 @@ Codec begin_response(RequestFrame const& request, std::string& bytes)
     return codec;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 
 #include "model/serving/wire/codec/api.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct RequestFrame {
     Api const* api{nullptr};
@@ -30,4 +30,4 @@ bool is_valid(ApiVersionsRequest const& request, std::int16_t version);
 Codec begin_request(RequestFrame const& request, std::string& bytes);
 Codec begin_response(RequestFrame const& request, std::string& bytes);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -102,7 +102,7 @@ def definition(name: str, fields: list[Field]) -> Iterator[str]:
 
 def header(apis: list[Api]) -> Iterator[str]:
     yield from ("#pragma once", '#include "model/serving/wire/codec/api.h"')
-    yield from ("namespace odradek::kafka::wire {", "enum class ApiKey : std::int16_t {")
+    yield from ("namespace odradek::kafka::serving {", "enum class ApiKey : std::int16_t {")
     yield from (*(f"    {snake_case(api.name)} = {api.key}," for api in apis), "};")
     for api in apis:
         yield from declaration(api.name + "Response", api, api.response)
@@ -113,7 +113,7 @@ def header(apis: list[Api]) -> Iterator[str]:
 
 
 def source(apis: list[Api]) -> Iterator[str]:
-    yield from ('#include "model/serving/wire/messages.h"', "namespace odradek::kafka::wire {")
+    yield from ('#include "model/serving/wire/messages.h"', "namespace odradek::kafka::serving {")
     for api in apis:
         yield from definition(api.name + "Request", api.request)
         yield from definition(api.name + "Response", api.response)

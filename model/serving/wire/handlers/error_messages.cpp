@@ -1,7 +1,7 @@
 // The texts are those that Kafka 4.3 sends (org.apache.kafka.common.protocol.Errors).
 #include "model/serving/wire/handlers/error_messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static constexpr struct {
     Error error;
@@ -190,4 +190,4 @@ std::string default_message(Error error)
     return to_string(error);  // Kafka's message for NONE is its name.
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -5,8 +5,8 @@
 
 #include "model/base/protocol/errors.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 std::string default_message(Error error);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

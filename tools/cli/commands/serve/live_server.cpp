@@ -68,7 +68,7 @@ LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,
     tls_.write_files();
     transport_.attach(run_.cluster(), [this] { before_input(); });
     if (registry_)
-        registry_->attach(kafka::wire::registry_client(run_.cluster().cluster().situation()),
+        registry_->attach(kafka::serving::registry_client(run_.cluster().cluster().situation()),
                           [this](kafka::ExternalInput input) {
                               before_input();
                               run_.cluster().submit_stream_input(std::move(input));
@@ -219,7 +219,8 @@ void LiveServer::update()
     behind_ = !catch_up();
     transport_.flush();
     if (registry_) {
-        registry_->set_listening(kafka::wire::is_registry_listening(served.cluster().situation()));
+        registry_->set_listening(
+            kafka::serving::is_registry_listening(served.cluster().situation()));
         for (kafka::ExternalOutput const& output : served.take_stream_outputs())
             registry_->deliver(output);
     }

@@ -43,7 +43,7 @@ ControlJson ServedTls::describe(kafka::SecuritySpec const& spec) const
 {
     ControlJson json{{"protocol", spec.protocol()}};
     if (spec.has_sasl())
-        json["mechanisms"] = kafka::wire::enabled_mechanisms(spec);
+        json["mechanisms"] = kafka::serving::enabled_mechanisms(spec);
     if (!tls_)
         return json;
     json["caFile"] = directory_ + "/" + tls_ca_file;

@@ -34,7 +34,7 @@ std::string input_excerpt(std::string_view bytes, std::size_t position)
     constexpr std::size_t context_bytes = 60;
     std::size_t const begin = position - std::min(position, context_bytes);
     return fmt::format("`{}{}`", begin == 0 ? "" : "...",
-                       kafka::wire::printable_line(bytes.substr(begin), 4 * context_bytes));
+                       kafka::serving::printable_line(bytes.substr(begin), 4 * context_bytes));
 }
 
 std::string describe_recorded_input(RecordedInput const& input, std::size_t position)
@@ -62,9 +62,9 @@ std::string describe_recorded_input(RecordedInput const& input, std::size_t posi
     else if (input->kind == Kind::close || input->is_of_stream())
         text = "closed a connection";
     else if (input->kind == Kind::program_exit)
-        text = "had a program that " + kafka::wire::exit_status_text(input->status);
+        text = "had a program that " + kafka::serving::exit_status_text(input->status);
     else if (input->kind == Kind::check_result)
-        text = "had a check command that " + kafka::wire::exit_status_text(input->status);
+        text = "had a check command that " + kafka::serving::exit_status_text(input->status);
     return fmt::format("{} at {}", text, sim::to_string(input->time));
 }
 

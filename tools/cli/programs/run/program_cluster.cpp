@@ -240,7 +240,7 @@ void ProgramCluster::on_failed_lookup(std::uint32_t client, std::string const& n
     if (name.ends_with(".arpa") || unknown_hosts_.size() >= max_listed_addresses)
         return;
     std::string const shown =
-        kafka::wire::printable_line(kafka::password_hooks().hide(name), max_name_bytes);
+        kafka::serving::printable_line(kafka::password_hooks().hide(name), max_name_bytes);
     if (unknown_hosts_.insert(shown).second && logs_.contains(client))
         logs_.at(client).note(now(), fmt::format("no host is named {} in this run", shown));
 }

@@ -19,7 +19,7 @@ static std::string recorded_rows(kafka::Scenario const& scenario, std::uint32_t 
     auto const database = std::ranges::find(scenario.workloads, service, &kafka::Workload::name);
     std::string lines;
     for (std::string const& id : first_column(database->service()->type, output))
-        lines += kafka::wire::escape_row(hide(id)) + "\n";
+        lines += kafka::serving::escape_row(hide(id)) + "\n";
     return lines;
 }
 

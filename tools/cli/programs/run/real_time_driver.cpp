@@ -49,7 +49,7 @@ public:
             }
         if (registry)
             registry->set_listening(
-                kafka::wire::is_registry_listening(cluster_.cluster().situation()));
+                kafka::serving::is_registry_listening(cluster_.cluster().situation()));
         while (auto const output = cluster_.take_stream_output())
             if (registry && !kafka::is_server_end(output->connection))
                 registry->deliver(*output);
@@ -198,7 +198,7 @@ public:
             wake_at(clock() + shortest_sleep);
         });
         if (registry_)
-            registry_->attach(kafka::wire::registry_client(cluster.cluster().situation()),
+            registry_->attach(kafka::serving::registry_client(cluster.cluster().situation()),
                               [&](kafka::ExternalInput input) {
                                   catch_up(cluster, programs);
                                   wake_at(clock() + shortest_sleep);

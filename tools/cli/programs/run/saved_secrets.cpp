@@ -24,7 +24,7 @@ static void find_secrets_in_topics(kafka::Cluster const& cluster, std::set<std::
 {
     for (std::string const& topic : cluster.names().topics())
         if (!topic.empty() && !topic.starts_with("__"))
-            kafka::wire::visit_committed_records(
+            kafka::serving::visit_committed_records(
                 cluster, topic, [&](std::int32_t, kafka::RecordInFile const& record) {
                     std::string text = record.key.value_or("") + ";" + record.value.value_or("");
                     for (auto const& [name, value] : record.headers)

@@ -44,8 +44,8 @@ void write_topic_files(kafka::Cluster const& cluster, std::string const& directo
         if (topic.empty() || topic.starts_with("__"))
             continue;
         std::string lines;
-        kafka::wire::RecordDecoder const decoder(cluster.scenario(), topic);
-        kafka::wire::visit_committed_records(
+        kafka::serving::RecordDecoder const decoder(cluster.scenario(), topic);
+        kafka::serving::visit_committed_records(
             cluster, topic, [&](std::int32_t partition, kafka::RecordInFile const& record) {
                 Json headers = Json::object();
                 for (auto const& [name, value] : record.headers)

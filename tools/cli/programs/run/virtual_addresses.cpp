@@ -185,8 +185,9 @@ supervisor::PortState VirtualAddresses::port_state(supervisor::ProgramId program
     if (!cluster.is_running() || !cluster.instances().contains(program))
         return PortState::refusing;
     bool const is_listening =
-        is_registry_port(port) ? kafka::wire::is_registry_listening(cluster.cluster().situation())
-                               : !listening_brokers(port, cluster).empty();
+        is_registry_port(port)
+            ? kafka::serving::is_registry_listening(cluster.cluster().situation())
+            : !listening_brokers(port, cluster).empty();
     return is_listening ? PortState::listening : PortState::refusing;
 }
 

@@ -106,7 +106,7 @@ private:
         for (supervisor::Event& event : events) {
             if (event.kind == supervisor::Event::Kind::connected && !event.server &&
                 addresses_.is_registry_port(event.port))
-                event.server = kafka::wire::registry_client(cluster_.cluster().situation());
+                event.server = kafka::serving::registry_client(cluster_.cluster().situation());
             submit(event);
         }
         return !events.empty();

@@ -187,7 +187,7 @@ private:
         if (interrupted_flag())
             throw UserError{ExitCode::interrupted, {}, "interrupted"};
         std::string const log =
-            kafka::wire::printable_line(kafka::password_hooks().hide(output.tail()), SIZE_MAX);
+            kafka::serving::printable_line(kafka::password_hooks().hide(output.tail()), SIZE_MAX);
         if (std::filesystem::exists(failed_file_))
             throw UserError{ExitCode::invalid, read_file(failed_file_),
                             fmt::format("cannot be loaded into {}: {}", name_, log),

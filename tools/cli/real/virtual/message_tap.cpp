@@ -21,10 +21,10 @@ std::string_view MessageTap::api_of(std::string_view frame, bool is_response)
         pending_.erase(pending_.begin(), std::next(request));  // With acks=0, none comes.
         return api;
     }
-    auto const apis = kafka::wire::served_apis();
+    auto const apis = kafka::serving::served_apis();
     auto const api =
-        std::ranges::find(apis, static_cast<kafka::wire::ApiKey>(big_endian(frame.substr(0, 2))),
-                          &kafka::wire::Api::key);
+        std::ranges::find(apis, static_cast<kafka::serving::ApiKey>(big_endian(frame.substr(0, 2))),
+                          &kafka::serving::Api::key);
     if (api == apis.end() || frame.size() < 8)
         return {};
     return pending_[big_endian(frame.substr(4, 4))] = api->name;

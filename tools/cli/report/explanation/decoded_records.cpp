@@ -29,7 +29,7 @@ std::vector<DecodedRecords::Line> DecodedRecords::appended(kafka::Observation co
     auto const* const registry = scenario.external ? cluster_.gateway().schema_registry() : nullptr;
     std::vector<Line> lines;
     std::int32_t place = 0;
-    for (kafka::RecordInFile const& record : kafka::wire::producer_records(*append->batch)) {
+    for (kafka::RecordInFile const& record : kafka::serving::producer_records(*append->batch)) {
         kafka::RecordId const id = append->batch->record(place++);
         if (auto const decoded = decoder.decode(record, registry); decoded.has_schema())
             lines.push_back(

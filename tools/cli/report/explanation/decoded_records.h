@@ -31,7 +31,7 @@ public:
 
 private:
     kafka::Cluster const& cluster_;
-    std::map<std::string, kafka::wire::RecordDecoder> decoders_;  // By topic.
+    std::map<std::string, kafka::serving::RecordDecoder> decoders_;  // By topic.
 };
 
 bool may_have_schemas(kafka::Scenario const& scenario);

@@ -51,7 +51,7 @@ IdFollower::IdFollower(kafka::Cluster const& cluster, std::string const& id,
 {
     if (id.empty())
         return;
-    trail_.id = kafka::wire::printable_line(id, SIZE_MAX);
+    trail_.id = kafka::serving::printable_line(id, SIZE_MAX);
     spellings_.push_back(id);
     std::uint64_t number = 0;
     if (std::from_chars(id.data(), id.data() + id.size(), number).ptr == id.data() + id.size())
@@ -126,7 +126,7 @@ bool IdFollower::has_id(std::string const& topic, kafka::RecordInFile const& rec
         for (kafka::FlowEndpoint const* const end : {&flow.input, &flow.output}) {
             if (end->topic != topic)
                 continue;
-            std::string const id = kafka::wire::IdLocation(end->id).read(record);
+            std::string const id = kafka::serving::IdLocation(end->id).read(record);
             if (find_id(id) != std::string_view::npos)
                 return true;
             is_declared |= !id.empty();
@@ -142,7 +142,7 @@ void IdFollower::on_appended(kafka::RecordsAppended const& append)
     kafka::Names const& names = cluster_.names();
     std::string const topic{names.topic(append.partition.topic)};
     auto const& decoder = decoders_.try_emplace(topic, cluster_.scenario(), topic).first->second;
-    for (kafka::RecordInFile& record : kafka::wire::producer_records(*append.batch)) {
+    for (kafka::RecordInFile& record : kafka::serving::producer_records(*append.batch)) {
         decoder.decode(record, cluster_.gateway().schema_registry()).apply_to(record);
         if (!has_id(topic, record))
             continue;
@@ -150,7 +150,7 @@ void IdFollower::on_appended(kafka::RecordsAppended const& append)
             records_.push_back({append.partition, record.offset});
         add({"record", cluster_.now(), names.client(names.process_of(append.batch->client)),
              fmt::format("writes {} offset {}, with {}", names.partition(append.partition),
-                         record.offset, kafka::wire::record_sample(record))});
+                         record.offset, kafka::serving::record_sample(record))});
     }
 }
 

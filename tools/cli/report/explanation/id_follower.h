@@ -38,7 +38,7 @@ private:
     kafka::Cluster const& cluster_;
     std::vector<std::string> spellings_;  // The ID, and the {uuid} of a number.
     std::size_t max_entries_;
-    std::map<std::string, kafka::wire::RecordDecoder> decoders_;  // By topic.
+    std::map<std::string, kafka::serving::RecordDecoder> decoders_;  // By topic.
     std::vector<Place> records_;
     ProgramTrace::Trail trail_;
 };

@@ -51,7 +51,7 @@ RecordedCluster::RecordedCluster(std::shared_ptr<kafka::Scenario const> const& s
       cluster_(scenario, seed, storage),
       sasl_(*scenario, secret_seed(ports, seed)),
       secrets_(scenario->registry() != nullptr
-                   ? std::optional{kafka::wire::registry_client(cluster_.situation())}
+                   ? std::optional{kafka::serving::registry_client(cluster_.situation())}
                    : std::nullopt)
 {
 }
@@ -112,7 +112,7 @@ bool RecordedCluster::needs_login(kafka::ConnectionId connection)
 {
     if (!cluster_.scenario().security.has_sasl())
         return false;
-    auto const* const session = kafka::wire::sasl_session_of(cluster_.gateway(), connection);
+    auto const* const session = kafka::serving::sasl_session_of(cluster_.gateway(), connection);
     return session != nullptr && !session->is_authenticated();
 }
 

@@ -18,7 +18,7 @@ namespace odradek::cli {
 
 namespace {
 
-using kafka::wire::SchemaRegistry;
+using kafka::serving::SchemaRegistry;
 
 [[noreturn]] void refuse_saved_schemas(std::string const& path, std::string const& problem)
 {
@@ -28,7 +28,7 @@ using kafka::wire::SchemaRegistry;
 SchemaRegistry read_schema_snapshot(std::string const& path)
 try {
     return SchemaRegistry::from_json(read_file(path));
-} catch (kafka::wire::FormatError const& error) {
+} catch (kafka::serving::FormatError const& error) {
     refuse_saved_schemas(path, std::string{"is damaged: "} + error.what());
 }
 
@@ -39,7 +39,7 @@ try {
     lines.pop_back();  // An incomplete line was never acknowledged.
     for (std::string_view const line : lines)
         registry.apply_changes(line);
-} catch (kafka::wire::FormatError const& error) {
+} catch (kafka::serving::FormatError const& error) {
     refuse_saved_schemas(path, std::string{"is damaged: "} + error.what());
 }
 

@@ -27,7 +27,7 @@ private:
     std::string log_path_;
     std::size_t free_log_bytes_{0};  // A longer line causes a new snapshot.
     std::string restored_;
-    kafka::wire::SchemaRegistry const* registry_{nullptr};
+    kafka::serving::SchemaRegistry const* registry_{nullptr};
     std::uint64_t saved_changes_{0};
 };
 

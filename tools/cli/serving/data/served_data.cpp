@@ -196,7 +196,7 @@ void ServedData::write(std::function<void()> const& operation)
 
 void ServedData::save_security()
 {
-    auto const& current = kafka::wire::security_state_of(*gateway_);
+    auto const& current = kafka::serving::security_state_of(*gateway_);
     if (std::exchange(saved_security_, current) == current)
         return;
     if (std::string const encoded = encode_saved_security(*current);

@@ -48,7 +48,7 @@ private:
     std::shared_ptr<kafka::InitialState const> initial_;
     std::unique_ptr<kafka::restore::StateCapture> capture_;
     kafka::ExternalGateway const* gateway_{nullptr};
-    std::shared_ptr<kafka::wire::SecurityState const> saved_security_;
+    std::shared_ptr<kafka::serving::SecurityState const> saved_security_;
     SavedSchemas schemas_;
     sim::Instant next_sync_;
     std::string failure_;

@@ -32,7 +32,7 @@ public:
         if (scenario.registry() != nullptr) {
             auto const own = std::make_shared<kafka::Scenario>(scenario);
             own->external.reset();
-            registry_ = kafka::wire::registry_client(kafka::Cluster(own, 0).situation());
+            registry_ = kafka::serving::registry_client(kafka::Cluster(own, 0).situation());
         }
         scan(scenario, setup);
         if (settle_time_ != sim::Instant::never())
@@ -161,7 +161,7 @@ with_recording(kafka::Scenario const& scenario, std::string const& folder, sim::
     setup->recording = recording;
     setup->recording_end = recording->settle_time();
     setup->recording_gap = recording->gap();
-    kafka::wire::use_wire_protocol(*setup);
+    kafka::serving::use_wire_protocol(*setup);
     auto replayed = std::make_shared<kafka::Scenario>(scenario);
     replayed->external = std::move(setup);
     return replayed;

@@ -43,7 +43,7 @@ std::string keys_of_password(SaslMechanism mechanism, std::string_view password)
     std::string salted = empty_digest(mechanism);
     openssl::require(PKCS5_PBKDF2_HMAC(password.data(), static_cast<int>(password.size()),
                                        bytes_of(scenario_salt), scenario_salt.size(),
-                                       kafka::wire::min_scram_iterations,
+                                       kafka::serving::min_scram_iterations,
                                        digest_algorithm(mechanism), static_cast<int>(salted.size()),
                                        writable_bytes_of(salted)) == 1,
                      "hash a password");
@@ -183,11 +183,11 @@ std::string scram_keys(SaslMechanism mechanism, std::string_view salted_password
            scram_hmac(mechanism, salted_password, "Server Key");
 }
 
-ScramVerifier scram_verifier(SaslMechanism mechanism, kafka::wire::Credential const& credential)
+ScramVerifier scram_verifier(SaslMechanism mechanism, kafka::serving::Credential const& credential)
 {
     std::string salt = credential.salt;
     std::string keys = credential.keys;
-    if (credential.creator == kafka::wire::CreatedBy::scenario) {
+    if (credential.creator == kafka::serving::CreatedBy::scenario) {
         salt = scenario_salt;
         keys = keys_in_hash(keys);
         if (mechanism == SaslMechanism::scram_sha_512)
@@ -198,7 +198,7 @@ ScramVerifier scram_verifier(SaslMechanism mechanism, kafka::wire::Credential co
     return {salt, keys.substr(0, keys.size() / 2), keys.substr(keys.size() / 2)};
 }
 
-bool is_password_of(kafka::wire::Credential const& credential, std::string_view password)
+bool is_password_of(kafka::serving::Credential const& credential, std::string_view password)
 {
     return are_equal_secrets(keys_in_hash(credential.keys).substr(0, sha_256_key_bytes),
                              keys_of_password(SaslMechanism::scram_sha_256, password));

@@ -34,8 +34,8 @@ struct ScramVerifier {
     std::string server_key;
 };
 ScramVerifier scram_verifier(kafka::SaslMechanism mechanism,
-                             kafka::wire::Credential const& credential);
+                             kafka::serving::Credential const& credential);
 // For PLAIN, which only the scenario's users have.
-bool is_password_of(kafka::wire::Credential const& credential, std::string_view password);
+bool is_password_of(kafka::serving::Credential const& credential, std::string_view password);
 
 }  // namespace odradek::cli

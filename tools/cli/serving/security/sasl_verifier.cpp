@@ -18,9 +18,9 @@ namespace odradek::cli {
 
 namespace {
 
-namespace wire = kafka::wire;
+namespace serving = kafka::serving;
 using kafka::SaslMechanism;
-using SaslOutcome = wire::SaslStep::Outcome;
+using SaslOutcome = serving::SaslStep::Outcome;
 
 std::vector<std::string_view> split_sasl_token(std::string_view text, char separator,
                                                std::size_t max_parts)
@@ -36,25 +36,25 @@ std::vector<std::string_view> split_sasl_token(std::string_view text, char separ
     return parts;
 }
 
-wire::SaslStep malformed_sasl(std::string message = {})
+serving::SaslStep malformed_sasl(std::string message = {})
 {
     return {SaslOutcome::malformed, {}, std::move(message)};
 }
 
 // A client that swaps its name and its password must not get the latter into the report.
-wire::SaslStep unknown_sasl_user(std::string_view user, std::string message = {})
+serving::SaslStep unknown_sasl_user(std::string_view user, std::string message = {})
 {
     return {SaslOutcome::unknown_user, kafka::password_hooks().hide(std::string{user}),
             std::move(message)};
 }
 
-wire::SaslStep other_authorization_id()
+serving::SaslStep other_authorization_id()
 {
     return malformed_sasl("Authentication failed: Client requested an authorization id that is "
                           "different from username");
 }
 
-wire::SaslStep verify_plain(wire::SecurityState const& state, std::string_view token)
+serving::SaslStep verify_plain(serving::SecurityState const& state, std::string_view token)
 {
     constexpr char const* invalid = "Authentication failed: Invalid username or password";
     auto const parts = split_sasl_token(token, '\0', 5);
@@ -104,10 +104,10 @@ bool is_scram_extension(std::string_view field)
 
 // The header of a frame that decodes, with a new body.
 template <class Request>
-std::string reencoded_request(wire::RequestFrame const& header, Request request)
+std::string reencoded_request(serving::RequestFrame const& header, Request request)
 {
     std::string frame;
-    wire::Codec codec = wire::begin_request(header, frame);
+    serving::Codec codec = serving::begin_request(header, frame);
     transfer(codec, request);
     return frame;
 }
@@ -124,20 +124,20 @@ SaslVerifier::SaslVerifier(kafka::Scenario const& scenario, std::optional<std::u
 void SaslVerifier::replace_secrets(kafka::ExternalGateway const& gateway,
                                    kafka::ConnectionId connection, std::string& frame)
 {
-    wire::SaslSession const* const session =
-        has_sasl_ ? wire::sasl_session_of(gateway, connection) : nullptr;
+    serving::SaslSession const* const session =
+        has_sasl_ ? serving::sasl_session_of(gateway, connection) : nullptr;
     if (session != nullptr && session->expects_raw_token()) {
-        frame = wire::encode_sasl_step(verify(gateway, connection, frame));
+        frame = serving::encode_sasl_step(verify(gateway, connection, frame));
         return;
     }
-    wire::ApiKey const key{kafka::ByteReader(frame).i16()};
-    if (key == wire::ApiKey::sasl_handshake)
+    serving::ApiKey const key{kafka::ByteReader(frame).i16()};
+    if (key == serving::ApiKey::sasl_handshake)
         exchanges_.erase(connection);
-    bool const has_secret =
-        key == wire::ApiKey::sasl_authenticate || key == wire::ApiKey::alter_user_scram_credentials;
+    bool const has_secret = key == serving::ApiKey::sasl_authenticate ||
+                            key == serving::ApiKey::alter_user_scram_credentials;
     if (!has_secret && (!has_sasl_ || (session != nullptr && session->is_authenticated())))
         return;
-    wire::RequestFrame decoded = wire::decode_request(frame, release_);
+    serving::RequestFrame decoded = serving::decode_request(frame, release_);
     if (!decoded.problem.empty()) {
         // It may be a token without a header. The rest is just as malformed.
         bool const has_version = decoded.api != nullptr && frame[2] == '\0' && frame[3] < ' ';
@@ -145,11 +145,12 @@ void SaslVerifier::replace_secrets(kafka::ExternalGateway const& gateway,
         if (has_version)
             frame.append(6, '\0');  // The correlation ID, and an empty client ID.
     } else if (auto const* const login =
-                   std::any_cast<wire::SaslAuthenticateRequest>(&decoded.body)) {
+                   std::any_cast<serving::SaslAuthenticateRequest>(&decoded.body)) {
         Step const step = verify(gateway, connection, login->auth_bytes.data);
-        frame = reencoded_request(decoded, wire::SaslAuthenticateRequest{{encode_sasl_step(step)}});
+        frame =
+            reencoded_request(decoded, serving::SaslAuthenticateRequest{{encode_sasl_step(step)}});
     } else if (auto* const change =
-                   std::any_cast<wire::AlterUserScramCredentialsRequest>(&decoded.body)) {
+                   std::any_cast<serving::AlterUserScramCredentialsRequest>(&decoded.body)) {
         for (auto& one : change->upsertions)
             if (std::string& secret = one.salted_password.data; !secret.empty())
                 secret = scram_keys(static_cast<SaslMechanism>(one.mechanism), secret);
@@ -160,16 +161,16 @@ void SaslVerifier::replace_secrets(kafka::ExternalGateway const& gateway,
 SaslVerifier::Step SaslVerifier::verify(kafka::ExternalGateway const& gateway,
                                         kafka::ConnectionId connection, std::string_view token)
 {
-    wire::SaslSession const* const session = wire::sasl_session_of(gateway, connection);
+    serving::SaslSession const* const session = serving::sasl_session_of(gateway, connection);
     if (session == nullptr || !session->expects_token() || token.size() > max_login_frame_bytes)
         return malformed_sasl();
-    Credentials const& state = *wire::security_state_of(gateway);
+    Credentials const& state = *serving::security_state_of(gateway);
     if (session->mechanism() == SaslMechanism::plain)
         return verify_plain(state, token);
     if (auto const exchange = exchanges_.extract(connection))
         return finish_scram(exchange.mapped(), session->mechanism(), token);
     std::erase_if(exchanges_, [&](auto const& entry) {
-        return wire::sasl_session_of(gateway, entry.first) == nullptr;
+        return serving::sasl_session_of(gateway, entry.first) == nullptr;
     });
     return begin_scram(state, session->mechanism(), connection, token);
 }

@@ -25,8 +25,8 @@ public:
                          std::string& frame);
 
 private:
-    using Step = kafka::wire::SaslStep;
-    using Credentials = kafka::wire::SecurityState;
+    using Step = kafka::serving::SaslStep;
+    using Credentials = kafka::serving::SecurityState;
 
     // Between the two messages of a SCRAM client.
     struct ScramExchange {

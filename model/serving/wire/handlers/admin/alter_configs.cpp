@@ -10,7 +10,7 @@
 #include "model/serving/wire/handlers/admin/config_resources.h"
 #include "model/serving/wire/handlers/error_messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -127,4 +127,4 @@ void handle(Call& call, IncrementalAlterConfigsRequest const& request)
     alter_resource_configs<IncrementalAlterConfigsResponse>(call, request);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -10,7 +10,7 @@
 #include "model/serving/wire/handlers/admin/config_resources.h"
 #include "model/serving/wire/handlers/admin/resource_limits.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -125,4 +125,4 @@ Problem check_broker_config_change(Call const& call, AlterConfigsResource const&
     return message.empty() ? Problem{} : invalid_admin_request(std::move(message));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

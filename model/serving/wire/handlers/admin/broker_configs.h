@@ -5,8 +5,8 @@
 #include "model/base/messages/incremental_alter_configs.h"
 #include "model/serving/wire/handlers/admin/forwarding.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 Problem check_broker_config_change(Call const& call, AlterConfigsResource const& change);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -3,7 +3,7 @@
 #include "model/kafka/controller/topics.h"
 #include "model/serving/wire/handlers/admin/resource_limits.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 static bool is_oversized_config_batch(std::vector<ConfigChange> const& changes)
 {
@@ -56,4 +56,4 @@ void forward_config_changes(Call& call, std::vector<ConfigChange> changes, bool 
     call.forward_each(std::move(requests), std::move(merge));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

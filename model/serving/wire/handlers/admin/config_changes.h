@@ -4,7 +4,7 @@
 #include "model/base/messages/incremental_alter_configs.h"
 #include "model/serving/wire/handlers/admin/forwarding.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct ConfigChange {
     AlterConfigsResource resource;
@@ -15,4 +15,4 @@ struct ConfigChange {
 void forward_config_changes(Call& call, std::vector<ConfigChange> changes, bool validate_only,
                             std::function<void(Call&, std::vector<Problem> const&)> then);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -5,7 +5,7 @@
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/controller/topics.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 ConfigResourceType config_resource_type(Call const& call, std::int8_t id)
 {
@@ -59,4 +59,4 @@ ServerConfigs local_server_configs(Call const& call)
     return configs;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -4,7 +4,7 @@
 #include "model/base/config/describe/descriptions.h"
 #include "model/serving/wire/handlers/admin/forwarding.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 enum class ConfigResourceType : std::int8_t {
     unknown = 0,
@@ -26,4 +26,4 @@ Problem check_config_topic_name(std::string const& name);
 // The configs of the broker that received the call.
 ServerConfigs local_server_configs(Call const& call);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

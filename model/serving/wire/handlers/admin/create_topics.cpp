@@ -13,7 +13,7 @@
 #include "model/serving/wire/handlers/admin/resource_limits.h"
 #include "model/serving/wire/handlers/security/error_responses.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -205,4 +205,4 @@ void handle(Call& call, CreatePartitionsRequest const& request)
                        });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

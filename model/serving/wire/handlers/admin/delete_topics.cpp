@@ -5,7 +5,7 @@
 #include "model/serving/wire/handlers/admin/forwarding.h"
 #include "model/serving/wire/handlers/error_messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -143,4 +143,4 @@ void handle(Call& call, DeleteTopicsRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -11,7 +11,7 @@
 #include "model/serving/wire/handlers/admin/config_resources.h"
 #include "model/serving/wire/handlers/error_messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -199,4 +199,4 @@ void handle(Call& call, ListConfigResourcesRequest const& request)
     call.respond(std::move(response));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

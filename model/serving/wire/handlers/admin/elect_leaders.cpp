@@ -6,7 +6,7 @@
 #include "model/serving/wire/handlers/admin/forwarding.h"
 #include "model/serving/wire/handlers/error_messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -111,4 +111,4 @@ void handle(Call& call, ElectLeadersRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -5,7 +5,7 @@
 #include "model/kafka/broker/broker.h"
 #include "model/serving/wire/handlers/error_messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 bool has_zookeeper_controller(Call const& call)
 {
@@ -57,4 +57,4 @@ void find_controller_topics(Call& call, std::optional<std::int32_t> timeout_ms,
                  });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

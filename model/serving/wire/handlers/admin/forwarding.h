@@ -12,7 +12,7 @@
 #include "model/kafka/controller/assignment.h"
 #include "model/serving/wire/broker/call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // False during a migration, once a KRaft controller has taken over.
 bool has_zookeeper_controller(Call const& call);
@@ -65,4 +65,4 @@ struct ControllerTopics {
 void find_controller_topics(Call& call, std::optional<std::int32_t> timeout_ms,
                             std::function<void(Call&, ControllerTopics const&)> then);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

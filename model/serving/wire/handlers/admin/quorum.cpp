@@ -10,7 +10,7 @@
 #include "model/serving/wire/handlers/admin/forwarding.h"
 #include "model/serving/wire/handlers/error_messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -158,4 +158,4 @@ void handle(Call& call, UnregisterBrokerRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

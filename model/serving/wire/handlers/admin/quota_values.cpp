@@ -6,7 +6,7 @@
 #include "model/base/metadata/records_bytes.h"
 #include "sim/wide.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -73,4 +73,4 @@ Float64 quota_from_text(std::string_view text)
         float64_bits(whole ? sim::Ratio{static_cast<std::uint64_t>(*whole), 1} : to_ratio(text))};
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

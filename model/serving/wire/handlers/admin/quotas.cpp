@@ -10,7 +10,7 @@
 #include "model/serving/wire/handlers/admin/config_changes.h"
 #include "model/serving/wire/handlers/admin/quota_values.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -192,4 +192,4 @@ void handle(Call& call, AlterClientQuotasRequest const& request)
     forward_config_changes(call, std::move(changes), request.validate_only, std::move(respond));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

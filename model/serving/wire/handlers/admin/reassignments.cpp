@@ -4,7 +4,7 @@
 #include "model/base/messages/list_partition_reassignments.h"
 #include "model/serving/wire/handlers/admin/forwarding.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -119,4 +119,4 @@ void handle(Call& call, ListPartitionReassignmentsRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,7 +7,7 @@
 #include "model/kafka/broker/broker.h"
 #include "model/serving/wire/handlers/groups/group_call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void handle(Call& call, AlterReplicaLogDirsRequest const& request)
 {
@@ -42,4 +42,4 @@ void handle(Call& call, AlterReplicaLogDirsRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -11,7 +11,7 @@
 #include "model/kafka/controller/topics.h"
 #include "model/serving/wire/handlers/admin/forwarding.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -157,4 +157,4 @@ std::string check_served_broker_config(KafkaVersion version, std::string const& 
     return {};
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

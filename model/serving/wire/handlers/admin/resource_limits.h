@@ -12,7 +12,7 @@
 #include "model/kafka/controller/assignment.h"
 #include "model/serving/wire/broker/call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Counts the partitions of the cluster and of one request.
 class PartitionLimit {
@@ -48,4 +48,4 @@ private:
 std::string check_served_broker_config(KafkaVersion version, std::string const& name,
                                        std::string const& value);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

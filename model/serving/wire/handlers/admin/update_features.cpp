@@ -3,7 +3,7 @@
 #include "model/serving/wire/handlers/admin/forwarding.h"
 #include "model/serving/wire/handlers/error_messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -66,4 +66,4 @@ void handle(Call& call, UpdateFeaturesRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -8,7 +8,7 @@
 #include "model/kafka/metadata/supported_features.h"
 #include "model/serving/wire/broker/call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -72,4 +72,4 @@ void handle(Call& call, ApiVersionsRequest const& request)
     call.respond(std::move(response));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

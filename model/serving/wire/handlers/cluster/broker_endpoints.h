@@ -8,7 +8,7 @@
 #include "model/kafka/metadata/image.h"
 #include "model/serving/wire/broker/call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 inline bool has_live_endpoint(Call const& call, BrokerId id)
 {
@@ -34,4 +34,4 @@ void add_leader_endpoint(Call const& call, BrokerId leader, std::vector<Endpoint
         endpoints.push_back(broker_endpoint<Endpoint>(call, *call.image().broker(leader)));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -14,7 +14,7 @@
 #include "model/kafka/controller/topics.h"
 #include "model/serving/wire/handlers/cluster/broker_endpoints.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -343,4 +343,4 @@ void handle(Call& call, DescribeTopicPartitionsRequest const& request)
     call.respond(std::move(response));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -5,7 +5,7 @@
 #include "model/serving/wire/handlers/groups/consumer_protocol.h"
 #include "model/serving/wire/handlers/groups/group_call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -161,4 +161,4 @@ void handle(Call& call, LeaveGroupRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -10,7 +10,7 @@
 #include "model/kafka/group/consumer_groups.h"
 #include "model/serving/wire/handlers/groups/group_call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -221,4 +221,4 @@ void handle(Call& call, ConsumerGroupHeartbeatRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -9,7 +9,7 @@
 #include "model/kafka/group/group_records.h"
 #include "model/serving/wire/codec/codec.h"
 
-namespace odradek::kafka::wire::groups {
+namespace odradek::kafka::serving::groups {
 
 namespace {
 
@@ -178,4 +178,4 @@ std::string encode_assignment(MetadataImage const& image, std::vector<TopicParti
     return assignment_bytes(partitions, names, consumer_protocol_version);
 }
 
-}  // namespace odradek::kafka::wire::groups
+}  // namespace odradek::kafka::serving::groups

@@ -11,7 +11,7 @@
 #include "model/base/messages/groups/sync_group.h"
 #include "model/kafka/metadata/image.h"
 
-namespace odradek::kafka::wire::groups {
+namespace odradek::kafka::serving::groups {
 
 // These accept any bytes, and keep them.
 ConsumerSubscription decode_subscription(MetadataImage const& image, std::string_view protocol_type,
@@ -25,4 +25,4 @@ std::string encode_subscription(MetadataImage const& image, std::string_view pro
 std::string encode_assignment(MetadataImage const& image, std::vector<TopicPartition> partitions,
                               OriginalBytes const& original);
 
-}  // namespace odradek::kafka::wire::groups
+}  // namespace odradek::kafka::serving::groups

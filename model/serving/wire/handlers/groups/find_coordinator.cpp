@@ -7,7 +7,7 @@
 #include "model/serving/wire/handlers/error_messages.h"
 #include "model/serving/wire/handlers/security/error_responses.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -88,4 +88,4 @@ void handle(Call& call, FindCoordinatorRequest const& request)
                   });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

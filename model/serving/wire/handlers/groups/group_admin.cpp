@@ -6,7 +6,7 @@
 #include "model/serving/wire/handlers/groups/consumer_protocol.h"
 #include "model/serving/wire/handlers/groups/group_call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -179,4 +179,4 @@ void handle(Call& call, DeleteGroupsRequest const& request)
                   });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

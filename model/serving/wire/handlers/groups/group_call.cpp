@@ -5,7 +5,7 @@
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/group/group_metadata.h"
 
-namespace odradek::kafka::wire::groups {
+namespace odradek::kafka::serving::groups {
 
 BrokerConfig const& broker_config(Call const& call) { return *call.broker().config().broker; }
 
@@ -82,4 +82,4 @@ std::string_view java_trim(std::string_view text)
     return text;
 }
 
-}  // namespace odradek::kafka::wire::groups
+}  // namespace odradek::kafka::serving::groups

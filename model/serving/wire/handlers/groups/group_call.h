@@ -16,7 +16,7 @@ namespace odradek::kafka {
 struct BrokerConfig;
 }
 
-namespace odradek::kafka::wire::groups {
+namespace odradek::kafka::serving::groups {
 
 BrokerConfig const& broker_config(Call const& call);
 bool uses_legacy_coordinator(Call const& call);
@@ -120,4 +120,4 @@ void hide_assigned_topics(Call const& call, DescribedGroup& group)
                  group.group_id};
 }
 
-}  // namespace odradek::kafka::wire::groups
+}  // namespace odradek::kafka::serving::groups

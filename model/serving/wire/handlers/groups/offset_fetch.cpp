@@ -7,7 +7,7 @@
 #include "model/kafka/metadata/image.h"
 #include "model/serving/wire/handlers/groups/group_call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -180,4 +180,4 @@ void handle(Call& call, OffsetFetchRequest const& request)
                   });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -6,7 +6,7 @@
 #include "model/kafka/metadata/image.h"
 #include "model/serving/wire/handlers/groups/group_call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -237,4 +237,4 @@ void handle(Call& call, OffsetDeleteRequest const& request)
              });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

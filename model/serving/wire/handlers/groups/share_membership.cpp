@@ -5,7 +5,7 @@
 #include "model/base/messages/groups/share_group.h"
 #include "model/serving/wire/handlers/groups/group_call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -120,4 +120,4 @@ void handle(Call& call, ShareGroupDescribeRequest const& request)
         });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

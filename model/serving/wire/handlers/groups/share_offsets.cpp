@@ -6,7 +6,7 @@
 #include "model/serving/wire/handlers/error_messages.h"
 #include "model/serving/wire/handlers/groups/group_call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -173,4 +173,4 @@ void handle(Call& call, DeleteShareGroupOffsetsRequest const& request)
              });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -12,7 +12,7 @@
 #include "model/serving/wire/handlers/error_messages.h"
 #include "model/serving/wire/handlers/records/local_replica.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -110,4 +110,4 @@ void handle(Call& call, DescribeLogDirsRequest const& request)
     call.respond(std::move(response));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

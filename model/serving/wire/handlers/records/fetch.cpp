@@ -12,7 +12,7 @@
 #include "model/serving/wire/handlers/records/local_replica.h"
 #include "model/serving/wire/handlers/security/error_responses.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -220,4 +220,4 @@ void handle(Call& call, FetchRequest const& request)
     call.ask(std::move(fetch.request), std::move(responder));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

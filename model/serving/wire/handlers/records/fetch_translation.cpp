@@ -6,7 +6,7 @@
 #include "model/kafka/broker/broker.h"
 #include "model/serving/wire/handlers/records/local_replica.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -204,4 +204,4 @@ TranslatedFetch translate_fetch(Call const& call, FetchRequest const& request)
     return translator.finish();
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -13,7 +13,7 @@
 #include "model/base/messages/fetch.h"
 #include "model/serving/wire/broker/call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Depending on the version, either the ID is zero or the name is empty.
 using FetchTopicKey = std::pair<Uuid, std::string>;
@@ -39,4 +39,4 @@ TranslatedFetch translate_fetch(Call const& call, FetchRequest const& request);
 
 inline constexpr std::int16_t fetch_with_topic_ids = 13;
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

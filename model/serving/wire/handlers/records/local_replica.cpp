@@ -6,7 +6,7 @@
 #include "model/kafka/broker/image_leaders.h"
 #include "model/kafka/replica/partition.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 LocalReplica find_local_replica(Call const& call, std::optional<TopicId> topic, std::int32_t index)
 {
@@ -43,4 +43,4 @@ BatchRef local_batch_at(Call const& call, TopicPartition partition, Offset offse
     return batches.empty() ? BatchRef{} : batches.front();
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

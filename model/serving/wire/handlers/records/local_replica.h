@@ -10,7 +10,7 @@
 #include "model/kafka/replica/replica_context.h"
 #include "model/serving/wire/broker/call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 struct LocalReplica {
     TopicPartition id;
@@ -39,4 +39,4 @@ constexpr bool is_isolation_level(std::int8_t level)
     return level == 0 || level == read_committed_level;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

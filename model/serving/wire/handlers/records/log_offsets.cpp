@@ -9,7 +9,7 @@
 #include "model/kafka/replica/partition.h"
 #include "model/serving/wire/handlers/records/local_replica.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -198,4 +198,4 @@ void handle(Call& call, DeleteRecordsRequest const& request)
     ask_for_remaining_partitions(call, std::move(deletion), std::move(response), copy);
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -12,7 +12,7 @@
 #include "model/serving/wire/handlers/cluster/broker_endpoints.h"
 #include "model/serving/wire/handlers/records/local_replica.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -273,4 +273,4 @@ void handle(Call& call, ProduceRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

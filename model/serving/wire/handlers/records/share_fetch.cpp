@@ -12,7 +12,7 @@
 #include "model/serving/wire/handlers/groups/group_call.h"
 #include "model/serving/wire/handlers/records/local_replica.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -188,4 +188,4 @@ void handle(Call& call, ShareAcknowledgeRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -4,7 +4,7 @@
 #include "model/base/text/ipv4_range.h"
 #include "model/serving/wire/handlers/security/security_change.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -196,4 +196,4 @@ void handle(Call& call, DeleteAclsRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

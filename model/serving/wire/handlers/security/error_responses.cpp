@@ -5,7 +5,7 @@
 
 #include "model/serving/wire/handlers/error_messages.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -254,4 +254,4 @@ void respond_with_error(Call& call, Error error, std::optional<std::string> mess
     respond_with_error_to_any(call, echo, ServedRequests{});
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -7,9 +7,9 @@
 
 #include "model/serving/wire/broker/call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Some APIs replace the message with the error's default one, or omit it.
 void respond_with_error(Call& call, Error error, std::optional<std::string> message = std::nullopt);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -4,7 +4,7 @@
 
 #include "model/serving/wire/handlers/security/error_responses.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -140,4 +140,4 @@ bool authorize_request(Call& call)
     return access.error() == Error::none;
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

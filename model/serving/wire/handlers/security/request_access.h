@@ -4,9 +4,9 @@
 
 #include "model/serving/wire/broker/call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // Returns false if it has ended the call with a denial.
 bool authorize_request(Call& call);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

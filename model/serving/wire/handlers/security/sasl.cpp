@@ -1,7 +1,7 @@
 // SaslHandshake and SaslAuthenticate. The gateway's SaslSession has decided their outcome.
 #include "model/serving/wire/broker/call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 void handle(Call& call, SaslHandshakeRequest const&)
 {
@@ -16,4 +16,4 @@ void handle(Call& call, SaslAuthenticateRequest const&)
         outcome.error, outcome.message, {outcome.token}, outcome.session_lifetime.ms()});
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

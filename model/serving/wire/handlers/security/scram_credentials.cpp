@@ -4,7 +4,7 @@
 
 #include "model/serving/wire/handlers/security/security_change.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -115,4 +115,4 @@ void handle(Call& call, AlterUserScramCredentialsRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -6,7 +6,7 @@
 #include "model/serving/wire/handlers/admin/forwarding.h"
 #include "model/serving/wire/handlers/security/error_responses.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 // The gateway has that state, but as in Kafka, a change needs a controller that responds.
 template <class Response>
@@ -23,4 +23,4 @@ void commit_security_change(Call& call, Response response,
                            });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -9,7 +9,7 @@
 #include "model/kafka/coordinator/internal_topic.h"
 #include "model/serving/wire/broker/call.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -107,4 +107,4 @@ void handle(Call& call, ListTransactionsRequest const& request)
     call.respond(std::move(response));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

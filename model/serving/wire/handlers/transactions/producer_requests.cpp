@@ -11,7 +11,7 @@
 #include "model/kafka/metadata/image.h"
 #include "model/serving/wire/handlers/records/local_replica.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka::serving {
 
 namespace {
 
@@ -177,4 +177,4 @@ void handle(Call& call, EndTxnRequest const& request)
     });
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka::serving

@@ -59,7 +59,7 @@ std::string_view shared_line_prefix(std::string_view text, std::vector<LineParts
 bool matches_each_item_once(std::string const& text, FieldValues const& ids,
                             std::string const& program, Probe const& probe)
 {
-    kafka::wire::LinePattern const pattern(text);
+    kafka::serving::LinePattern const pattern(text);
     FieldValues found;
     for (auto const& [name, printer] : probe.programs)
         for (std::string const& line : printer.lines)

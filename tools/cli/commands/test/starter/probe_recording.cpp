@@ -34,7 +34,7 @@ void add_probed_call(std::string const& request, std::string const& received, Pr
     if (!call.fields.contains("key"))
         return;
     call.fields["uuid"] = kafka::uuid_of_id(std::stoull(call.fields["key"]));
-    auto const response = kafka::wire::parse_http_response(received, false, true);
+    auto const response = kafka::serving::parse_http_response(received, false, true);
     call.status = response.status;
     call.response = response.body;
     for (std::string_view rest = received; auto const found = cookie.consume(rest);)
@@ -159,16 +159,17 @@ private:
 
     void add_kafka_request(kafka::ExternalInput const& input)
     {
-        namespace wire = kafka::wire;
+        namespace serving = kafka::serving;
         std::string const& client = kafka_clients_.at(input.connection);
-        std::any const body = wire::decode_request(input.bytes, scenario_.run.kafka).body;
-        auto const* const produce = std::any_cast<wire::ProduceRequest>(&body);
+        std::any const body = serving::decode_request(input.bytes, scenario_.run.kafka).body;
+        auto const* const produce = std::any_cast<serving::ProduceRequest>(&body);
         probe_.programs[client].produces |= produce != nullptr;
-        probe_.programs[client].fetches |= std::any_cast<wire::FetchRequest>(&body) != nullptr ||
-                                           std::any_cast<wire::ShareFetchRequest>(&body) != nullptr;
-        if (auto const* const join = std::any_cast<wire::JoinGroupRequest>(&body))
+        probe_.programs[client].fetches |=
+            std::any_cast<serving::FetchRequest>(&body) != nullptr ||
+            std::any_cast<serving::ShareFetchRequest>(&body) != nullptr;
+        if (auto const* const join = std::any_cast<serving::JoinGroupRequest>(&body))
             groups_[client].insert(join->group_id);
-        if (auto const* const join = std::any_cast<wire::ConsumerGroupHeartbeatRequest>(&body))
+        if (auto const* const join = std::any_cast<serving::ConsumerGroupHeartbeatRequest>(&body))
             groups_[client].insert(join->group_id);
         if (produce == nullptr || input.time < input_start_)
             return;
@@ -207,7 +208,7 @@ private:
             std::get<kafka::ExternalWorkload>(workloads_.at(input.client).is).restarts_on_failure;
         if (restarts && ++failures_[input.client] <= tolerated)
             return program(input).last_lines.clear();
-        program(input).failure = kafka::wire::exit_status_text(input.status);
+        program(input).failure = kafka::serving::exit_status_text(input.status);
         if (!restarts)
             stop_time_ = input.time;  // The others are stopped now.
     }

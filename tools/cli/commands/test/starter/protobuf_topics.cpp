@@ -19,12 +19,12 @@ namespace {
 struct RepositoryMessage {
     std::string name;
     kafka::SchemaSpec spec;
-    kafka::wire::RecordSchemaRef schema;
-    kafka::wire::MessageIndexes indexes;
+    kafka::serving::RecordSchemaRef schema;
+    kafka::serving::MessageIndexes indexes;
 
     std::string encode(std::string const& json) const
     {
-        return schema->encode(kafka::wire::parse_json_value(json, "it"), indexes);
+        return schema->encode(kafka::serving::parse_json_value(json, "it"), indexes);
     }
 };
 
@@ -42,8 +42,8 @@ try {
     spec.import_paths.emplace_back(".");
     kafka::ReadOptions const options = draft_read_options();
     kafka::FileContents contents;
-    kafka::wire::ScenarioFiles reader(options, "", contents);
-    std::vector<kafka::wire::SchemaFile> files;
+    kafka::serving::ScenarioFiles reader(options, "", contents);
+    std::vector<kafka::serving::SchemaFile> files;
     for (auto const& source : read_schema_sources(spec, reader))
         files.push_back(source.file);
     if (files.size() == 1)
@@ -52,7 +52,7 @@ try {
     for (std::string_view rest = files.back().text; auto const found = declaration.consume(rest);)
         if (std::string const name{(*found)[1]}; !name.empty())
             messages.push_back({name, spec, schema, schema->find_message(name)});
-} catch (kafka::wire::FormatError const& error) {
+} catch (kafka::serving::FormatError const& error) {
     draft.remark(fmt::format("{} was not read: {}", file.string(), error.what()));
 }
 
@@ -80,7 +80,7 @@ declare_fitting_message(std::string const& topic,
     std::erase_if(messages, [&](RepositoryMessage const& message) {
         try {
             return !fits(message);
-        } catch (kafka::wire::FormatError const&) {
+        } catch (kafka::serving::FormatError const&) {
             return true;
         }
     });

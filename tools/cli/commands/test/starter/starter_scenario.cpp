@@ -200,7 +200,7 @@ void print_findings(StarterFindings const& found, ScenarioDraft const& draft)
         std::size_t const count =
             std::min<std::size_t>(program.last_lines.size(), may_explain ? 4 : SIZE_MAX);
         for (std::string const& line : std::span{program.last_lines}.last(count))
-            fmt::print("  | {}\n", kafka::wire::printable_line(line, 300));
+            fmt::print("  | {}\n", kafka::serving::printable_line(line, 300));
     }
 }
 

@@ -104,7 +104,8 @@ private:
     Probe probe(std::string const& subject, DraftJson const& json, std::uint64_t seed) const
     {
         if (!is_quiet_)
-            fmt::print(stderr, "odradek: trying {}\n", kafka::wire::printable_line(subject, 100));
+            fmt::print(stderr, "odradek: trying {}\n",
+                       kafka::serving::printable_line(subject, 100));
         ProgramArguments permitted = arguments_;
         permitted.allow_programs = true;
         Watch watch{interrupted_flag()};
@@ -165,7 +166,7 @@ private:
                           : failed->status == 0
                               ? title + " got no response."
                               : fmt::format("{} got HTTP {}: {}", title, failed->status,
-                                            kafka::wire::printable_line(failed->response, 300));
+                                            kafka::serving::printable_line(failed->response, 300));
         std::erase_if(calls, [](ProbedCall const& one) { return !one.has_succeeded(); });
         return calls;
     }
