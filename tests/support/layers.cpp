@@ -52,6 +52,15 @@ std::vector<LayeredFolder> const& layered_folders()
             {"server"}},
          {"replica", "machine", "zk/zookeeper", "controller", "group", "transaction", "tiered",
           "share"}},
+                {"model/serving/", {
+            {"formats", "streams", "wire/codec", "wire/messages"},
+            {"schemas", "security"},
+            {"wire"},
+            {"observer", "restore"},
+            {"application"},
+            {"programs"},
+            {"gateway"}},
+         {}, 1},
         {"tools/cli/", {
             {"host"},
             {"output"},

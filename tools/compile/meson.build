@@ -22,6 +22,7 @@ units = [
   ['scenario', 'model', 'g', ['model/base/switches', 'model/base/words', 'model/scenario']],
   ['analysis', 'analysis', '1', ['model/analysis']],
   ['gateway', 'serving', '2', ['model/serving/gateway', 'model/serving/observer',
+    'model/serving/application/client_observer.cpp',
     'model/serving/wire', 'model/serving/wire/handlers/records']],
   ['handlers', 'serving', 'g', ['model/serving', 'model/serving/wire/handlers']],
   ['formats', 'serving', 'g', ['model/serving/formats']],

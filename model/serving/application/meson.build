@@ -1,2 +1,3 @@
 subdir('flows')
 subdir('progress')
+sources += files('client_observer.cpp')

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/serving/formats/json_values.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {
 

@@ -11,7 +11,7 @@
 #include "model/serving/formats/exact_number.h"
 #include "model/serving/formats/json_schema_assertions.h"
 #include "model/serving/formats/json_values.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {
 

@@ -10,7 +10,7 @@
 
 #include "model/base/text/datetime.h"
 #include "model/serving/formats/format.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {
 

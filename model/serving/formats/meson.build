@@ -16,6 +16,7 @@ sources += files(
   'json_schema_strings.cpp',
   'json_schema_validator.cpp',
   'json_values.cpp',
+  'program_text.cpp',
   'protobuf_files.cpp',
   'protobuf_format.cpp',
   'protobuf_messages.cpp',

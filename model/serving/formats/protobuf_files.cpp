@@ -12,9 +12,9 @@
 #include <google/protobuf/reflection.h>
 
 #include "model/serving/formats/json_values.h"
+#include "model/serving/formats/program_text.h"
 #include "model/serving/formats/protobuf_library.h"
 #include "model/serving/formats/protobuf_messages.h"
-#include "model/serving/programs/program_text.h"
 
 namespace odradek::kafka::serving {
 

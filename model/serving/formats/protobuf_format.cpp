@@ -12,10 +12,10 @@
 #include "model/base/record_bytes/schema_reader.h"
 #include "model/scenario/decoder.h"
 #include "model/serving/formats/json_values.h"
+#include "model/serving/formats/program_text.h"
 #include "model/serving/formats/protobuf_files.h"
 #include "model/serving/formats/protobuf_library.h"
 #include "model/serving/formats/protobuf_messages.h"
-#include "model/serving/programs/program_text.h"
 
 namespace odradek::kafka::serving {
 

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "model/serving/gateway/gateway.h"
+#include "model/serving/gateway/security_monitor.h"
 #include "model/serving/programs/program_phases.h"
 #include "model/serving/schemas/registry_server.h"
-#include "model/serving/security/security_monitor.h"
 
 namespace odradek::kafka::serving {
 

@@ -1,1 +1,1 @@
-sources += files('client_observer.cpp', 'gateway.cpp', 'request_intake.cpp')
+sources += files('gateway.cpp', 'request_intake.cpp', 'security_monitor.cpp')

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/serving/gateway/client_observer.h"
+#include "model/serving/application/client_observer.h"
 #include "model/serving/wire/payloads.h"
 
 namespace odradek::kafka::serving {

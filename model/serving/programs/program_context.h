@@ -9,7 +9,7 @@
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
 #include "model/cluster/ticks.h"
-#include "model/serving/gateway/client_observer.h"
+#include "model/serving/application/client_observer.h"
 #include "model/serving/streams/stream_network.h"
 
 namespace odradek::kafka::serving {

@@ -10,7 +10,7 @@
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/situation.h"
 #include "model/scenario/verbs.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 #include "model/serving/programs/start_order.h"
 
 namespace odradek::kafka::serving {

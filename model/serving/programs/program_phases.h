@@ -13,9 +13,9 @@
 #include <string>
 #include <vector>
 
+#include "model/serving/programs/http_caller.h"
 #include "model/serving/programs/program_instance.h"
 #include "model/serving/programs/recovery_rounds.h"
-#include "model/serving/streams/http_caller.h"
 
 namespace odradek::kafka::serving {
 

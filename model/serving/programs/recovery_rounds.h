@@ -10,8 +10,8 @@
 #include <optional>
 #include <vector>
 
+#include "model/serving/programs/http_caller.h"
 #include "model/serving/programs/program_instance.h"
-#include "model/serving/streams/http_caller.h"
 
 namespace odradek::kafka::serving {
 

@@ -6,7 +6,7 @@
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 #include "model/serving/schemas/registry_api.h"
 #include "model/serving/schemas/scenario_schemas.h"
 #include "model/serving/streams/stream_network.h"

@@ -4,6 +4,5 @@ sources += files(
   'authentication_checker.cpp',
   'authorizer.cpp',
   'sasl_session.cpp',
-  'security_monitor.cpp',
   'security_state.cpp',
 )

@@ -1,5 +1,4 @@
 sources += files(
-  'http_caller.cpp',
   'http_request.cpp',
   'http_response.cpp',
   'http_step.cpp',

@@ -4,8 +4,8 @@
 
 #include "model/base/text/datetime.h"
 #include "model/scenario/passwords.h"
+#include "model/serving/formats/program_text.h"
 #include "model/serving/gateway/gateway.h"
-#include "model/serving/programs/program_text.h"
 #include "tools/cli/host/cpu_time.h"
 #include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/host/user_error.h"

@@ -7,7 +7,7 @@
 #include "model/analysis/history/json_cursor.h"
 #include "model/base/record_bytes/batch_writer.h"
 #include "model/scenario/json.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {
 

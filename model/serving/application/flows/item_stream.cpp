@@ -10,7 +10,7 @@
 #include "model/base/observations/controller.h"
 #include "model/scenario/passwords.h"
 #include "model/serving/application/flows/row_text.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 #include "sim/trace/digest.h"
 
 namespace odradek::kafka::serving {

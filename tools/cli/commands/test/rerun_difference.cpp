@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/serving/recording/recording.h"
 

@@ -8,7 +8,7 @@
 
 #include "model/cluster/situation.h"
 #include "model/scenario/passwords.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/programs/run/request_variables.h"
 #include "tools/cli/serving/transport/addresses.h"

@@ -9,7 +9,7 @@
 
 #include "model/base/text/datetime.h"
 #include "model/scenario/passwords.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 #include "sim/trace/digest.h"
 #include "tools/cli/host/cache_directory.h"
 #include "tools/cli/host/scratch_directory.h"

@@ -12,7 +12,7 @@
 #include "model/check/history.h"
 #include "model/cluster/external/gateway.h"
 #include "model/serving/application/flows/id_location.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 
 namespace odradek::cli {
 

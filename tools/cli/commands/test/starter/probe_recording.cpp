@@ -9,7 +9,7 @@
 
 #include "model/base/protocol/topic_uuid.h"
 #include "model/cluster/situation.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 #include "model/serving/streams/http_response.h"
 #include "model/serving/wire/codec/frame.h"
 #include "model/serving/wire/messages.h"

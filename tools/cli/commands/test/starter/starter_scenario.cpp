@@ -9,7 +9,7 @@
 
 #include "model/scenario/passwords.h"
 #include "model/scenario/reader.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 #include "sim/storage/posix_directory.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/commands/test/starter/starter_search.h"

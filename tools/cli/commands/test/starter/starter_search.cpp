@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 #include "tools/cli/commands/test/starter/dead_letters.h"
 #include "tools/cli/commands/test/starter/discovery.h"
 #include "tools/cli/commands/test/starter/protobuf_topics.h"

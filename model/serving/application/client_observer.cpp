@@ -1,4 +1,4 @@
-#include "model/serving/gateway/client_observer.h"
+#include "model/serving/application/client_observer.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

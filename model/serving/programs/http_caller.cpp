@@ -1,4 +1,4 @@
-#include "model/serving/streams/http_caller.h"
+#include "model/serving/programs/http_caller.h"
 
 #include <algorithm>
 #include <utility>
@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/situation.h"
-#include "model/serving/programs/program_text.h"
+#include "model/serving/formats/program_text.h"
 #include "sim/random/words.h"
 
 namespace odradek::kafka::serving {

@@ -1,4 +1,4 @@
-#include "model/serving/security/security_monitor.h"
+#include "model/serving/gateway/security_monitor.h"
 
 #include <fmt/format.h>
 
