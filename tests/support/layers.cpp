@@ -52,7 +52,7 @@ std::vector<LayeredFolder> const& layered_folders()
             {"server"}},
          {"replica", "machine", "zk/zookeeper", "controller", "group", "transaction", "tiered",
           "share"}},
-                {"model/serving/", {
+        {"model/serving/", {
             {"formats", "streams", "wire/codec", "wire/messages"},
             {"schemas", "security"},
             {"wire"},

@@ -1,4 +1,4 @@
-"""Programs to measure: this checkout's, and those of a commit of old beside it."""
+"""Builds the programs of this checkout and of a baseline commit."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ ASIDE = ROOT / "build" / "speed"
 
 
 def checkout(commit: str) -> pathlib.Path:
-    """Its files, in a folder that git knows nothing of."""
+    """Extracts the commit's files into an untracked folder."""
     folder = ASIDE / commit
     if folder.exists():
         return folder
@@ -39,12 +39,12 @@ def odradek_of(root: pathlib.Path) -> pathlib.Path:
 
 
 def odradek_here() -> pathlib.Path:
-    """What tools/odradek starts: the release build, or that of tools/optimize."""
-    said = subprocess.run([ROOT / "tools" / "odradek", "--which"], stdout=subprocess.PIPE,
+    """The program that tools/odradek starts: the release build, or that of tools/optimize."""
+    output = subprocess.run([ROOT / "tools" / "odradek", "--which"], stdout=subprocess.PIPE,
                           text=True, check=False)
-    if said.returncode != 0:
+    if output.returncode != 0:
         sys.exit(f"speed: failed to build {ROOT}")
-    return pathlib.Path(said.stdout.strip())
+    return pathlib.Path(output.stdout.strip())
 
 
 def bench_of(root: pathlib.Path, target: str) -> pathlib.Path:

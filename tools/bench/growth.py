@@ -1,15 +1,15 @@
-"""What ten times as much costs: scenarios of which one thing grows."""
+"""Large scenarios, and scenarios in which one quantity grows."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
 Scenario = dict[str, Any]
 
 
 def scenario(seconds: int, brokers: int = 3, **parts: Any) -> Scenario:
-    """A cluster on which nothing goes wrong."""
+    """A cluster without faults."""
     return {
         "version": 1,
         "name": "growth",
@@ -80,8 +80,23 @@ def seeds(_: int) -> Scenario:
                     chaos={"profile": "moderate", "until": "55s", "swarm": True, "rotate": "20s"})
 
 
+def large_cluster_topics() -> Iterator[str]:
+    """The output of kafka-topics for 30 brokers. One topic in fifty has a minimum ISR of 1."""
+    for number in range(2000):
+        config = (f"min.insync.replicas={2 if number % 50 != 7 else 1},"
+                  f"retention.ms={(1 + number % 7) * 86_400_000}"
+                  + (",cleanup.policy=compact" if number % 4 == 1 else ""))
+        yield f"Topic: t{number}\tPartitionCount: 10\tReplicationFactor: 3\tConfigs: {config}\n"
+        distance = 1 + 3 * (number // 30 % 10)  # Keeps the replicas in three racks.
+        for partition in range(10):
+            brokers = [1 + (number + partition + step) % 30 for step in (0, distance, distance + 1)]
+            ids = ",".join(map(str, brokers))
+            yield (f"\tTopic: t{number}\tPartition: {partition}\tLeader: {brokers[0]}\t"
+                   f"Replicas: {ids}\tIsr: {ids}\n")
+
+
 class Growing(NamedTuple):
-    """What grows, from how many, and the scenario with so many times as much of it."""
+    """A quantity, its initial value, and a generator of the scenario for a multiple of it."""
 
     what: str
     first: int

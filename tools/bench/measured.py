@@ -1,4 +1,4 @@
-"""What a command costs, and programs that take turns."""
+"""Measures the CPU time and memory of commands."""
 
 from __future__ import annotations
 
@@ -10,30 +10,30 @@ from typing import NamedTuple
 
 
 class Cost(NamedTuple):
-    """CPU seconds, of all its threads, and the largest memory in MB."""
+    """The CPU time of all threads, and the peak memory."""
 
     seconds: float
     megabytes: float
 
 
 def cost_of(command: list[str]) -> Cost:
-    """Of a run: whether everything held in it is not asked here."""
+    """Accepts any verdict."""
     with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
-        said = process.stderr.read().decode()
+        output = process.stderr.read().decode()
         _, status, usage = os.wait4(process.pid, 0)
         process.returncode = os.waitstatus_to_exitcode(status)
     if process.returncode not in (0, 1, 2):
-        sys.exit(f"{said}{' '.join(command)}: exit code {process.returncode}")
+        sys.exit(f"{output}{' '.join(command)}: exit code {process.returncode}")
     return Cost(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
 
 
 def least(costs: Iterable[Cost]) -> Cost:
-    """What else the machine does makes a run dearer, never cheaper."""
+    """Other load can only raise the cost of a run."""
     seconds, megabytes = zip(*costs)
     return Cost(min(seconds), min(megabytes))
 
 
 def in_turn(commands: list[list[str]], turns: int) -> list[Cost]:
-    """Each command once, then each again: what disturbs one disturbs the others too."""
+    """Alternates between the commands, so that other load affects them alike."""
     costs = [[cost_of(command) for command in commands] for _ in range(turns)]
     return [least(of_one) for of_one in zip(*costs)]

@@ -1,7 +1,7 @@
-// PHOLD of engine_bench.cpp on the event schedulers of ns-3: the same processes, jobs, neighbours,
-// and the same three events for each job that moves: it is passed on, arrives, and its sender hears
-// that it has. There are no connections under it and no disks, nothing is digested, and what is
-// drawn was drawn before. Prints the least CPU time of an event by scheduler, in ns.
+// Runs the PHOLD of engine_bench.cpp on the event schedulers of ns-3, with the same processes, jobs
+// and neighbours. Each move of a job has three events: send, arrival and acknowledgement. There are
+// no connections, disks or digest, and random numbers are drawn in advance. Prints the lowest CPU
+// time per event for each scheduler, in nanoseconds.
 //     ns3_phold PROCESSES...
 #include <algorithm>
 #include <cstdint>

@@ -1,7 +1,6 @@
-// Where the time of whole runs goes: to the rounds of partitions, to those of KRaft's metadata log,
-// or to the rest; and whether a fault is in force meanwhile. It tells what reckoning could save at
-// most. Each seed runs twice: once to hear what each event is, once to time it with nobody
-// listening.
+// Splits the CPU time of runs between replication, the KRaft metadata log and the rest, with and
+// without an active fault. This bounds the gain of fast-forwarding. Each seed runs twice: once to
+// classify its events, and once to time them without a listener.
 //     time_by_cause SCENARIO.json SEEDS
 #include <algorithm>
 #include <array>
@@ -128,7 +127,7 @@ void time_run(SharedScenario const& scenario, std::uint64_t seed, Times& times)
     lap({});
 }
 
-// Null: it has said why not.
+// Returns null after printing an error.
 SharedScenario read_first_variant(std::string const& path)
 {
     std::ifstream const file(path);
