@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/base/protocol/remote_log_metadata.h"
+#include "model/base/switches/proposed.h"
 #include "model/check/verdicts.h"
 
 namespace odradek::kafka::causes {
@@ -169,7 +170,7 @@ void TierDetector::on_truncation(LogTruncated const& truncation)
         return;
     // A restart truncates a half-built replica, which has no leader epochs.
     if (auto const emptied = partitions_[truncation.partition].replicas[truncation.broker].emptied;
-        emptied && *emptied < now_ && !switches_.rebuild_downloads_first)
+        emptied && *emptied < now_ && !proposed_fix(switches_.rebuild_downloads_first))
         return add(truncation.partition, "half-built-replica-leads",
                    fmt::format("broker-{} emptied its log at {} for a rebuild that did not finish, "
                                "and truncated it to offset {} at {}",

@@ -6,6 +6,7 @@
 #include "model/base/assignors/assignor.h"
 #include "model/base/observations/groups.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/client/consumer/partition_sets.h"
 #include "model/client/membership/abstract_coordinator.h"
 #include "model/client/membership/commit_request_manager.h"
@@ -257,7 +258,7 @@ void AbstractCoordinator::complete_join(GroupTurn const& at)
     // commit before the join.
     std::vector<TopicPartition> const moves = without(assigned_, *joined_);
     if (at.config.enable_auto_commit && !moves.empty() &&
-        fixed_or_hit(at.plan.switches.revoked_is_committed, "revoked-is-committed",
+        fixed_or_hit(proposed_fix(at.plan.switches.revoked_is_committed), "revoked-is-committed",
                      {.group = at.plan.group})) {
         at.consumer.stop_fetching(moves);
         if (!at.commits.commit_before_join(at))

@@ -6,6 +6,7 @@
 #include "model/base/observations/clients.h"
 #include "model/base/observations/groups.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/client/membership/coordinator_request_manager.h"
 #include "model/client/membership/group_membership.h"
 
@@ -151,7 +152,7 @@ bool CommitRequestManager::commit_before_moving(GroupTurn const& at)
     if (is_first)
         before_join_.deadline = at.env.now + at.config.max_poll_interval;
     if (!before_join_.done && !before_join_.under_way) {
-        if (is_first || !fixed_or_hit(at.plan.switches.retried_commit_is_worked_on,
+        if (is_first || !fixed_or_hit(proposed_fix(at.plan.switches.retried_commit_is_worked_on),
                                       "retried-commit-is-worked-on", {.group = at.plan.group}))
             look_at_consumed(at);
         before_join_.done = before_join_.offsets.empty();
@@ -181,7 +182,7 @@ bool CommitRequestManager::send(GroupTurn const& at, Commit commit)
     message.member_id = at.member.identity().member;
     message.instance_id = at.config.group_instance_id;
     message.partitions = commit.offsets;
-    if (at.plan.switches.commits_in_order)
+    if (proposed_fix(at.plan.switches.commits_in_order))
         message.number.value = ++last_number_;
     commit.sent = at.member.identity();
     at.coordinator.send(at, std::move(message), std::move(commit));

@@ -6,6 +6,7 @@
 #include "model/base/observations/groups.h"
 #include "model/base/process/draw_uuid.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/client/consumer/partition_sets.h"
 #include "model/client/membership/commit_request_manager.h"
 #include "model/client/membership/coordinator_request_manager.h"
@@ -64,12 +65,13 @@ void ConsumerMembershipManager::consider(NextOf& next) const
 void ConsumerMembershipManager::on_poll(GroupTurn const& at)
 {
     // AsyncPollEvent: poll() takes buffered records without waiting for the background thread.
-    if (at.config.polls_asynchronously && !at.plan.switches.auto_commit_omits_current_poll)
+    if (at.config.polls_asynchronously &&
+        !proposed_fix(at.plan.switches.auto_commit_omits_current_poll))
         has_poll_event_ = true;
     else
         at.commits.maybe_auto_commit(at);
-    if (at.plan.switches.retried_commit_is_worked_on && at.config.enable_auto_commit &&
-        reconciliation_.step == ReconciliationStep::committing)
+    if (proposed_fix(at.plan.switches.retried_commit_is_worked_on) &&
+        at.config.enable_auto_commit && reconciliation_.step == ReconciliationStep::committing)
         at.commits.look_at_consumed(at);
     if (at.env.now < round_at_)
         return;
@@ -287,7 +289,7 @@ ConsumerMembership::Wish ConsumerMembershipManager::wish(GroupTurn const& at) co
     wish.rack = at.config.client_rack;
     wish.rebalance_timeout = at.config.max_poll_interval;
     wish.assignor = at.config.remote_assignor;
-    if (at.plan.switches.target_counts_as_owned) {
+    if (proposed_fix(at.plan.switches.target_counts_as_owned)) {
         wish.takes = is_.target().partitions;
         if (reconciliation_.step != ReconciliationStep::none)
             wish.takes = united(wish.takes, reconciliation_.to);
@@ -325,7 +327,7 @@ bool ConsumerMembershipManager::counts(GroupTurn const& at,
                                        asked::ConsumerGroupHeartbeat const& asked) const
 {
     return asked.times_left == times_left_ ||
-           !fixed_or_hit(at.plan.switches.answers_before_leaving_ignored,
+           !fixed_or_hit(proposed_fix(at.plan.switches.answers_before_leaving_ignored),
                          "answers-before-leaving-ignored", {.group = at.plan.group});
 }
 

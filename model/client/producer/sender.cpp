@@ -5,6 +5,7 @@
 
 #include "model/base/observations/clients.h"
 #include "model/base/observations/transactions.h"
+#include "model/base/switches/proposed.h"
 
 namespace odradek::kafka {
 
@@ -50,7 +51,7 @@ Sender::Sender(std::uint32_t client, ProducerConfig const& config,
       accumulator_(config, topics.size(), chooses)
 {
     sequences_.set_bump_only_when_next(switches.bump_only_when_next);
-    sequences_.set_bump_waits_for_earlier(switches.bump_waits_for_earlier);
+    sequences_.set_bump_waits_for_earlier(proposed_fix(switches.bump_waits_for_earlier));
     if (config.transactional_id.empty())
         return;
     transactions_.emplace(TransactionManager::Config{

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/cluster/process.h"
 #include "model/cluster/tiered/tier_results.h"
 #include "model/kafka/replica/partition.h"
@@ -24,7 +25,8 @@ Offset max_timestamp_offset(ReplicaView const& replica, PartitionTiers const& ti
     TimestampAndOffset best =
         replica.log.offset_of_latest_time().value_or(TimestampAndOffset{-1, no_offset, no_epoch});
     if (replica.log.start() < replica.log.local_start() &&
-        fixed_or_hit(switches.max_timestamp_searches_remote, "max-timestamp-searches-remote"))
+        fixed_or_hit(proposed_fix(switches.max_timestamp_searches_remote),
+                     "max-timestamp-searches-remote"))
         tiers.scan_remote(replica.broker, {replica.log.start(), replica.log.local_start()},
                           [&](BatchRef const& batch) {
                               for (std::int32_t i = 0; i < batch->record_count; ++i)

@@ -14,6 +14,7 @@
 #include "model/base/observations/clients.h"
 #include "model/base/protocol/client_quota_entity.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/base/words/broker.h"
 #include "sim/wide.h"
 
@@ -84,7 +85,7 @@ ClientQuotaManager::ClientQuotaManager(BrokerId broker, BrokerConfig const& conf
       samples_(config.quota_window_num),
       sample_(config.quota_window_size),
       clients_(std::move(clients)),
-      uses_token_bucket_(switches.shared_quota_is_owed),
+      uses_token_bucket_(proposed_fix(switches.shared_quota_is_owed)),
       removal_stops_metering_(switches.quota_removal_stops_metering)
 {
 }

@@ -4,6 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "model/base/switches/proposed.h"
+
 namespace odradek::kafka::tiered {
 
 Offset RemoteLog::first_offset() const
@@ -19,7 +21,7 @@ Offset RemoteLog::highest_offset() const
     Offset end = log.end();
     auto const& entries = log.epochs().entries();
     for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry) {
-        Offset const highest = switches.deletion_lowers_remote_offset
+        Offset const highest = proposed_fix(switches.deletion_lowers_remote_offset)
                                    ? cache.highest_readable_offset(entry->epoch)
                                    : cache.highest_offset(entry->epoch);
         if (highest != no_offset)

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 
 namespace odradek::kafka {
 
@@ -96,7 +97,8 @@ std::pair<Error, bool> judge_end(ProtocolSwitches const& switches,
             return end.commit ? contradiction() : std::pair{Error::none, true};
         // KAFKA-20785: the coordinator has aborted the transaction in the meantime.
         if (end.commit)
-            return tv2 && fixed_or_hit(switches.late_commit_fenced, "late-commit-is-fenced",
+            return tv2 && fixed_or_hit(proposed_fix(switches.late_commit_fenced),
+                                       "late-commit-is-fenced",
                                        {.transactional_id = transaction.transactional_id})
                        ? std::pair{Error::producer_fenced, false}
                        : contradiction();

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/switches/proposed.h"
 #include "model/base/words/moves/move_words.h"
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/coordinator/internal_topic.h"
@@ -63,7 +64,7 @@ void MoveService::before_load(ServiceContext const& at)
         bool const future = FutureLogs::is_future(log);
         std::string from;
         if (rival != current.end()) {
-            if (future ? at.switches.startup_keeps_current_log
+            if (future ? proposed_fix(at.switches.startup_keeps_current_log)
                        : !at.switches.no_recreate_while_dir_offline)
                 continue;
             if (!future)

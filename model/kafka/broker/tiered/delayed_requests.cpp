@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/kafka/broker/image_leaders.h"
 #include "model/kafka/replica/partition.h"
 
@@ -62,8 +63,8 @@ static std::optional<std::int64_t> remote_search_time(TaskContext const& at,
         return std::nullopt;
     if (wanted != max_timestamp)
         return wanted;
-    if (!fixed_or_hit(at.switches.max_timestamp_searches_remote, "max-timestamp-searches-remote",
-                      {partition.id()}))
+    if (!fixed_or_hit(proposed_fix(at.switches.max_timestamp_searches_remote),
+                      "max-timestamp-searches-remote", {partition.id()}))
         return std::nullopt;
     std::int64_t largest = found_locally;
     if (at.metadata.is_ready(partition.id())) {

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "model/base/switches/proposed.h"
 #include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
@@ -34,7 +35,7 @@ RetainedBytes retained_bytes(TaskContext const& at, RemoteLog const& remote,
     RetainedBytes bytes;
     Offset counted_from{INT64_MAX};
     Offset first_local = remote.log.highest_remote_offset() + (at.since(4, 4) ? 1 : 0);
-    if (at.switches.remote_overlaps_count_once)
+    if (proposed_fix(at.switches.remote_overlaps_count_once))
         first_local = std::max(first_local, remote.log.start());
     for (LogSegment const& segment : remote.log.segments())
         if (segment.base() >= first_local) {
@@ -45,7 +46,7 @@ RetainedBytes retained_bytes(TaskContext const& at, RemoteLog const& remote,
         RemoteSegment const& segment = *one->segment;
         if (!counts_for_size(at.switches, one->state) || !remote.matches_history(segment))
             continue;
-        if (at.switches.remote_overlaps_count_once &&
+        if (proposed_fix(at.switches.remote_overlaps_count_once) &&
             (segment.to > counted_from || segment.to <= remote.log.start()))
             continue;
         bytes.remote += static_cast<std::int64_t>(segment.bytes);

@@ -2,12 +2,14 @@
 
 #include <utility>
 
+#include "model/base/switches/proposed.h"
+
 namespace odradek::kafka::tiered {
 
 void LogRemovals::add(TaskContext const& at, TopicPartition partition, RemoteDeletionReason reason)
 {
-    bool const retried =
-        at.switches.remote_deletion_is_retried && reason == RemoteDeletionReason::topic_deleted;
+    bool const retried = proposed_fix(at.switches.remote_deletion_is_retried) &&
+                         reason == RemoteDeletionReason::topic_deleted;
     (retried ? retried_ : once_).push_back({partition, reason});
 }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/switches/proposed.h"
+
 namespace odradek::kafka::tiered {
 
 void ReadJob::fail(Error error)
@@ -91,7 +93,7 @@ std::uint64_t ReadJob::select_batches(RemoteLog const& remote)
     for (std::size_t i = objects.log.index_of(request_.offset); i < objects.log.batches().size();
          ++i) {
         BatchRef batch = objects.batch(i);
-        if (remote.switches.remote_read_stops_at_epoch_end &&
+        if (proposed_fix(remote.switches.remote_read_stops_at_epoch_end) &&
             batch->leader_epoch != remote.log.epochs().epoch_at(batch->last_offset()))
             break;
         if (bytes + batch->size_bytes > request_.max_bytes &&

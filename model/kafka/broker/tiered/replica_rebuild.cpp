@@ -6,6 +6,7 @@
 
 #include "model/base/messages/offsets_for_leader_epoch.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
@@ -88,8 +89,8 @@ void ReplicaRebuild::on_offset(TaskContext const& at, Partition& partition,
 void ReplicaRebuild::find_epoch(TaskContext const& at, Partition& partition)
 {
     if (first_fetched_ == log_start_ &&
-        fixed_or_hit(at.switches.rebuild_accepts_empty_store, "rebuild-accepts-empty-store",
-                     {partition.id()})) {
+        fixed_or_hit(proposed_fix(at.switches.rebuild_accepts_empty_store),
+                     "rebuild-accepts-empty-store", {partition.id()})) {
         empty_log(at, partition, log_start_);
         at.out.observe(partition.tiered_state(at.self, TieredLogChanged::Kind::rebuild_finished));
         outcome_ = Error::none;
@@ -114,7 +115,7 @@ void ReplicaRebuild::find_segment(TaskContext const& at, Partition& partition)
         return fail(at, partition,
                     fmt::format("no remote segment has offset {} in epoch {}",
                                 first_fetched_.value - 1, epoch_.value));
-    if (!at.switches.rebuild_downloads_first)
+    if (!proposed_fix(at.switches.rebuild_downloads_first))
         empty_log(at, partition, segment->to);
     call_ = at.call_store(StoreOperation::read_leader_epochs, segment);
     stage_ = Stage::leader_epochs;
@@ -123,7 +124,7 @@ void ReplicaRebuild::find_segment(TaskContext const& at, Partition& partition)
 void ReplicaRebuild::on_download(TaskContext const& at, Partition& partition,
                                  SegmentObjects const& objects)
 {
-    bool const atomic = at.switches.rebuild_downloads_first;
+    bool const atomic = proposed_fix(at.switches.rebuild_downloads_first);
     Log& log = partition.log();
     if (stage_ == Stage::leader_epochs) {
         if (!atomic)

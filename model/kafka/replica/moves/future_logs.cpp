@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/base/words/moves/move_words.h"
 #include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/truncation.h"
@@ -279,8 +280,9 @@ void ReplicaManager::FutureLogs::promote(TopicPartition id)
     delete_directory(source.files().directory, source.path(), log.name());
     log.take_over(source, sim::share<PartitionName>(path));
     follow_offsets(id);
-    if (partition.is_leader() && fixed_or_hit(at_.switches.promotion_keeps_leader_epoch,
-                                              "promotion-keeps-leader-epoch", {id}))
+    if (partition.is_leader() &&
+        fixed_or_hit(proposed_fix(at_.switches.promotion_keeps_leader_epoch),
+                     "promotion-keeps-leader-epoch", {id}))
         log.begin_epoch(partition.leader_epoch(), at_.out);
     replicas_.logs_.went(source);
     source = std::move(log);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/switches/proposed.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka::share {
@@ -124,7 +125,7 @@ std::optional<CoordinatorRecord> record_for(CoordinatorContext const& at,
     StateRecord record;
     switch (operation) {
     case ShareStateOperation::initialize:
-        if (at.switches.share_initialization_idempotent && stored != nullptr &&
+        if (proposed_fix(at.switches.share_initialization_idempotent) && stored != nullptr &&
             stored->merged.state.state_epoch == request.state_epoch)
             return std::nullopt;
         record = initial_snapshot(at, request, stored, offset);

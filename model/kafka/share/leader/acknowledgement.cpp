@@ -4,6 +4,7 @@
 #include <map>
 
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/kafka/share/leader/share_partition.h"
 #include "sim/ensure.h"
 
@@ -281,8 +282,9 @@ void SharePartition::roll_back(LeaderContext const& at, InFlightState& records) 
     else if (records.delivery_count < config_.share_delivery_count_limit)
         records.state = RecordState::available;
     else
-        records.state =
-            at.switches.share_dead_letters_retried ? discarded_state() : RecordState::archived;
+        records.state = proposed_fix(at.switches.share_dead_letters_retried)
+                            ? discarded_state()
+                            : RecordState::archived;
 }
 
 // -- Dead letters ---------------------------------------------------------------------------------

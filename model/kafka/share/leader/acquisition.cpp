@@ -5,6 +5,7 @@
 
 #include "model/base/record_bytes/control_record.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/kafka/share/leader/share_partition.h"
 
 namespace odradek::kafka::share {
@@ -282,7 +283,7 @@ SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
 
     std::vector<BatchRef> const aborted = aborted_batches(read);
     if (!aborted.empty() && aborted.front()->base_offset < ranges_.begin()->first &&
-        !fixed_or_hit(at.switches.share_aborted_batch_spans_start,
+        !fixed_or_hit(proposed_fix(at.switches.share_aborted_batch_spans_start),
                       "share-aborted-batch-spans-start",
                       {identity_.key.partition, identity_.key.group}))
         return {.error = Error::unknown_server_error};  // fetchSubMap throws.
@@ -293,7 +294,7 @@ SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
             append_merged(archived, one);
     if (!archived.empty()) {
         report(at, event(ShareChange::aborted, std::move(archived), request.member_id));
-        if (at.switches.share_aborted_moves_start)
+        if (proposed_fix(at.switches.share_aborted_moves_start))
             advance_start(at);
         else if (is_start_finished())
             record_hit("share-aborted-moves-start", {identity_.key.partition, identity_.key.group});

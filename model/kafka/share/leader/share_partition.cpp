@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/kafka/share/leader/partition_story.h"
 #include "sim/ensure.h"
 
@@ -113,9 +114,11 @@ void SharePartition::on_log_start(LeaderContext const& at, Offset log_start)
     reported_error_ = {no_offset, Error::none};
     start_ = log_start;
     end_ = std::max(end_, start_);
-    if (has_gap_window() && gaps_->first < start_ && !at.switches.share_gap_follows_log_start)
+    if (has_gap_window() && gaps_->first < start_ &&
+        !proposed_fix(at.switches.share_gap_follows_log_start))
         record_hit("share-gap-follows-log-start", {identity_.key.partition, identity_.key.group});
-    bool const moves_gap = at.switches.share_gap_follows_log_start && has_gap_window();
+    bool const moves_gap =
+        proposed_fix(at.switches.share_gap_follows_log_start) && has_gap_window();
     if (moves_gap)
         move_gap_window(std::max(gaps_->first, start_));
     SharePartitionChanged moved = event(ShareChange::log_start, std::move(archived));
@@ -158,7 +161,8 @@ bool SharePartition::advance_start(LeaderContext const& at)
 {
     for (auto range = ranges_.begin(); range != ranges_.end() && has_gap_window(); ++range)
         if (range->first <= gaps_->first && range->second.last() >= gaps_->first &&
-            fixed_or_hit(at.switches.share_start_passes_filled_gap, "share-start-passes-filled-gap",
+            fixed_or_hit(proposed_fix(at.switches.share_start_passes_filled_gap),
+                         "share-start-passes-filled-gap",
                          {identity_.key.partition, identity_.key.group}))
             move_gap_window(range->second.last() + 1);
     Offset const finished = is_start_finished() ? end_of_finished_prefix() : no_offset;
@@ -167,7 +171,7 @@ bool SharePartition::advance_start(LeaderContext const& at)
     Offset const before = start_;
     if (finished == last_tracked()) {
         start_ = finished + 1;
-        if (at.switches.share_start_survives_clearing)
+        if (proposed_fix(at.switches.share_start_survives_clearing))
             start_ = std::max(start_, before);
         end_ = start_;
         ranges_.clear();

@@ -6,6 +6,7 @@
 
 #include "model/base/process/owners.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/kafka/zk/migration/migration_zk_writer.h"
 
 namespace odradek::kafka {
@@ -181,7 +182,7 @@ void KRaftMigrationDriver::interrupt(words::MigrationInterrupted::Why why, Out& 
         return out.exit();
     }
     bool const is_poll = queue_.front().kind == Event::Kind::poll;
-    if (!fixed_or_hit(switches_.driver_begins_anew, "driver-begins-anew") ||
+    if (!fixed_or_hit(proposed_fix(switches_.driver_begins_anew), "driver-begins-anew") ||
         !switches_.driver_survives_errors ||
         (why == words::MigrationInterrupted::Why::refused && !switches_.new_driver_writes_first)) {
         out.note(words::MigrationInterrupted{why, is_poll ? Then::tries_again : Then::forgets});
@@ -343,7 +344,7 @@ KRaftMigrationDriver::after_quorum(MigrationLeadership const& leadership) const
         // Without the fix, a failure after the copy but before its record in ZooKeeper leaves the
         // cluster without a controller.
         return leadership.is_copied() ||
-                       fixed_or_hit(switches_.copy_found_in_log, "copy-found-in-log")
+                       fixed_or_hit(proposed_fix(switches_.copy_found_in_log), "copy-found-in-log")
                    ? State::become_controller
                    : State::inactive;
     case ZkMigrationState::post_migration:

@@ -14,6 +14,7 @@
 #include "model/base/metadata/records.h"
 #include "model/base/process/out.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/base/switches/switches.h"
 #include "model/kafka/metadata/zk_data.h"
 #include "model/kafka/zk/zookeeper/resumable_task.h"
@@ -56,7 +57,7 @@ public:
     Epoch epoch_of_states() const
     {
         return leadership_.kraft_epoch == leadership_.controller_epoch ||
-                       fixed_or_hit(switches_.states_in_zookeepers_epoch,
+                       fixed_or_hit(proposed_fix(switches_.states_in_zookeepers_epoch),
                                     "states-in-zookeepers-epoch")
                    ? leadership_.controller_epoch
                    : leadership_.kraft_epoch;

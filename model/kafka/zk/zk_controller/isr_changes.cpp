@@ -6,6 +6,7 @@
 
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/base/words/partition.h"
 #include "model/kafka/zk/zk_controller/controller_request_batch.h"
 #include "model/kafka/zk/zk_controller/controller_zk_client.h"
@@ -94,7 +95,7 @@ void write_isrs(ControllerThread& thread,
     ControllerZkClient zk(thread);
     auto const written = zk.set_partition_states(states);
     // A rejected write may be the retry of a successful one whose response was lost.
-    bool const looks = thread.is.switches.written_isr_recognized;
+    bool const looks = proposed_fix(thread.is.switches.written_isr_recognized);
     std::vector<std::size_t> to_read;
     for (std::size_t i = 0; i < states.size(); ++i) {
         bool const is_refused = written[i].code == zookeeper::Code::bad_version;

@@ -9,6 +9,7 @@
 #include "model/base/observations/controller.h"
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/base/words/name.h"
 #include "model/base/words/partition.h"
 #include "model/kafka/zk/zk_controller/controller_request_batch.h"
@@ -93,8 +94,8 @@ PartitionReassignment::Refusal PartitionReassignment::alter_one(ReassignablePart
     ReplicaAssignment const next = reassigned(now, wanted.replicas.value_or(origin_of(now)));
     PartitionRegistration const* const led = context.leadership(wanted.partition);
     if (led != nullptr && without(led->isr, without(now.replicas, next.replicas)).empty() &&
-        fixed_or_hit(thread_.is.switches.last_in_sync_not_called_off, "last-in-sync-not-called-off",
-                     {wanted.partition}))
+        fixed_or_hit(proposed_fix(thread_.is.switches.last_in_sync_not_called_off),
+                     "last-in-sync-not-called-off", {wanted.partition}))
         return {Error::invalid_replica_assignment,
                 "It would delete all replicas that are in sync."};
     if (wanted.replicas)

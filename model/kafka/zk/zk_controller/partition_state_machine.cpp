@@ -6,6 +6,7 @@
 
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/proposed.h"
 #include "model/base/versions/metadata_version.h"
 #include "model/base/words/partition.h"
 #include "model/base/words/topic.h"
@@ -116,7 +117,7 @@ void PartitionStateMachine::initialize(std::vector<TopicPartition> const& partit
         // The retry of a creation whose response was lost finds its own znode.
         if (written[i].code != zookeeper::Code::ok &&
             !(written[i].code == zookeeper::Code::node_exists &&
-              fixed_or_hit(thread_.is.switches.written_isr_recognized,
+              fixed_or_hit(proposed_fix(thread_.is.switches.written_isr_recognized),
                            "new-partition-stays-offline", {partition})))
             continue;
         thread_.put_leadership(partition, is);
