@@ -145,6 +145,8 @@ void ClassicGroups::complete_join(Entry& entry, ClassicGroup& group)
         return join_due(group, std::max(group.rebalance_timeout(), Duration{1'000'000}));
     }
     GroupState const before = group.state();
+    ENSURE(group.members().empty() || group.members().at(group.leader()).awaiting_join.has_value(),
+           "the leader of a new generation has joined it");
     group.begin_next_generation(at_.env.wall);
     if (group.is(GroupState::empty)) {
         change_state(group, before, "nobody is left");
@@ -168,6 +170,8 @@ void ClassicGroups::complete_join(Entry& entry, ClassicGroup& group)
 void ClassicGroups::write_assignment(Entry& entry, ClassicGroup const& group,
                                      SyncGroupRequest const& message)
 {
+    ENSURE(group.is(GroupState::completing_rebalance) && group.is_leader(message.member_id),
+           "only the leader of a completing rebalance assigns partitions");
     Assignments assignments = message.assignments;
     std::size_t partitions = 0;
     for (MemberAssignment& share : assignments) {
@@ -260,6 +264,7 @@ void ClassicGroups::on_assignment_written(Entry& entry, ClassicGroup& group,
                                                                                : *at_member);
     }
     propagate_assignment(group, Error::none);
+    ENSURE(group.has_member(group.leader()), "the leader of a stable group is a member");
     group.transition_to(GroupState::stable, at_.env.wall);
     if (group.pending_syncs.empty())
         group.sync_due = Instant::never();

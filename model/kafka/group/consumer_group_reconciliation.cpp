@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/base/switches/hits.h"
+#include "sim/ensure.h"
 
 namespace odradek::kafka {
 
@@ -102,6 +103,10 @@ MemberProgress reconcile(MemberProgress const& has, Reconciliation const& with)
         epoch += with.switches.epoch_stays_till_all_given ? 0 : 1;
     }
     MemberProgress to = next(has, epoch, with);
+    ENSURE(std::ranges::includes(with.target, to.assigned),
+           "a member is assigned only partitions of its target");
+    ENSURE(to.revoking.empty() == (to.state != MemberState::unrevoked_partitions),
+           "a member's state shows whether it revokes partitions");
     if (with.switches.older_commit_of_owned)
         note_epochs(has, to);
     return to;

@@ -3,6 +3,7 @@
 #include "model/kafka/kraft/election_file.h"
 #include "model/kafka/kraft/epoch_words.h"
 #include "model/kafka/kraft/raft_client.h"
+#include "sim/ensure.h"
 
 namespace odradek::kafka {
 
@@ -99,6 +100,14 @@ void RaftClient::store(Out& out)
 // Cleans up the old state. If `durable`, the new state is persisted before any message is sent.
 void RaftClient::enter(Env const&, EpochState next, Epoch epoch, bool durable, Out& out)
 {
+    ENSURE(epoch >= quorum_.epoch(), "a Raft node's epoch does not decrease");
+    ENSURE(!std::holds_alternative<LeaderState>(next) ||
+               (quorum_.is<Candidate>() && epoch == quorum_.epoch()),
+           "only a candidate of the same epoch becomes the leader");
+    ENSURE(!is_leader() || epoch > quorum_.epoch() || std::holds_alternative<Resigned>(next),
+           "within its epoch, a leader can only resign");
+    std::optional<ReplicaKey> const vote =
+        epoch == quorum_.epoch() ? quorum_.voted() : std::nullopt;
     if (auto* const leading = quorum_.as<LeaderState>()) {
         abort_changes(*leading, Error::not_leader_or_follower, out);
         if (std::size_t const dropped = accumulator_.drain().size(); dropped != 0)
@@ -113,6 +122,8 @@ void RaftClient::enter(Env const&, EpochState next, Epoch epoch, bool durable, O
     if (!says_so_itself && role != role_of(quorum_.state(), quorum_.epoch()))
         out.note(words::QuorumRoleChanged{role, is_leader(), !is_voter()});
     quorum_.enter(std::move(next), epoch);
+    ENSURE(!vote || is_leader() || quorum_.voted() == vote,
+           "a Raft node keeps its vote until the epoch ends");
     requests_.reset_all();
     refuse_parked(Error::not_leader_or_follower, out);
     if (durable)
