@@ -84,13 +84,14 @@ std::string FoundExhibit::command(bool with_fix) const
     return command;
 }
 
-std::vector<FoundExhibit> gallery_exhibits()
+static std::vector<FoundExhibit> exhibits_of_files_with(std::string_view text)
 {
     std::vector<FoundExhibit> all;
     for (GalleryScenario const& scenario : gallery()) {
         // Reading takes time, and most have none. What is staged for real clusters has its exhibit
         // elsewhere.
         if (scenario.text.find("\"exhibit\"") == std::string_view::npos ||
+            scenario.text.find(text) == std::string_view::npos ||
             scenario.name.starts_with(folder_of_found))
             continue;
         for (FoundExhibit& found :
@@ -112,6 +113,8 @@ std::vector<FoundExhibit> gallery_exhibits()
     return all;
 }
 
+std::vector<FoundExhibit> gallery_exhibits() { return exhibits_of_files_with({}); }
+
 std::vector<FoundExhibit> exhibits_in(std::string const& file)
 {
     std::vector<FoundExhibit> all = exhibits_of(find_scenario(file), false);
@@ -124,6 +127,11 @@ std::vector<FoundExhibit> exhibits_in(std::string const& file)
 
 FoundExhibit need_exhibit(std::string const& name, std::string const& file)
 {
+    // Most files spell out their exhibit's name, and parsing all of them takes longer than a run.
+    if (file.empty())
+        for (FoundExhibit const& found : exhibits_of_files_with(name))
+            if (found.exhibit.name == name)
+                return found;
     std::vector<FoundExhibit> const all = file.empty() ? gallery_exhibits() : exhibits_in(file);
     std::vector<std::string_view> names;
     for (FoundExhibit const& found : all) {
