@@ -172,6 +172,18 @@ class Explore(Case):
         self.assertEqual([one.get("coveredBy") for one in short["classes"]], [None, 0])
         self.assertLess(short["cost"]["events"], 0.7 * long["cost"]["events"])
 
+    def test_the_failure_of_an_internal_topic_is_not_searched_again_in_every_class(self):
+        self.topics["audit"] = {"replicationFactor": 3, "config": {"cleanup.policy": "compact"}}
+        self.cluster["config"]["offsets.topic.replication.factor"] = 1
+        self.scenario["workloads"]["billing"] = {
+            "type": "consumer-group", "group": "billing", "topics": ["orders"], "commit": "sync",
+            "config": {"auto.offset.reset": "earliest"}}
+        result = self.explore(1, "--faults", "2", "--kinds", "power-loss")
+        self.assertEqual({topic for one in result["findings"] if one["fails"]
+                          for topic in one["topics"]}, {"__consumer_offsets"})
+        self.assertEqual([one["topics"] for one in result["classes"] if "coveredBy" in one],
+                         [["audit"]])
+
     def test_a_weak_internal_topic_does_not_pass(self):
         self.producer["config"] = {"transactional.id": "shop"}
         self.cluster["config"]["transaction.state.log.min.isr"] = 1

@@ -189,7 +189,9 @@ void ClassSearch::record(BranchPoint const& point, Branch const& branch)
     add_accepted(coverage_.accepted, branch.accepted);
     for (Symptom const& symptom : branch.symptoms)
         coverage_.seen.insert(symptom.category);
-    if (std::ranges::any_of(branch.symptoms, &Symptom::fails))
+    if (std::ranges::any_of(branch.symptoms, [](Symptom const& symptom) {
+            return symptom.fails && symptom.internal_topic.empty();
+        }))
         coverage_.has_failure = true;
     if (!branch.gap.empty() && coverage_.gap.empty()) {
         coverage_.gap = branch.gap;
