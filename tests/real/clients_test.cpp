@@ -17,6 +17,7 @@
 #include "model/scenario/reader.h"
 #include "tests/support/temporary_directory.h"
 #include "tools/cli/real/host/real_clock.h"
+#include "tools/cli/real/servers/kafka_locator.h"
 #include "tools/cli/real/servers/servers.h"
 #include "tools/cli/real/workloads/client_commands.h"
 

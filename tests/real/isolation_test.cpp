@@ -10,9 +10,9 @@
 
 #include "model/scenario/reader.h"
 #include "tests/support/temporary_directory.h"
-#include "tools/cli/real/host/kafka_home.h"
 #include "tools/cli/real/host/local_host.h"
 #include "tools/cli/real/host/real_clock.h"
+#include "tools/cli/real/servers/kafka_locator.h"
 #include "tools/cli/real/servers/servers.h"
 #include "tools/cli/real/timeline/network_faults.h"
 

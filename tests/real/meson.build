@@ -13,7 +13,7 @@ test_sources += files(
   'growing_log_test.cpp',
   'isolation_test.cpp',
   'journal_test.cpp',
-  'kafka_home_test.cpp',
+  'kafka_locator_test.cpp',
   'log_comparison_test.cpp',
   'loopback.cpp',
   'network_faults_test.cpp',

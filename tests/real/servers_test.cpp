@@ -11,6 +11,7 @@
 #include "model/scenario/reader.h"
 #include "tests/support/temporary_directory.h"
 #include "tools/cli/real/host/real_clock.h"
+#include "tools/cli/real/servers/kafka_locator.h"
 
 namespace odradek::tests::servers_test {
 

@@ -14,7 +14,7 @@
 #include "tools/cli/commands/museum/museum.h"
 #include "tools/cli/real/comparison/compared_metrics.h"
 #include "tools/cli/real/comparison/real_json.h"
-#include "tools/cli/real/comparison/without_leader.h"
+#include "tools/cli/real/measurement/without_leader.h"
 #include "tools/cli/real/servers/health_check.h"
 #include "tools/cli/real/verdict/send_baseline.h"
 #include "tools/cli/runner/loading/load.h"

@@ -13,9 +13,9 @@
 #include "model/base/protocol/topic_uuid.h"
 #include "tests/support/temporary_directory.h"
 #include "tools/cli/host/whole_file.h"
-#include "tools/cli/real/comparison/controller_gaps.h"
-#include "tools/cli/real/comparison/migration_history.h"
 #include "tools/cli/real/logs/znode_log.h"
+#include "tools/cli/real/measurement/controller_gaps.h"
+#include "tools/cli/real/measurement/migration_history.h"
 
 namespace odradek::tests::zookeeper_test {
 

@@ -72,6 +72,10 @@ std::vector<LayeredFolder> const& layered_folders()
             {"app"}}},
         {"tools/cli/runner/", {
             {"options"}, {"runs"}, {"folders"}, {"loading"}, {"results"}, {"trials", "campaign"}}},
+        {"tools/cli/real/", {
+            {"relay"}, {"host"}, {"workloads"}, {"logs"}, {"servers"}, {"measurement"}, {"verdict"},
+            {"timeline", "unsupported", "real_folder"}, {"virtual"}, {"real_run"},
+            {"comparison", "real_target"}, {"real_command"}}},
         {"tools/cli/commands/", {{"*"}}},
     };
     // clang-format on

@@ -26,6 +26,7 @@ sources += files(
 )
 subdir('comparison')
 subdir('host')
+subdir('measurement')
 subdir('relay')
 subdir('servers')
 subdir('timeline')

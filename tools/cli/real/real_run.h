@@ -8,8 +8,9 @@
 
 #include "model/scenario/scenario.h"
 #include "sim/time.h"
-#include "tools/cli/real/comparison/migration_history.h"
-#include "tools/cli/real/comparison/seed_range.h"
+#include "tools/cli/real/measurement/migration_history.h"
+#include "tools/cli/real/measurement/seed_range.h"
+#include "tools/cli/real/measurement/server_start.h"
 #include "tools/cli/real/virtual/run_digest.h"
 #include "tools/cli/runner/runs/one_run.h"
 
@@ -22,12 +23,6 @@ struct RealRun {
     struct TimelineEntry {
         sim::Instant at;
         std::string what;  // "crash leader:orders-0 = broker-2", in one line.
-    };
-    // The time that a server's JVM took to become ready. Simulated servers have no such delay.
-    struct ServerStart {
-        std::string server;  // "broker-2"
-        sim::Instant at;
-        sim::Duration took{};
     };
 
     RunRecord record;

@@ -6,9 +6,9 @@
 
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/real/host/class_archive.h"
-#include "tools/cli/real/host/kafka_home.h"
 #include "tools/cli/real/host/resource_estimate.h"
+#include "tools/cli/real/servers/class_archive.h"
+#include "tools/cli/real/servers/kafka_locator.h"
 #include "tools/cli/real/unsupported.h"
 #include "tools/cli/real/workloads/client_program.h"
 #include "tools/cli/runner/loading/load.h"

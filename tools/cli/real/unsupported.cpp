@@ -13,6 +13,7 @@
 #include "model/scenario/json.h"
 #include "model/scenario/verbs.h"
 #include "tools/cli/real/verdict/checked_invariants.h"
+#include "tools/cli/real/verdict/observability.h"
 #include "tools/cli/real/verdict/real_metrics.h"
 #include "tools/cli/real/workloads/client_commands.h"
 #include "tools/cli/real/workloads/quota_identities.h"
@@ -84,36 +85,6 @@ std::string virtual_time_limit(kafka::Action const& action, kafka::Scenario cons
                ? "a clock fault with tiered storage or share groups"
                : "";
 }
-
-// The events that are observable during a real run, from the metadata log, client reports and the
-// brokers' logs.
-constexpr std::array<std::string_view, 47> seen_events{
-    "ShareRecordsDelivered", "ShareAcknowledgementCompleted",
-    "BrokerRegistered",      "BrokerFenced",
-    "BrokerUnfenced",        "BrokerUnregistered",
-    "LeaderElected",         "UncleanLeaderElected",
-    "LeaderResigned",        "IsrShrunk",
-    "IsrExpanded",           "TopicCreated",
-    "TopicDeleted",          "ConfigChanged",
-    "FeatureChanged",        "ReassignmentStarted",
-    "ReassignmentCompleted", "ReassignmentCancelled",
-    "QuorumLeaderElected",   "RecordsAppended",
-    "LogTruncated",          "ReplicaDeleted",
-    "RecordsSent",           "RecordsAcknowledged",
-    "ProduceError",          "RecordsConsumed",
-    "OffsetReset",           "ProducerIdAllocated",
-    "ProducerFenced",        "TransactionBegin",
-    "TransactionEnding",     "TransactionCommitted",
-    "TransactionAborted",    "TransactionUnknown",
-    "PartitionsAssigned",    "PartitionsRevoked",
-    "PartitionsLost",        "OffsetsAcknowledged",
-    "PositionFromCommitted", "RecordsProcessed",
-    "PositionSought",        "RecordsTransformed",
-    "OffsetsInTransaction",  "RecordsDeleted",
-    "DeletionAsked",         "ProcessCrashed",
-    "ProcessStarted"};
-constexpr std::array<std::string_view, 3> seen_metrics{"brokers.alive", "partition.isr",
-                                                       "partition.leader"};
 
 bool may_select_zookeeper(kafka::Selector const& selector)
 {
@@ -311,34 +282,6 @@ private:
 };
 
 }  // namespace
-
-std::string first_unobservable(kafka::Condition const& condition, bool virtual_time)
-{
-    auto const among = [](auto const& known, std::string const& name) {
-        return std::find(known.begin(), known.end(), name) != known.end();
-    };
-    auto const* const event = std::get_if<kafka::EventCondition>(&condition.is);
-    if (event != nullptr && virtual_time &&
-        (event->event == "RequestReceived" || event->event == "ResponseSent"))
-        return {};
-    if (event != nullptr)
-        // Real clients report each record separately.
-        return !among(seen_events, event->event) ? event->event
-               : event->event.starts_with("Share") && event->where.contains("offsets")
-                   ? "the offset range of " + event->event
-                   : "";
-    if (auto const* metric = std::get_if<kafka::MetricCondition>(&condition.is))
-        return among(seen_metrics, metric->metric) ? "" : metric->metric;
-    auto const* all = std::get_if<kafka::AllOf>(&condition.is);
-    auto const* any = std::get_if<kafka::AnyOf>(&condition.is);
-    for (kafka::Condition const& inner : all != nullptr ? all->of
-                                         : any != nullptr
-                                             ? any->of
-                                             : std::get<kafka::NoneOf>(condition.is).of)
-        if (std::string unseen = first_unobservable(inner, virtual_time); !unseen.empty())
-            return unseen;
-    return {};
-}
 
 std::vector<kafka::Diagnostic> unsupported_features(kafka::Scenario const& scenario,
                                                     std::string const& text, bool virtual_time)

@@ -15,9 +15,6 @@ std::vector<kafka::Diagnostic> unsupported_features(kafka::Scenario const& scena
                                                     std::string const& text,
                                                     bool virtual_time = false);
 
-// The condition's first event or metric that is not observable on a real cluster; empty if none.
-std::string first_unobservable(kafka::Condition const& condition, bool virtual_time = false);
-
 // One line that lists the settings and checks that a real run replaces or skips; empty if none.
 std::string ignored_settings(kafka::Scenario const& scenario, bool virtual_time = false);
 

@@ -71,7 +71,7 @@ struct Machine {
     {
         if (sides.real.virtual_time)  // A JVM then starts within the general tolerance.
             return;
-        for (RealRun::ServerStart const& start : sides.real.starts) {
+        for (ServerStart const& start : sides.real.starts) {
             longest_start = std::max(longest_start, start.took.ns);
             all_starts += start.took.ns;
         }

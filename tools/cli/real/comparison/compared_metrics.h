@@ -6,14 +6,10 @@
 #include <optional>
 #include <vector>
 
-#include "tools/cli/real/comparison/run_metrics.h"
 #include "tools/cli/real/comparison/side_by_side.h"
+#include "tools/cli/real/measurement/run_metrics.h"
 
 namespace odradek::cli {
-
-// Real servers spend time on computation, flushes and garbage collection that is not simulated.
-// Durations may therefore differ by this much, and record counts by the records sent in this time.
-inline constexpr sim::Duration timing_tolerance{1'000'000'000};
 
 struct ComparedMetric {
     RunMetric figure;                       // Holds the real run's value, if there is one.

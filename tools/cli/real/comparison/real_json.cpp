@@ -98,7 +98,7 @@ std::string comparison_json(RealComparison const& sides)
     for (RealRun::TimelineEntry const& happening : sides.real.happened)
         json["happened"].push_back({{"atNs", happening.at.ns}, {"what", happening.what}});
     json["starts"] = Json::array();
-    for (RealRun::ServerStart const& start : sides.real.starts)
+    for (ServerStart const& start : sides.real.starts)
         json["starts"].push_back(
             {{"server", start.server}, {"atNs", start.at.ns}, {"tookNs", start.took.ns}});
     // Both have the fields of a run in `odradek/result/1`. The seed, digest and events are empty

@@ -124,7 +124,7 @@ std::string tolerance_note(RealRun const& real)
 std::string happened_text(RealRun const& real)
 {
     std::vector<RealRun::TimelineEntry> all = real.happened;
-    for (RealRun::ServerStart const& start : real.starts)
+    for (ServerStart const& start : real.starts)
         all.push_back(
             {start.at + start.took, fmt::format("{} is ready {} after starting", start.server,
                                                 value_text(RunMetric::Is::time, start.took.ns))});

@@ -9,7 +9,7 @@
 #include "model/scenario/scenario.h"
 #include "tools/cli/host/exit_code.h"
 #include "tools/cli/output/terminal.h"
-#include "tools/cli/real/comparison/seed_range.h"
+#include "tools/cli/real/measurement/seed_range.h"
 #include "tools/cli/real/real_run.h"
 
 namespace odradek::cli {

@@ -1,10 +1,8 @@
 sources += files(
   'child.cpp',
-  'class_archive.cpp',
   'cluster_folder.cpp',
   'free_port.cpp',
   'java.cpp',
-  'kafka_home.cpp',
   'line_reader.cpp',
   'local_host.cpp',
   'log_watcher.cpp',

@@ -7,7 +7,6 @@ sources += files(
   'log_folders.cpp',
   'metadata_in_file.cpp',
   'metadata_tail.cpp',
-  'migration_log.cpp',
   'records_in_file.cpp',
   'remote_tier.cpp',
   'replica_tails.cpp',

@@ -7,7 +7,8 @@
 #include <nlohmann/json.hpp>
 
 #include "model/scenario/extensions.h"
-#include "tools/cli/real/logs/migration_log.h"
+#include "tools/cli/real/measurement/migration_log.h"
+#include "tools/cli/real/servers/kafka_locator.h"
 #include "tools/cli/real/workloads/client_commands.h"
 
 namespace odradek::cli {

@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "model/scenario/scenario.h"
-#include "tools/cli/real/comparison/migration_history.h"
 #include "tools/cli/real/host/kafka_home.h"
 #include "tools/cli/real/host/real_clock.h"
-#include "tools/cli/real/real_run.h"
+#include "tools/cli/real/measurement/migration_history.h"
+#include "tools/cli/real/measurement/server_start.h"
 #include "tools/cli/real/relay/relay_network.h"
 #include "tools/cli/real/servers/power_loss.h"
 #include "tools/cli/real/servers/servers.h"
@@ -60,7 +60,7 @@ public:
     // Records the startup time of servers that have become ready.
     void look();
     bool all_serve(std::vector<std::string> const& removed);
-    std::vector<RealRun::ServerStart> const& starts() const { return starts_; }
+    std::vector<ServerStart> const& starts() const { return starts_; }
     // The migration history so far. `zero_ms` is MetadataTail::zero_ms().
     MigrationHistory migration(std::int64_t zero_ms) const;
 
@@ -75,7 +75,7 @@ private:
     RealClock const& clock_;
     std::map<std::int64_t, Answer> awaited_;        // By command id.
     std::map<std::string, sim::Instant> starting_;  // The launch time of each starting server.
-    std::vector<RealRun::ServerStart> starts_;
+    std::vector<ServerStart> starts_;
     // A migration event: a server starts with a new metadata source, or is back in sync.
     struct Migrated {
         sim::Instant at;

@@ -4,6 +4,7 @@ sources += files(
   'group_facts.cpp',
   'journal.cpp',
   'log_comparison.cpp',
+  'observability.cpp',
   'real_metrics.cpp',
   'real_state.cpp',
   'send_baseline.cpp',

@@ -9,7 +9,7 @@
 #include "model/base/observations/groups.h"
 #include "model/base/observations/replicas.h"
 #include "model/cluster/figures/metrics.h"
-#include "tools/cli/real/comparison/compared_metrics.h"
+#include "tools/cli/real/measurement/run_metrics.h"
 
 namespace odradek::cli {
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "tools/cli/real/comparison/seed_range.h"
+#include "tools/cli/real/measurement/seed_range.h"
 
 namespace odradek::cli {
 

@@ -11,6 +11,10 @@
 
 namespace odradek::cli {
 
+// Real servers spend time on computation, flushes and garbage collection that is not simulated.
+// Durations may therefore differ by this much, and record counts by the records sent in this time.
+inline constexpr sim::Duration timing_tolerance{1'000'000'000};
+
 // The RunMetric::about of invariant violations.
 inline constexpr char const* about_violations = "violated";
 inline constexpr char const* about_errors = "client errors";

@@ -1,4 +1,4 @@
-#include "tools/cli/real/logs/migration_log.h"
+#include "tools/cli/real/measurement/migration_log.h"
 
 #include <optional>
 

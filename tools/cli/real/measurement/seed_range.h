@@ -10,7 +10,7 @@
 
 #include "model/scenario/scenario.h"
 #include "sim/time.h"
-#include "tools/cli/real/comparison/migration_history.h"
+#include "tools/cli/real/measurement/migration_history.h"
 #include "tools/cli/runner/runs/one_run.h"
 
 namespace odradek::cli {

@@ -1,4 +1,4 @@
-#include "tools/cli/real/comparison/without_leader.h"
+#include "tools/cli/real/measurement/without_leader.h"
 
 #include <algorithm>
 

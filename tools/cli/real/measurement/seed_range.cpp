@@ -1,4 +1,4 @@
-#include "tools/cli/real/comparison/seed_range.h"
+#include "tools/cli/real/measurement/seed_range.h"
 
 #include <algorithm>
 #include <atomic>

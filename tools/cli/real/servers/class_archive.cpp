@@ -1,4 +1,4 @@
-#include "tools/cli/real/host/class_archive.h"
+#include "tools/cli/real/servers/class_archive.h"
 
 #include <csignal>
 #include <cstdio>

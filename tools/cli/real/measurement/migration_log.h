@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/time.h"
-#include "tools/cli/real/comparison/migration_history.h"
+#include "tools/cli/real/measurement/migration_history.h"
 
 namespace odradek::cli {
 

@@ -1,11 +1,11 @@
-#include "tools/cli/real/comparison/migration_history.h"
+#include "tools/cli/real/measurement/migration_history.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "tools/cli/real/comparison/run_metrics.h"
+#include "tools/cli/real/measurement/run_metrics.h"
 
 namespace odradek::cli {
 

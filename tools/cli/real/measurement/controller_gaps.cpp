@@ -1,4 +1,4 @@
-#include "tools/cli/real/comparison/controller_gaps.h"
+#include "tools/cli/real/measurement/controller_gaps.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "tools/cli/real/comparison/run_metrics.h"
+#include "tools/cli/real/measurement/run_metrics.h"
 
 #include <algorithm>
 #include <string_view>

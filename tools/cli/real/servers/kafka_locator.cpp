@@ -1,4 +1,4 @@
-#include "tools/cli/real/host/kafka_home.h"
+#include "tools/cli/real/servers/kafka_locator.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -9,9 +9,9 @@
 #include <fmt/format.h>
 
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/real/host/class_archive.h"
 #include "tools/cli/real/host/java.h"
 #include "tools/cli/real/host/published_kafka.h"
+#include "tools/cli/real/servers/class_archive.h"
 
 namespace odradek::cli {
 

@@ -1,4 +1,4 @@
-#include "tools/cli/real/host/kafka_home.h"
+#include "tools/cli/real/servers/kafka_locator.h"
 
 #include <cstdlib>
 #include <filesystem>
@@ -12,7 +12,7 @@
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/real/workloads/client_program.h"
 
-namespace odradek::tests::kafka_home_test {
+namespace odradek::tests::kafka_locator_test {
 
 using namespace odradek::cli;
 
@@ -158,4 +158,4 @@ TEST_CASE("a newer JDK compiles the cached clients for Java 17")
     CHECK(read_file(classes + "/arguments").starts_with("--release=17 "));
 }
 
-}  // namespace odradek::tests::kafka_home_test
+}  // namespace odradek::tests::kafka_locator_test
