@@ -55,6 +55,7 @@ class Agreement(unittest.TestCase):
 
     def report(self, outcome, *figures, simulated="held"):
         report = {"seeds": {simulated: 100}, "real": {"outcome": outcome}, "figures": list(figures)}
+        report["match"] = {"seeds": 100 * (outcome == simulated), "differences": []}
         (self.folder / "report.json").write_text(json.dumps(report))
 
     def run_suite(self, *arguments):

@@ -4,8 +4,8 @@
     tools/test real --generated 1001..1600 --select 60  compares sixty of these hard scenarios
     tools/test real --generated --show 7                prints one scenario
 
-A scenario agrees if some simulated seed has the real verdict, and if the violations, the record
-counts and the errors of failed sends are within the tolerances of `--real`. Times and other counts
+A scenario agrees if one simulated seed has the real verdict, and also its violations, record counts
+and errors of sends and transactions, within the tolerances of `--real`. Times and other counts
 are recorded, but do not decide. Every attempt is appended to tests/real/generated.ndjson. Repeat a
 command to resume it. The scenarios, reports and run folders are kept in build/agreement/.
 """
@@ -47,19 +47,22 @@ def compare(report: dict[str, Any]) -> dict[str, Any]:
     """Sorts the differences of a report of `run --real` into deciding ones and others."""
     verdict = report["real"]["outcome"]
     deciding = [] if verdict in report["seeds"] else [f"verdict: {verdict}"]
-    other: list[str] = []
-    for figure in report["figures"]:
-        if figure["outside"]:
-            (deciding if figure["unit"] == "records" else other).append(
-                f"{figure['about']}: {figure['name']} {figure['real']}, "
-                f"simulated {figure['lowest']}..{figure['highest']}"
-            )
+    deciding += [
+        f"{one['about']}: {one['name']} {one['real']}, simulated {one['simulated']}"
+        for one in report["match"]["differences"]
+    ]
+    other = [
+        f"{one['about']}: {one['name']} {one['real']}, simulated {one['lowest']}..{one['highest']}"
+        for one in report["figures"]
+        if one["outside"] and one["unit"] != "records"
+    ]
     return {
         "verdict": verdict,
         "simulated": report["seeds"],
         "violated": [
             one["name"] for one in report["figures"] if one["about"] == "violated" and one["real"]
         ],
+        "matchingSeeds": report["match"]["seeds"],
         "agrees": not deciding,
         "differences": deciding,
         "other": other,

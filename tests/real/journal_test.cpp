@@ -197,7 +197,7 @@ kafka::RunResult evaluate_deleted_group(char const* protocol, EndOfRun const& en
     told.run([&](Facts const& facts) {
         Told::read_new(journal, tail, told.cluster.now());
         for (nlohmann::json const& fact : facts)
-            if (fact["is"] != "ClientError")  // Only simulated clients report these.
+            if (fact["is"] != "ClientError")  // Real consumers do not report these.
                 journal.add(fact);
     });
     return told.judged(journal, end).record.result;

@@ -151,6 +151,47 @@ TEST_CASE("what some seeds break the real run may break or not")
     CHECK(marked(sides) == Names{});
 }
 
+TEST_CASE("a count within the tolerance is still marked if it is zero or differs by a multiple")
+{
+    RealComparison sides = sides_of_a_shop();
+    kafka::Scenario scenario;
+    scenario.workloads.emplace_back().is = kafka::ProducerWorkload{};  // 100 a second.
+    sides.scenario = std::make_shared<kafka::Scenario const>(scenario);
+    for (SimulatedRun& run : sides.simulated)
+        run.record.result.clients.front().records_failed = 20;
+    for (std::uint64_t const failed : {0U, 9U, 25U, 41U}) {
+        sides.real.record.result.clients.front().records_failed = failed;
+        CHECK(marked(sides).empty() == (failed == 25));
+    }
+}
+
+TEST_CASE("a seed matches only if it has the real verdict and all real counts")
+{
+    RealComparison sides = sides_of_a_shop();
+    CHECK(cli::match_seeds(sides).matching == 3);
+    lose(sides.real.record, 20);
+    lose(sides.simulated[1].record, 190);
+    lose(sides.simulated[2].record, 20);
+    CHECK(cli::match_seeds(sides).matching == 1);
+    CHECK(cli::match_seeds(sides).closest == 2);
+
+    sides.simulated[2].record.result.clients.front().records_failed = 5;
+    sides.simulated[1].record.seed = 7;
+    CHECK(marked(sides) == Names{});
+    CHECK(nlohmann::json::parse(cli::comparison_json(sides))["match"] == nlohmann::json::parse(R"({
+        "seeds": 0, "closestSeed": 7, "differences": [
+            {"about": "violated", "name": "lost-write", "simulated": 190, "real": 20}]})"));
+}
+
+TEST_CASE("the errors of transaction calls are compared, but not those of retried attempts")
+{
+    RealComparison sides = sides_of_a_shop();
+    for (char const* const call : {"attempt", "commitTransaction", "transaction"})
+        sides.real.record.result.client_errors.push_back({"shop", call, "E", false, 1});
+    CHECK(marked(sides) ==
+          Names{"client errors: shop commitTransaction E", "client errors: shop transaction E"});
+}
+
 TEST_CASE("the exit code is that of the real run, whatever the simulator says")
 {
     RealComparison sides = sides_of_a_shop();

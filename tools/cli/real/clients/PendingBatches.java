@@ -39,7 +39,7 @@ final class PendingBatches {
         return drained < enqueued ? Progress.AWAITS_RETRY : Progress.UNKNOWN;
     }
 
-    private static Object field(Object owner, String name) throws ReflectiveOperationException {
+    static Object field(Object owner, String name) throws ReflectiveOperationException {
         return accessible(owner.getClass(), name).get(owner);
     }
 

@@ -150,7 +150,7 @@ final class Producing implements AutoCloseable {
                         .with("producerId", producerId).with("producerEpoch", producerEpoch));
                 return true;
             } catch (TimeoutException again) {
-                // Calling it again resumes the initialization.
+                reportTimeout("initTransactions");  // Another call resumes the initialization.
             } catch (KafkaException error) {
                 ClientLog.write("ERROR", life.name + " has no producer id", error);
                 return false;
@@ -191,6 +191,8 @@ final class Producing implements AutoCloseable {
     Outcome end(long number, boolean commit) {
         for (boolean said = false;;) {
             committing |= commit;
+            if (!said && !commit)
+                reportAbortableError();
             if (!said)
                 say(life.fact("TransactionEnding").with("number", number).with("commit", commit));
             said = true;
@@ -202,6 +204,7 @@ final class Producing implements AutoCloseable {
                 ended(number, commit ? "committed" : "aborted", Errors.NONE);
                 return commit ? Outcome.COMMITTED : Outcome.ABORTED;
             } catch (TimeoutException again) {
+                reportTimeout(commit ? "commitTransaction" : "abortTransaction");
                 if (life.dead())
                     return Outcome.FATAL;
             } catch (KafkaException | IllegalStateException error) {
@@ -216,6 +219,34 @@ final class Producing implements AutoCloseable {
                 commit = false;
                 said = false;
             }
+        }
+    }
+
+    // A call also throws the timeout of an expired batch, which is reported with the abort.
+    void reportTimeout(String call) {
+        if (abortableError() == null)
+            reportError(call, "TimeoutException");
+    }
+
+    private void reportAbortableError() {
+        Throwable error = abortableError();
+        if (error != null)
+            reportError("transaction", Failure.name(error));
+    }
+
+    private void reportError(String call, String error) {
+        say(life.fact("ClientError").with("call", call).with("name", error));
+    }
+
+    // The error that forces an abort, or null. Exceptions do not tell it from a fatal error.
+    private Throwable abortableError() {
+        try {
+            Object manager = PendingBatches.field(kafka, "transactionManager");
+            String state = PendingBatches.field(manager, "currentState").toString();
+            return state.equals("ABORTABLE_ERROR")
+                       ? (Throwable) PendingBatches.field(manager, "lastError") : null;
+        } catch (ReflectiveOperationException otherRelease) {
+            return null;
         }
     }
 

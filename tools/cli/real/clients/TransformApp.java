@@ -10,6 +10,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.TimeoutException;
 
 // A consume-transform-produce application. Each input record yields one with the same key.
 //
@@ -138,6 +139,8 @@ final class TransformApp extends Application {
             } catch (KafkaException error) {
                 ClientLog.write("WARN", name + " aborts its transaction: " + error.getMessage(),
                             null);
+                if (error instanceof TimeoutException)
+                    producer.reportTimeout("sendOffsetsToTransaction");
                 commit = false;
             }
         Producing.Outcome outcome = producer.end(number, commit);

@@ -1,7 +1,9 @@
 #include "tools/cli/real/comparison/compared_metrics.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <string>
+#include <utility>
 #include <variant>
 
 #include "model/scenario/scenario.h"
@@ -78,38 +80,23 @@ struct Machine {
     }
 };
 
-// How far a real value may lie below or above the simulated range.
-struct Slack {
-    std::int64_t below{0};
-    std::int64_t above{0};
-};
-
-Slack slack_of(ComparedMetric const& compared, Machine const& machine)
+bool counts_records(RunMetric const& figure)
 {
-    switch (compared.figure.is) {
-    case Is::count:
-        return {};
-    case Is::final_state:
-        if (has_fixed_input(machine.scenario))
-            return {};
-        [[fallthrough]];
-    case Is::records: {
-        // Real clients do not start and stop at exact times, so allow 1%. There is no tolerance if
-        // the value is 0 for every seed.
-        if (*compared.highest == 0)
-            return {};
-        std::int64_t const share =
-            1 + *compared.highest / 100 +
-            records_sent_in(timing_tolerance + sim::Duration{machine.longest_start},
-                            machine.scenario, compared.figure.about);
-        return {share, share};
-    }
-    case Is::time:
-        return {timing_tolerance.ns, timing_tolerance.ns + machine.longest_start};
-    case Is::times:
-        return {timing_tolerance.ns, timing_tolerance.ns + machine.all_starts};
-    }
-    return {};
+    return figure.is == Is::records || figure.is == Is::final_state;
+}
+
+// Real clients do not start and stop at exact times. Even so, neither count may be more than twice
+// the other, so zero matches only zero.
+bool is_similar_count(RunMetric const& real, std::int64_t simulated, Machine const& machine)
+{
+    if (real.is == Is::final_state && has_fixed_input(machine.scenario))
+        return real.value == simulated;
+    std::int64_t const tolerance =
+        1 + simulated / 100 +
+        records_sent_in(timing_tolerance + sim::Duration{machine.longest_start}, machine.scenario,
+                        real.about);
+    return real.value == simulated ||
+           std::abs(real.value - simulated) <= std::min({tolerance, real.value, simulated});
 }
 
 bool is_outside(ComparedMetric const& compared, Machine const& machine)
@@ -118,14 +105,19 @@ bool is_outside(ComparedMetric const& compared, Machine const& machine)
         return false;
     if (!compared.lowest)
         return true;
-    // No tolerance covers the difference between a violation and none.
-    if (compared.figure.about == about_violations && compared.figure.value == 0)
-        return *compared.lowest != 0;
-    Slack const slack = slack_of(compared, machine);
+    RunMetric const& real = compared.figure;
+    if (counts_records(real))
+        return !is_similar_count(real, std::clamp(real.value, *compared.lowest, *compared.highest),
+                                 machine);
     // Widen the range: another seed falls outside the range of twenty seeds one time in ten.
-    std::int64_t const chance = (*compared.highest - *compared.lowest) / 4;
-    return compared.figure.value < *compared.lowest - chance - slack.below ||
-           compared.figure.value > *compared.highest + chance + slack.above;
+    std::int64_t slack = (*compared.highest - *compared.lowest) / 4;
+    std::int64_t startup = 0;
+    if (is_time(real.is)) {
+        slack += timing_tolerance.ns;
+        startup = real.is == Is::time ? machine.longest_start : machine.all_starts;
+    }
+    return real.value < *compared.lowest - slack ||
+           real.value > *compared.highest + slack + startup;
 }
 
 // An invariant that was not violated has no metric, and counts as 0 if it was checked. The same
@@ -152,11 +144,14 @@ std::vector<ComparedMetric> compare_metrics(RealComparison const& sides)
     ComparedMetricList figures;
     for (RunMetric const& figure : run_metrics(real.record, real.without_leader))
         figures.find(figure).is_real = true;
-    for (SimulatedRun const& run : simulated) {
+    for (std::size_t i = 0; i < simulated.size(); ++i) {
+        SimulatedRun const& run = simulated[i];
         figures.begin_run();
         for (RunMetric const& figure : run_metrics(run.record, run.without_leader)) {
             ComparedMetric& compared = figures.find(figure);
-            if (&run == &simulated.front())
+            compared.values.resize(simulated.size());
+            compared.values[i] = figure.value;
+            if (i == 0)
                 compared.simulated = figure.value;
             ++compared.seeds;
             compared.lowest = std::min(compared.lowest.value_or(figure.value), figure.value);
@@ -165,11 +160,38 @@ std::vector<ComparedMetric> compare_metrics(RealComparison const& sides)
     }
     Machine const machine(sides);
     for (ComparedMetric& compared : figures.list()) {
+        compared.values.resize(simulated.size());
         if (compared.figure.about == about_violations || compared.figure.about == about_errors)
             fill_in_violation(compared, simulated.size());
         compared.outside = !simulated.empty() && is_outside(compared, machine);
     }
     return std::move(figures.list());
+}
+
+SeedMatch match_seeds(RealComparison const& sides)
+{
+    std::vector<ComparedMetric> const figures = compare_metrics(sides);
+    Machine const machine(sides);
+    SeedMatch match;
+    std::pair<bool, std::size_t> least_distance;
+    for (std::size_t i = 0; i < sides.simulated.size(); ++i) {
+        std::vector<ComparedMetric> differences;
+        for (ComparedMetric const& compared : figures)
+            if (compared.is_real && counts_records(compared.figure) &&
+                !is_similar_count(compared.figure, compared.values[i], machine))
+                differences.push_back(compared);
+        bool const has_other_verdict =
+            sides.simulated[i].record.outcome != sides.real.record.outcome;
+        if (!has_other_verdict && differences.empty())
+            ++match.matching;
+        std::pair const distance{has_other_verdict, differences.size()};
+        if (i == 0 || distance < least_distance) {
+            least_distance = distance;
+            match.closest = i;
+            match.differences = std::move(differences);
+        }
+    }
+    return match;
 }
 
 }  // namespace odradek::cli

@@ -20,8 +20,18 @@ struct ComparedMetric {
     std::optional<std::int64_t> highest;
     bool judged{true};    // False for an invariant that real runs cannot check.
     bool outside{false};  // The real value is outside the simulated range plus the tolerance.
+    std::vector<std::int64_t> values{};  // By simulated run; 0 if that run lacks the metric.
+};
+
+// Ranges hide differences, because each value may come from another seed or lie between two. This
+// compares the real run with whole simulated runs.
+struct SeedMatch {
+    std::size_t matching{0};  // The seeds with the real verdict and similar counts.
+    std::size_t closest{0};   // The index of a simulated run, if possible with the real verdict.
+    std::vector<ComparedMetric> differences;  // The counts that differ in that run.
 };
 
 std::vector<ComparedMetric> compare_metrics(RealComparison const& sides);
+SeedMatch match_seeds(RealComparison const& sides);
 
 }  // namespace odradek::cli

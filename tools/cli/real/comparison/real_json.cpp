@@ -59,6 +59,20 @@ Json figures_json(RealComparison const& sides)
     return list;
 }
 
+Json match_json(RealComparison const& sides)
+{
+    SeedMatch const match = match_seeds(sides);
+    Json differences = Json::array();
+    for (ComparedMetric const& compared : match.differences)
+        differences.push_back({{"about", compared.figure.about},
+                               {"name", compared.figure.name},
+                               {"simulated", compared.values[match.closest]},
+                               {"real", compared.figure.value}});
+    return {{"seeds", match.matching},
+            {"closestSeed", sides.simulated[match.closest].record.seed},
+            {"differences", differences}};
+}
+
 // The number of seeds with each outcome.
 Json outcomes_json(std::vector<SimulatedRun> const& runs)
 {
@@ -93,6 +107,8 @@ std::string comparison_json(RealComparison const& sides)
     json["settleNs"] = scenario.run.settle.ns;
     json["seeds"] = outcomes_json(sides.simulated);
     json["figures"] = figures_json(sides);
+    if (!sides.simulated.empty())
+        json["match"] = match_json(sides);
     json["beganAfterNs"] = sides.real.began_after.ns;
     json["happened"] = Json::array();
     for (RealRun::TimelineEntry const& happening : sides.real.happened)

@@ -137,6 +137,17 @@ std::string happened_text(RealRun const& real)
     return text + "\n";
 }
 
+std::string match_text(RealComparison const& sides)
+{
+    SeedMatch const match = match_seeds(sides);
+    std::uint64_t const seed = sides.simulated[match.closest].record.seed;
+    if (match.matching != 0)
+        return fmt::format("verdict and all record counts match in {}, such as seed {}\n",
+                           counted(match.matching, "seed"), seed);
+    return fmt::format("no seed matches the verdict and all record counts; seed {} is closest\n",
+                       seed);
+}
+
 std::string summary(RealComparison const& sides, std::vector<ComparedMetric> const& figures,
                     Paint const& paint)
 {
@@ -157,7 +168,8 @@ std::string summary(RealComparison const& sides, std::vector<ComparedMetric> con
                                                                  : paint.bad(verdict);
     if (sides.simulated.empty())
         return fmt::format("{}  Kafka {}\n", painted, sides.release);
-    return fmt::format("{4} of {5} outside the simulated range{6}\n"
+    return match_text(sides) +
+           fmt::format("{4} of {5} outside the simulated range{6}\n"
                        "{0}  Kafka {1}  same verdict as {2} of {3}\n",
                        painted, sides.release, alike, counted(sides.simulated.size(), "seed"),
                        outside, counted(figures.size(), "metric"), outside == 0 ? "" : " (*)");

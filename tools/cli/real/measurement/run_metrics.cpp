@@ -85,13 +85,16 @@ void add_workloads(RunMetricWriter& figures, kafka::RunResult const& result)
     }
 }
 
-// The errors with which sends failed. Real clients do not report all those that they retry.
+// The errors of sends and transaction calls. Real clients do not report all those that they retry,
+// nor those of polls and offset commits.
 void add_client_errors(RunMetricWriter& figures, kafka::RunResult const& result)
 {
     std::map<std::string, std::uint64_t> counts;
     for (kafka::ClientErrorResult const& error : result.client_errors)
         if (error.call == "send")
             counts[error.workload + " " + error.error] += error.count;
+        else if (error.call == "transaction" || error.call.find("Transaction") != std::string::npos)
+            counts[fmt::format("{} {} {}", error.workload, error.call, error.error)] += error.count;
     figures.about(about_errors);
     for (auto const& [name, count] : counts)
         figures.add(name, Is::records, count);

@@ -26,7 +26,8 @@ using PlainFacts =
                kafka::PartitionsAssigned, kafka::PartitionsRevoked, kafka::PartitionsLost,
                kafka::OffsetsAcknowledged, kafka::PositionFromCommitted, kafka::RecordsProcessed,
                kafka::PositionMoved, kafka::MembershipChanged, kafka::DeletionAsked,
-               kafka::RecordsDeleted, kafka::RecordsTransformed, kafka::OffsetsInTransaction>;
+               kafka::RecordsDeleted, kafka::RecordsTransformed, kafka::OffsetsInTransaction,
+               kafka::ClientError>;
 
 kafka::Error error_by_name(std::string const& name)
 {
