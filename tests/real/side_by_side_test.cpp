@@ -9,6 +9,7 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "model/base/observations/share_consumer.h"
 #include "model/cluster/figures/availability.h"
 #include "model/scenario/reader.h"
 #include "tools/cli/commands/museum/museum.h"
@@ -411,6 +412,23 @@ TEST_CASE("traffic is not drained while an earlier send to another partition is 
     CHECK(!traffic.is_drained({3 * second}));
     traffic.see({}, kafka::RecordsAcknowledged{7, other, earlier}, 0);
     CHECK(traffic.is_drained({3 * second}));
+}
+
+TEST_CASE("a share group has no backlog once the last record is delivered")
+{
+    kafka::Scenario scenario;
+    scenario.workloads.emplace_back().is = kafka::ReaderWorkload{};
+    kafka::BatchRef batch;
+    sim::own(batch).first_number = 0;
+    cli::TrafficMonitor traffic(scenario);
+    traffic.see({}, kafka::RecordsAcknowledged{7, {}, batch, kafka::Offset{4}}, 1);
+    kafka::ShareConsumerEvent event;
+    event.kind = kafka::ShareConsumerEvent::Kind::delivered;
+    for (std::int64_t const offset : {3, 4}) {
+        event.first = event.last = kafka::Offset{offset};
+        traffic.see({}, kafka::Observation{event}, 0);
+        CHECK(traffic.has_backlog(scenario, kafka::Names{}) == (offset == 3));
+    }
 }
 
 }  // namespace odradek::tests::side_by_side_test

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/observations/share_consumer.h"
+
 namespace odradek::cli {
 
 std::string health_problem(kafka::MetadataImage const& image,
@@ -66,6 +68,10 @@ void TrafficMonitor::see(sim::Instant at, kafka::Observation const& fact, std::u
     } else if (auto const* read = get_if<kafka::RecordsConsumed>(&fact)) {
         std::int64_t& end = read_[{workload, read->partition}];
         end = std::max(end, read->to.value);
+    } else if (auto const* shared = get_if<kafka::ShareConsumerEvent>(&fact);
+               shared != nullptr && shared->kind == kafka::ShareConsumerEvent::Kind::delivered) {
+        std::int64_t& end = read_[{workload, shared->partition}];
+        end = std::max(end, shared->last.value + 1);
     }
 }
 
