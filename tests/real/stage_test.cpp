@@ -171,6 +171,16 @@ TEST_CASE("a step waits for its condition, and another one until that step is ov
     CHECK(theatre.told_by(10_s) == Told{"crash broker-1"});
 }
 
+TEST_CASE("of two overlapping faults, only the last to end is traced as a restart")
+{
+    Theatre theatre(R"({"at": "10s", "do": "crash", "target": "broker:1", "for": "9s"},
+                       {"at": "12s", "do": "crash", "target": "broker:1", "for": "2s"})");
+    theatre.told_by(14_s);
+    CHECK(theatre.lines.back() == "the crash step ends, but another fault keeps broker-1 down");
+    theatre.told_by(19_s);
+    CHECK(theatre.lines.back() == "broker-1 restarts");
+}
+
 TEST_CASE("when the scenario's time is over, everybody is there again and nothing more begins")
 {
     Theatre theatre(R"({"at": "1s", "do": "crash", "target": "broker:1"},

@@ -375,6 +375,40 @@ std::string unmatched_target(Deed const& deed, Cluster const& cluster)
     return declared.verb == deed.action.verb ? sim::one_line(to_string(declared.target)) : "";
 }
 
+bool stops_processes(Verb verb)
+{
+    return verb == Verb::crash || verb == Verb::shutdown || verb == Verb::power_loss ||
+           verb == Verb::disk_wipe || verb == Verb::kill_client;
+}
+
+// Whether a fault that ends after `time` keeps the process down.
+bool is_kept_down(std::string const& process, sim::Instant time, std::vector<Deed> const& applied,
+                  Cluster const& cluster)
+{
+    for (auto step = applied.rbegin(); step != applied.rend(); ++step) {
+        bool const is_down = stops_processes(step->action.verb) && step->action.lasts &&
+                             step->undone.value_or(sim::Instant::never()) > time;
+        if (step->at < time && (is_down || step->action.verb == Verb::restart) &&
+            std::ranges::count(names_of(step->action.target, cluster), process) != 0)
+            return is_down;
+    }
+    return false;
+}
+
+std::string restart_text(Deed const& ended, std::vector<Deed> const& applied,
+                         Cluster const& cluster)
+{
+    std::vector<std::string> const targets = names_of(ended.action.target, cluster);
+    std::vector<std::string> down;
+    for (std::string const& target : targets)
+        if (ended.undone && is_kept_down(target, *ended.undone, applied, cluster))
+            down.push_back(target);
+    if (down.empty())
+        return words::listed(targets) + (targets.size() > 1 ? " restart" : " restarts");
+    return fmt::format("the {} step ends, but another fault keeps {} down",
+                       to_string(ended.action.verb), words::listed(down));
+}
+
 }  // namespace
 
 std::string words_of(Deed const& deed, Cluster const& cluster)
@@ -395,22 +429,19 @@ std::string words_of(Deed const& deed, Cluster const& cluster)
 
 std::string end_of(Deed const& deed, Cluster const& cluster)
 {
+    return end_of(deed, cluster.deeds(), cluster);
+}
+
+std::string end_of(Deed const& deed, std::vector<Deed> const& applied, Cluster const& cluster)
+{
     if (std::string const target = unmatched_target(deed, cluster); !target.empty())
         return fmt::format("the {} step for {} ends without effect", to_string(deed.action.verb),
                            target);
-    std::vector<std::string> const targets = names_of(deed.action.target, cluster);
-    bool const are_several = targets.size() > 1;
-    switch (deed.action.verb) {
-    case Verb::crash:
-    case Verb::shutdown:
-    case Verb::power_loss:
-    case Verb::disk_wipe:
-    case Verb::kill_client:
-        return words::listed(targets) + (are_several ? " restart" : " restarts");
-    case Verb::pause:
-        return words::listed(targets) + (are_several ? " resume" : " resumes");
-    default:
-        break;
+    if (stops_processes(deed.action.verb))
+        return restart_text(deed, applied, cluster);
+    if (deed.action.verb == Verb::pause) {
+        std::vector<std::string> const targets = names_of(deed.action.target, cluster);
+        return words::listed(targets) + (targets.size() > 1 ? " resume" : " resumes");
     }
     Details details;
     std::visit(details, deed.action.with);

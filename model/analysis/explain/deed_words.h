@@ -15,6 +15,8 @@ std::string words_of(Deed const& deed, Cluster const& cluster);
 
 // When it is over: "broker-2 starts again".
 std::string end_of(Deed const& deed, Cluster const& cluster);
+// For a real run, whose steps are not in `cluster`.
+std::string end_of(Deed const& deed, std::vector<Deed> const& applied, Cluster const& cluster);
 
 // Whose condition is another one meanwhile.
 std::vector<std::string> processes_of(Deed const& deed, Cluster const& cluster);

@@ -177,8 +177,18 @@ void SimulatedSteps::fault_expired(ActiveFault const& fault, Deed const& record)
 {
     admission_.budget.ended(fault.impact, context_.engine.now(), context_.cluster.roster);
     context_.observer.before_change();
-    context_.trace(fmt::format("{} ends", to_string(record.action.verb)),
-                   words::DeedOver{record.action.verb, fault.impact.touched});
+    words::DeedOver ended{record.action.verb, fault.impact.touched};
+    std::vector<sim::Note> notes;
+    for (Undo const& change : fault.undo)
+        if (auto const* const down = std::get_if<StartAgain>(&change);
+            down != nullptr && admission_.timeline.processes[down->node].down_faults > 1) {
+            std::erase(ended.processes, down->node);
+            notes.emplace_back(
+                fmt::format("another fault keeps {} down", context_.cluster.name(down->node)));
+        }
+    if (notes.empty() || !ended.processes.empty())
+        notes.push_back(words_of(ended, context_.engine.who()));
+    context_.observer.trace("", fmt::format("{} ends", to_string(record.action.verb)), notes);
 }
 
 }  // namespace odradek::kafka

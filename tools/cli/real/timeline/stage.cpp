@@ -399,7 +399,7 @@ void Stage::apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node)
 void Stage::fault_expired(kafka::ActiveFault const& fault, kafka::Deed const& record)
 {
     chaos_.budget.ended(fault.impact, agenda_.now(), process_roster_.roster());
-    trace_(kafka::explain::end_of(record, process_roster_.cluster()));
+    trace_(kafka::explain::end_of(record, state_.applied, process_roster_.cluster()));
 }
 
 void Stage::revert(kafka::Undo const& change)
