@@ -37,12 +37,12 @@ GENERATED_RECORD = ROOT / "tests" / "real" / "generated.ndjson"
 PAGES = [ROOT / "README.md", ROOT / "tests/real/README.md",
          ROOT / "tools/manual/guides/real-kafka.md"]
 RELEASES = ["4.4.0", "4.1.2"]
-SEEDS = 20  # Beside each real run: a hundred would take longer than some of these do.
+SEEDS = 20  # For each real run. A hundred seeds would take longer than some real runs.
 TIMEOUT = 900  # Seconds for one run, including the download of Kafka.
 VERDICT_CODES = (0, 1, 2)  # Ok, violated, inconclusive. Any other exit code is an error.
-INTERRUPTED = 130  # The exit code of a run that was told to end.
+INTERRUPTED = 130  # The exit code of an interrupted run.
 
-# Short ones first. Nothing in them is refused by name: no power losses, disk faults or clocks.
+# Short ones first. All can run in real time: they have no power, disk or clock faults.
 GALLERY = [
     "transactions/reader-at-the-last-stable-offset",
     "transactions/watermark-that-moves-while-it-is-read",
@@ -135,11 +135,11 @@ class Runs:
         with self.lock:
             self.ended = True
             for child in self.running:
-                child.send_signal(signal.SIGINT)  # It may have heard Ctrl-C: twice does no harm.
+                child.send_signal(signal.SIGINT)  # A second Ctrl-C does no harm.
 
 
 def room() -> int:
-    """How many clusters this machine has room for: each has some four JVMs, half a GB each."""
+    """The number of clusters that fit this machine. Each has about four JVMs of 0.5 GB."""
     memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") // 2**30
     return max(1, min((os.cpu_count() or 2) // 2, memory // 4))
 

@@ -1,4 +1,4 @@
-"""The suite of agreement, over a program that only pretends to run a real Kafka."""
+"""Tests the agreement suite with a fake program in place of real Kafka."""
 
 import contextlib
 import importlib.util

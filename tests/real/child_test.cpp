@@ -32,7 +32,7 @@ std::string line_from(Child& child)
     return line;
 }
 
-// Whoever adopted it may leave it a zombie.
+// Its new parent may not reap it.
 bool is_there(pid_t pid)
 {
     std::ifstream status("/proc/" + std::to_string(pid) + "/stat");

@@ -1,9 +1,9 @@
-"""A run on a real Kafka that is killed, at whatever moment and however, leaves nothing behind.
+"""A killed run on real Kafka leaves no processes, ports or files behind.
 
     cleanup_test.py [RELEASE]
 
-Needs Java and Linux. Every process that descends from the run is known by a variable of its
-environment, and every port by who listens at it.
+Needs Java and Linux. The run's descendants are identified by an environment variable, and its
+ports by their listening processes.
 """
 
 import json
@@ -25,10 +25,10 @@ from launcher import PROGRAM, main
 
 RELEASE = "4.4.0"
 MARK = "ODRADEK_CLEANUP_TEST"
-PATIENCE = 300  # Seconds for what takes seconds, on a machine that has much else to do.
-SOON = 10  # Likewise for what takes one.
+PATIENCE = 300  # The timeout in seconds for startup, which is slow on a busy machine.
+SOON = 10  # The timeout for quick operations.
 
-# A broker is dead and another stands still: nobody can ask that one to end.
+# One broker has crashed. Another is paused, so it cannot shut down gracefully.
 SCENARIO = {
     "version": 1,
     "name": "killed",
@@ -74,11 +74,11 @@ class Run:
                 if entry.name.isdigit() and self.mark in (entry / "environ").read_bytes():
                     found.append(int(entry.name))
             except OSError:
-                pass  # It has ended, or is somebody else's.
+                pass  # It has ended, or belongs to another user.
         return found
 
     def ports(self) -> set[int]:
-        """At which its processes listen."""
+        """The ports on which its processes listen."""
         sockets = set()
         for process in self.processes():
             try:
@@ -102,7 +102,7 @@ class Run:
             time.sleep(0.02)
 
     def end(self, number: signal.Signals) -> int:
-        """As a terminal does it: to the whole group. Nobody waits long for the end."""
+        """Signals the whole process group, as a terminal does, and expects a quick exit."""
         os.killpg(self.program.pid, number)
         return self.program.wait(SOON)
 
@@ -144,7 +144,7 @@ class Killed(unittest.TestCase):
         return run
 
     def check_nothing_runs(self, run: Run, ports: set[int]) -> None:
-        deadline = time.monotonic() + 30  # The kernel cleans up after the killed.
+        deadline = time.monotonic() + 30  # The kernel cleans up killed processes.
         while time.monotonic() < deadline and (run.processes() or not all(map(is_free, ports))):
             time.sleep(0.02)
         self.assertEqual(run.processes(), [])

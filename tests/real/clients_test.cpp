@@ -56,7 +56,7 @@ kafka::Scenario scenario_of(KafkaHome const& home, std::string const& workloads)
     return read.variants.front();
 }
 
-// A broker with the clients of a scenario before it, none of which has begun.
+// A broker and the clients of a scenario, which have not started yet.
 class Shop {
 public:
     explicit Shop(std::string const& workloads)
@@ -88,7 +88,7 @@ public:
         host_.network().allow_reconnect(client);
     }
 
-    // What was said of that kind, by that client.
+    // That client's reports of that kind.
     std::vector<json> const& facts(std::string const& client, std::string const& kind)
     {
         for (json& fact : clients_->take_output())
@@ -115,7 +115,7 @@ public:
             numbers.insert(fact["record"].get<std::int64_t>());
         return numbers;
     }
-    // Numbers of records of that sender that the consumer was given.
+    // The numbers of that sender's records that the consumer received.
     std::set<std::int64_t> read(std::string const& consumer, std::string const& sender)
     {
         std::set<std::int64_t> numbers;
@@ -161,7 +161,7 @@ TEST_CASE("real clients send, read and transform as their scenario says")
     REQUIRE(shop.comes("notes[0]", "ClientFinished", 1));
 
     CHECK(shop.facts("shop[0]", "RecordsSent").size() == 300);
-    // What is aborted before it was sent never is.
+    // An abort discards unsent records.
     std::set<std::int64_t> const written = shop.numbers("shop[0]", "RecordsAcknowledged");
     std::size_t committed = 0;
     for (json const& ended : shop.facts("shop[0]", "TransactionEnded"))

@@ -13,7 +13,7 @@ namespace odradek::tests::growing_log_test {
 
 using cli::GrowingLog;
 
-// Of one record.
+// Each batch has one record.
 static std::string batch_at(std::int64_t offset)
 {
     kafka::RecordBatch batch;

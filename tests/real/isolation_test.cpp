@@ -1,4 +1,4 @@
-// Real servers in a network that is cut: $ODRADEK_KAFKA is a release, or a folder with Kafka's
+// Real servers in a partitioned network: $ODRADEK_KAFKA is a release, or a folder with Kafka's
 // jars.
 #include <algorithm>
 #include <cstdlib>
@@ -23,7 +23,7 @@ using namespace odradek::sim::literals;
 
 namespace {
 
-// How often the controller has said so.
+// Counts this text in the controller's log.
 int times_said(Servers const& servers, std::string const& what)
 {
     std::ifstream log(servers.log_file("controller-0"));

@@ -33,8 +33,8 @@ std::shared_ptr<kafka::Scenario const> scenario_in(std::string const& text)
     return std::make_shared<kafka::Scenario const>(read.variants.front());
 }
 
-// A simulated cluster, of which nothing is used but what its clients say and what it leaves on the
-// disk: as of a real one.
+// A simulated cluster that stands in for a real one. Only its clients' reports and its files are
+// used.
 struct Told {
     explicit Told(std::shared_ptr<kafka::Scenario const> of)
         : scenario(std::move(of)),
@@ -49,7 +49,7 @@ struct Told {
             controllers.push_back(folder_of(node));
     }
 
-    // `while_running`: is called now and then, with what clients have said since.
+    // Calls `while_running` periodically with the clients' new reports.
     void run(std::function<void(Facts const&)> const& while_running)
     {
         test::HeardClients clients(cluster.names());

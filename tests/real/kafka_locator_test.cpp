@@ -18,7 +18,7 @@ using namespace odradek::cli;
 
 namespace {
 
-// A variable of the environment, as it was before once this is gone.
+// Sets an environment variable, and restores it on destruction.
 class Variable {
 public:
     Variable(char const* name, std::string const& value) : name_(name)
@@ -36,7 +36,7 @@ private:
     std::string old_;
 };
 
-// A Java that is there and says of which version it is.
+// A fake Java installation with a version file.
 std::string java_of(test::TemporaryDirectory const& folder, std::string const& version)
 {
     std::string const home = folder / ("java-" + version);

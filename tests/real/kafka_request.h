@@ -15,7 +15,7 @@ inline std::string big_endian_bytes(std::uint64_t number, int size)
     return bytes;
 }
 
-// ApiVersions of version 0, with `body` behind the header.
+// ApiVersions of version 0, with `body` after the header.
 inline std::string request_of(std::string_view client_id, std::string_view body)
 {
     std::string const rest = big_endian_bytes(18, 2) + big_endian_bytes(0, 2) +

@@ -30,7 +30,7 @@ struct World {
     Call broker_2{connect("broker-2-fetcher-0")};
     Call shop_0{connect("shop[0]")};
     Call shop_1{connect("shop[1]")};
-    Call witness{connect("witness")};  // Nobody does anything to it.
+    Call witness{connect("witness")};  // No fault affects it.
 
     Call connect(std::string const& client_id) const
     {
@@ -41,7 +41,7 @@ struct World {
         CHECK(receive(call.server, first.size()) == first);
         return call;
     }
-    // Of these calls: which requests (>) and answers (<) get through.
+    // Shows which requests (>) and responses (<) of these connections arrive.
     std::string passes() const
     {
         std::string passes;
@@ -49,7 +49,7 @@ struct World {
             call->caller.write(">");
             call->server.write("<");
         }
-        // Relays take turns in order, so whoever is still silent behind this one is cut off.
+        // Relays run in order, so a connection that is still silent after this one is blocked.
         for (int i = 0; i < 2; ++i) {
             CHECK(receive(witness.server, 1) == ">");
             CHECK(receive(witness.caller, 1) == "<");

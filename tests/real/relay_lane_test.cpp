@@ -31,7 +31,7 @@ struct Direction {
     RelayPath back{2};
     RelayLane lane{there, back, chance};
 
-    // What has arrived by then; "!" is a reset, "." the end.
+    // The bytes that have arrived by then; "!" is a reset, "." the end.
     std::string heard(Instant now)
     {
         std::string heard;
@@ -50,7 +50,7 @@ struct Direction {
             }
         }
     }
-    // The first moment at which something happens, from `now` on.
+    // The time of the next event, from `now` on.
     Instant first_arrival(Instant now)
     {
         while (now != Instant::never() && lane.arrives(now) == Arrival::nothing)

@@ -16,14 +16,14 @@ using namespace odradek::sim::literals;
 
 namespace {
 
-// A connection that is open: both ends, and what the caller has said first.
+// Both ends of an open connection, and the caller's first request.
 struct Call {
     TestSocket caller;
     TestSocket server;
     std::string first;
 };
 
-// Two brokers behind relays, without any Kafka in them.
+// Two fake brokers behind relays.
 struct Cluster {
     Relays relays;
     Listener broker_1;
@@ -46,7 +46,7 @@ struct Cluster {
     }
 };
 
-// What was said before it has gone through the relays when this comes back.
+// Returns once all earlier data has passed the relays.
 void let_pass(Call const& other)
 {
     other.caller.write("ping");

@@ -23,7 +23,7 @@ kafka::Scenario with_cluster(std::string const& cluster)
     return read.variants.front();
 }
 
-// What server.properties of that server says of the key; "-": nothing.
+// The key's value in that server's server.properties, or "-" if it is absent.
 std::string value(std::vector<PlannedServer> const& servers, std::string const& name,
                   std::string const& key, bool can_change = false)
 {

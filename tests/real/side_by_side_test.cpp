@@ -30,7 +30,7 @@ using cli::SimulatedRun;
 
 static constexpr std::int64_t second = 1'000'000'000;
 
-// A run with a producer, in numbers that a test changes.
+// The result of a run with one producer.
 static RunRecord run_of_a_shop(std::uint64_t acknowledged, std::int64_t latency_max_us)
 {
     RunRecord run;
@@ -257,8 +257,8 @@ TEST_CASE("seeds are simulated with how long their partitions had no leader")
     CHECK(runs.back().record.seed == 2);
     for (SimulatedRun const& run : runs) {
         CHECK(run.record.outcome == Outcome::violated);
-        // The leader crashes at 29 s; the one that takes over comes back at 30 s, and is let lead
-        // when the controller has missed the other for 9 s.
+        // The leader crashes at 29 s; its successor restarts at 30 s, and is elected
+        // when the old leader's session expires after 9 s.
         std::int64_t const gap = run.without_leader.at("orders-0").ns;
         CHECK(gap > 7 * second);
         CHECK(gap < 10 * second);

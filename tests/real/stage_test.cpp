@@ -1,5 +1,5 @@
-// The timeline of a scenario over a real cluster, without one: processes that only say what they
-// were told, and metadata made here.
+// Tests the timeline of a real run with fake processes, which record their commands, and with
+// constructed metadata.
 #include "tools/cli/real/timeline/stage.h"
 
 #include <memory>
@@ -24,12 +24,12 @@ using namespace odradek::sim::literals;
 
 namespace {
 
-// Servers that run until they are told otherwise; `told` has every call in order.
+// Fake servers that run until they are stopped. `told` records every call in order.
 class Pretended final : public Actors {
 public:
     std::vector<std::string> told;
     std::vector<std::string> down;
-    std::string refusal;  // What the admin answers.
+    std::string refusal;  // The admin client's response.
 
     bool is_running(std::string const& server) override
     {
@@ -92,7 +92,7 @@ MetadataImage three_brokers()
     return image;
 }
 
-// A stage with a timeline, and everything around it.
+// A stage with a timeline, and its dependencies.
 struct Theatre {
     std::shared_ptr<Scenario const> scenario;
     ProcessRoster process_roster;

@@ -1,4 +1,4 @@
-// What a scenario asks for and no real cluster can do is refused before anything starts.
+// Features that a real cluster does not support are rejected before startup.
 #include "tools/cli/real/unsupported.h"
 
 #include <string>

@@ -1,5 +1,5 @@
-// What servers of ZooKeeper and KRaft controllers leave on their disks, written here as they write
-// it, is read as one history of the metadata.
+// Writes the logs of ZooKeeper servers and KRaft controllers in their own formats, and checks that
+// they are read as one history of the metadata.
 #include "tools/cli/real/logs/metadata_tail.h"
 
 #include <filesystem>
@@ -24,7 +24,7 @@ using namespace odradek::kafka;
 
 namespace {
 
-// As ZooKeeper writes numbers and text (jute).
+// ZooKeeper's serialization of numbers and text (jute).
 class Jute {
 public:
     Jute& number(std::int64_t value, int size)
@@ -99,7 +99,7 @@ std::string state(int leader, int leader_epoch, std::string const& isr)
            "]}";
 }
 
-// Kafka makes the node first, and then says what is in it.
+// Kafka creates the znode first, and then sets its data.
 std::string broker(int id, std::int64_t zxid)
 {
     std::string const path = "/brokers/ids/" + std::to_string(id);
@@ -170,7 +170,7 @@ TEST_CASE("what a majority of the ensemble has written counts, and nothing else"
     };
     CHECK(zxids() == std::vector<std::int64_t>{1, 2});
     CHECK(zxids().empty());
-    // The others have gone on without the first, whose last word nobody had heard.
+    // The others continued without the first server, whose last entry was not replicated.
     constexpr std::int64_t next_epoch = std::int64_t{1} << 32;
     ensemble.write(1, "log.100000001", broker(4, next_epoch + 1));
     ensemble.write(2, "log.2", broker(2, 2));
@@ -216,7 +216,7 @@ TEST_CASE("a topic's configuration is observed after its creation, although it i
 TEST_CASE("once a cluster is migrated, the metadata log goes on with its history")
 {
     Ensemble const ensemble(1);
-    // In dual write ZooKeeper follows: what comes there was said before.
+    // In dual-write mode, ZooKeeper only repeats changes from the metadata log.
     ensemble.write(0, "log.1",
                    small_cluster() + controller(3000, 1, 6) +
                        transaction(7, set_data, set(orders_0, state(2, 1, "1,2"))));
@@ -234,7 +234,7 @@ TEST_CASE("once a cluster is migrated, the metadata log goes on with its history
     };
     MetadataTail tail = tail_of(ensemble, {ensemble.folder / "controller"});
     tail.read_new();
-    CHECK(!tail.active_controller());  // It is on its way from one side to the other.
+    CHECK(!tail.active_controller());  // It is migrating to KRaft.
 
     append({LeaderChangeMessage{BrokerId{3000}, {BrokerId{3000}}, {BrokerId{3000}}}});
     RegisterBrokerRecord first;
