@@ -284,6 +284,22 @@ class ComparedWithKafka(Case):
                          {"work-mostly-fails": "transaction.timeout.ms"})
 
 
+class Outages(Case):
+    def test_a_missing_coordinator_is_not_blamed_on_min_insync_replicas(self):
+        config = {"transactional.id": "x", "request.timeout.ms": 1000, "delivery.timeout.ms": 2000}
+        result = self.result(scenario(
+            step(10.5, "crash", "txn-coordinator:x", 5),
+            topic={"assignment": {"0": [1]}},
+            p={**TRANSACTIONAL, "rate": "1/s", "transactions": {"records": 1}, "config": config}))
+        self.assertLessEqual({("attempt", "NOT_ENOUGH_REPLICAS"), ("send", "REQUEST_TIMED_OUT")},
+                             errors(result))
+        self.assertFalse(notices(result, "records-rejected"))
+
+    def test_overlapping_crashes_are_traced_with_one_restart(self):
+        case = scenario(step(10, "crash", "broker:3", 9), step(12, "crash", "broker:3", 2))
+        self.assertEqual(call("run", case, "--story").stdout.count("broker-3 restarts"), 1)
+
+
 class Differences(Case):
     def test_only_a_run_that_meets_a_difference_reports_it(self):
         self.assertFalse(notices(self.result(scenario(c=GROUP)), "model-differs"))

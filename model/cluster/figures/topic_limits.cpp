@@ -23,6 +23,11 @@ void TopicLimitFigures::observe(sim::Instant now, Observation const& observation
         compacted.insert(compaction->partition.topic);
     } else if (auto const* const change = get_if<PartitionChanged>(&observation)) {
         initial_replication_factors.try_emplace(change->partition.topic, change->replicas.size());
+        std::size_t& smallest =
+            smallest_isrs.try_emplace(change->partition.topic, change->replicas.size())
+                .first->second;
+        if (change->leader != no_broker)
+            smallest = std::min(smallest, change->isr.size());
     } else if (holds_alternative<LogDirectoryFailed>(observation)) {
         for (auto& [id, partition] : writes)
             partition.is_interrupted = true;

@@ -30,6 +30,7 @@ struct TopicLimitFigures {
     std::map<TopicId, Deletions> deletions;
     std::set<TopicId> compacted;
     std::map<TopicId, std::size_t> initial_replication_factors;
+    std::map<TopicId, std::size_t> smallest_isrs;    // Of the partitions that had a leader.
     std::set<std::pair<Error, TopicId>> rejections;  // By brokers.
     std::set<std::pair<Error, TopicId>> failures;    // Failed sends.
     bool counts_writes{false};

@@ -1,6 +1,7 @@
 // Names the limit behind a rejected write or a full disk, and a limit that has no effect.
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -29,7 +30,7 @@ sim::Ref<TopicConfig> final_topic_config(TopicId topic, NodeId broker, Situation
 // -- Rejected writes
 
 // Empty if no single setting decides the error.
-std::string rejecting_setting(Error error, TopicConfig const& topic)
+std::string rejecting_setting(Error error, TopicConfig const& topic, std::size_t smallest_isr)
 {
     switch (error) {
     case Error::message_too_large:
@@ -40,6 +41,9 @@ std::string rejecting_setting(Error error, TopicConfig const& topic)
         return fmt::format("a batch exceeded its segment.bytes={}", topic.segment_bytes);
     case Error::not_enough_replicas:
     case Error::not_enough_replicas_after_append:
+        // A leader also returns this error if it cannot reach the transaction coordinator.
+        if (std::cmp_greater_equal(smallest_isr, topic.min_insync_replicas))
+            return {};
         return fmt::format("fewer replicas were in sync than its min.insync.replicas={}",
                            topic.min_insync_replicas);
     case Error::invalid_timestamp:
@@ -68,7 +72,8 @@ void add_rejection_notices(TopicLimitFigures const& figures, Situation const& cl
             figures.failures.contains({Error::request_timed_out, topic}))
             add(topic,
                 rejecting_setting(
-                    error, *final_topic_config(topic, cluster.roster.brokers().front(), cluster)));
+                    error, *final_topic_config(topic, cluster.roster.brokers().front(), cluster),
+                    figures.smallest_isrs.contains(topic) ? figures.smallest_isrs.at(topic) : 0));
     for (auto const& failure : figures.failures)
         if (failure.first == Error::message_too_large && !figures.rejections.contains(failure))
             add(failure.second,
