@@ -13,7 +13,7 @@ namespace odradek::tests::growing_log_test {
 
 using cli::GrowingLog;
 
-// Each batch has one record.
+// A batch with one record.
 static std::string batch_at(std::int64_t offset)
 {
     kafka::RecordBatch batch;

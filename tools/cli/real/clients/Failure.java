@@ -25,7 +25,9 @@ final class Failure {
     static Errors of(Throwable error) {
         for (Throwable one = error; one != null; one = one.getCause()) {
             Errors known = Errors.forException(one);
-            if (known != Errors.UNKNOWN_SERVER_ERROR)
+            // The producer wraps a batch's retriable error. The simulator names that error.
+            boolean wraps = known == Errors.TRANSACTION_ABORTABLE && one.getCause() != null;
+            if (known != Errors.UNKNOWN_SERVER_ERROR && !wraps)
                 return known;
             // This exception has no error code, but ends with the text of the coordinator's error.
             if (one instanceof CommitFailedException)

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import odradek.ShareReading.Delivery;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 
 // A member of a share group. It treats each record as the workload's rules say
 // (model/scenario/share_spec.h).
@@ -48,6 +50,12 @@ final class ShareApp extends Application {
                 else
                     process(unprocessed.remove());
             }
+        } catch (InterruptException stopped) {
+            throw stopped;
+        } catch (KafkaException error) {
+            say(fact("ClientError").with("call", "poll").with("name", Failure.name(error))
+                    .with("fatal", true));
+            throw error;
         } finally {
             Thread.interrupted();
             consumer.close(dead() ? Duration.ZERO : CLOSE_TIMEOUT);
