@@ -299,6 +299,15 @@ class Outages(Case):
         case = scenario(step(10, "crash", "broker:3", 9), step(12, "crash", "broker:3", 2))
         self.assertEqual(call("run", case, "--story").stdout.count("broker-3 restarts"), 1)
 
+    def test_a_share_start_offset_that_was_lost_skips_no_records(self):
+        case = scenario(step(10, "power-loss", "brokers", 1),
+                        config={"share.coordinator.state.topic.num.partitions": 1},
+                        c={"type": "share-group", "group": "g", "topics": ["t"]})
+        case["run"]["maxSettleExtension"] = "0s"
+        names = {each["name"] for each in self.result(case, code=1)["violations"]}
+        self.assertIn("share-group-drains", names)
+        self.assertNotIn("share-record-skipped", names)
+
 
 class Differences(Case):
     def test_only_a_run_that_meets_a_difference_reports_it(self):
