@@ -308,6 +308,14 @@ class Outages(Case):
         self.assertIn("share-group-drains", names)
         self.assertNotIn("share-record-skipped", names)
 
+    def test_brokers_whose_sessions_expire_together_are_fenced_in_any_order_from_4_0_on(self):
+        case = scenario(step(6, "crash", "brokers", 20), step(6, "crash", "controllers", 1))
+        for version, varies in ("3.9", False), ("4.0", True):
+            case["run"]["kafka"] = version
+            _, output = call_json("run", case, "--seeds", "6")
+            elections = {run["counts"]["elections"] for run in output["variants"][0]["runs"]}
+            self.assertEqual(len(elections) > 1, varies)
+
 
 class Differences(Case):
     def test_only_a_run_that_meets_a_difference_reports_it(self):

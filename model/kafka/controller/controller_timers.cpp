@@ -106,8 +106,13 @@ void Controller::on_session_check(Env const& env, Out& out)
 {
     session_timer_armed_ = false;
     std::vector<Sessions::Contact> silent = sessions_.all_stale(env.now);
-    if (switches_.one_broker_fenced_per_event && silent.size() > 1)
+    if (switches_.one_broker_fenced_per_event && silent.size() > 1) {
+        // BrokerHeartbeatTracker takes them in hash order, which depends on the broker epochs.
+        static constexpr sim::Site site("controller.fencing-order");
+        if (switches_.session_of_each_life)
+            silent.front() = silent[env.below(site, silent.size())];
         silent.resize(1);
+    }
     if (!silent.empty())
         session_beat_ = env.now + at_once;
     std::vector<MetadataRecord> records;
