@@ -316,6 +316,13 @@ class Outages(Case):
             elections = {run["counts"]["elections"] for run in output["variants"][0]["runs"]}
             self.assertEqual(len(elections) > 1, varies)
 
+    def test_a_producer_sends_no_records_on_a_new_connection_to_a_paused_broker(self):
+        config = {"request.timeout.ms": 1000, "delivery.timeout.ms": 2000}
+        result = self.result(scenario(step(10, "pause", "broker:1", 6),
+                                      p={**PRODUCER, "config": config}))
+        self.assertLessEqual(per_client(result, "recordsUnknown")["p"], 5)
+        self.assertGreater(per_client(result, "recordsFailed")["p"], 15)
+
 
 class Differences(Case):
     def test_only_a_run_that_meets_a_difference_reports_it(self):

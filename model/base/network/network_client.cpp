@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/messages/metadata.h"
 #include "model/base/words/connection.h"
 #include "sim/ensure.h"
 
@@ -57,7 +58,14 @@ bool NetworkClient::ready(NodeId node) const
 bool NetworkClient::connecting(NodeId node) const
 {
     Connection const* connection = find(node);
-    return connection != nullptr && connection->state == State::connecting;
+    return connection != nullptr &&
+           (connection->state == State::connecting || connection->state == State::checking);
+}
+
+bool NetworkClient::checking(NodeId node) const
+{
+    Connection const* connection = find(node);
+    return connection != nullptr && connection->state == State::checking;
 }
 
 bool NetworkClient::open(NodeId node) const
@@ -139,7 +147,7 @@ std::size_t NetworkClient::in_flight() const { return in_flight_; }
 void NetworkClient::on_connected(Env const& env, Peer peer, Out& out)
 {
     Connection* connection = find(peer.node);
-    if (connection == nullptr || connection->state != State::connecting)
+    if (!connecting(peer.node))
         return;
     connection->state = State::open;
     connection->throttled_until = {};
@@ -147,6 +155,26 @@ void NetworkClient::on_connected(Env const& env, Peer peer, Out& out)
     connection->failures = 0;
     connection->failed_connects = 0;
     arm(env, deadline_of(env, *connection), out);
+}
+
+// A paused or starting server accepts connections, but gets no records through them.
+// Unlike Kafka: the first connection is not checked, and an empty Metadata replaces ApiVersions.
+bool NetworkClient::check_reconnection(Env const& env, ChannelEvent const& event, Out& out)
+{
+    Connection* const connection = find(event.peer.node);
+    if (connection == nullptr || connection->failures == 0)
+        return false;
+    if (event.kind == ChannelEvent::Kind::connected && connection->state == State::connecting) {
+        connection->state = State::checking;
+        connection->setup_deadline = env.now + config_.request_timeout;
+        out.send(event.peer, next_correlation_++, MetadataRequest{});
+        arm(env, connection->setup_deadline, out);
+        return true;
+    }
+    if (event.kind != ChannelEvent::Kind::response || connection->state != State::checking)
+        return false;
+    on_connected(env, event.peer, out);
+    return true;
 }
 
 NetworkClient::Lost NetworkClient::on_disconnected(Env const& env, Peer peer, Out& out)
@@ -223,8 +251,7 @@ std::vector<NetworkClient::Lost> NetworkClient::on_timer(Env const& env, Out& ou
     for (Connection& connection : connections_) {
         if (env.now >= connection.throttled_until)
             connection.throttled_until = {};
-        bool const setup_over =
-            connection.state == State::connecting && env.now >= connection.setup_deadline;
+        bool const setup_over = connecting(connection.node) && env.now >= connection.setup_deadline;
         bool const request_over = connection.state == State::open && !connection.requests.empty() &&
                                   env.now >= timeout_of(most_urgent(connection));
         bool const idle_over = connection.state == State::open && connection.requests.empty() &&
@@ -362,7 +389,7 @@ NetworkClient::Request const& NetworkClient::most_urgent(Connection const& conne
 // When something must be done about a connection, if nothing happens to it.
 Instant NetworkClient::deadline_of(Env const& env, Connection const& connection) const
 {
-    if (connection.state == State::connecting)
+    if (connection.state == State::connecting || connection.state == State::checking)
         return connection.setup_deadline;
     if (connection.state == State::open) {
         Instant const next = connection.requests.empty() ? idle_until(connection)

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/network/channel_event.h"
 #include "model/base/process/out.h"
 #include "model/base/protocol/errors.h"
 #include "sim/containers/numbered.h"
@@ -60,6 +61,7 @@ public:
     bool connecting(NodeId node) const;
     bool can_connect(Env const& env, NodeId node) const;
     bool open(NodeId node) const;
+    bool checking(NodeId node) const;  // The last part of connecting; see check_reconnection().
     // When the connection was last asked for or lost; the beginning of time when never.
     Instant last_attempt(NodeId node) const;
     // Opens a connection when there is none and the backoff is over; true when ready now. When not,
@@ -93,6 +95,9 @@ public:
         return peer.channel == static_cast<std::uint8_t>(config_.channel);
     }
     void on_connected(Env const& env, Peer peer, Out& out);
+    // ClusterConnectionStates.CHECKING_API_VERSIONS: the connection is ready only after a first
+    // response. Call this before the other handlers; it returns true if it has consumed the event.
+    bool check_reconnection(Env const& env, ChannelEvent const& event, Out& out);
     // Requests that were under way when the connection broke.
     Lost on_disconnected(Env const& env, Peer peer, Out& out);
     // The server takes nothing for so long: nothing is sent to it (KIP-219). Then the owner's timer
@@ -145,7 +150,7 @@ public:
     void close_all(Out& out);
 
 private:
-    enum class State : std::uint8_t { none, connecting, open };
+    enum class State : std::uint8_t { none, connecting, open, checking };
     struct Connection {
         NodeId node;
         State state{State::none};

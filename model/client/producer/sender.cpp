@@ -380,7 +380,8 @@ struct Sender::Answers {
 
 bool Sender::on_channel(Turn const& at, ChannelEvent const& event)
 {
-    return requests_.on_event(network_, at.env, event, at.out, Answers{*this, at});
+    return network_.check_reconnection(at.env, event, at.out) ||
+           requests_.on_event(network_, at.env, event, at.out, Answers{*this, at});
 }
 
 // -- Transaction coordinator --------------------------------------------------------------------

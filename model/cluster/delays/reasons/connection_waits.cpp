@@ -135,6 +135,8 @@ Obstacle Inspector::connection_obstacle(Connections const& from, NodeId broker) 
         return found;
     if (from.network.open(broker))
         return std::nullopt;
+    if (from.network.checking(broker))
+        return response_wait(from, broker);
     if (!from.network.connecting(broker))
         return Reason{WaitKind::backoff,
                       "backoff before reconnecting",
@@ -154,7 +156,8 @@ Reason Inspector::response_wait(Connections const& from, NodeId broker) const
     Stage const stage = cluster_.engine.network().transit(now_, from.client, broker).stage;
     if (stage == Stage::at_server)
         return {WaitKind::broker, cluster_.name(broker) + " was still handling a request"};
-    if (stage == Stage::on_wire || from.network.in_flight(broker) == 0)
+    if (stage == Stage::on_wire ||
+        (from.network.in_flight(broker) == 0 && !from.network.checking(broker)))
         return {WaitKind::request, "a round trip to " + cluster_.name(broker) + " was in progress"};
     return {WaitKind::request,
             fmt::format("no response from {}{}", cluster_.name(broker),
@@ -171,7 +174,7 @@ Reason Inspector::abandoned_peer_wait(Connections const& from, NodeId broker) co
         outage = "cut off from the cluster's metadata";
     std::string const peer =
         cluster_.name(broker) + (outage != nullptr ? fmt::format(", which was {}", outage) : "");
-    if (from.network.connecting(broker))
+    if (from.network.connecting(broker) && !from.network.checking(broker))
         return {
             WaitKind::network,
             "connecting to " + peer,
