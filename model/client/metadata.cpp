@@ -84,14 +84,16 @@ void Metadata::maybe_update(Env const& env, NetworkClient& network, Out& out)
     if (must_start_over(env)) {
         out.note(words::StartsOver{env.now - asks_since_});
         view_.rebootstrap(bootstrap_);
+        has_rebootstrapped_ = true;
         asks_since_ = env.now;
     }
     std::optional<NodeId> node = least_loaded(env, network);
-    if (!node && config_.rebootstrap && view_.nodes() != bootstrap_) {
+    if (!node && config_.rebootstrap) {
         bool any_open = false;
         for (NodeId const known : view_.nodes())
             any_open = any_open || network.open(known);
-        if (!any_open) {
+        has_rebootstrapped_ = has_rebootstrapped_ || !any_open;
+        if (!any_open && view_.nodes() != bootstrap_) {
             out.note(words::StartsOver{});
             view_.rebootstrap(bootstrap_);
             asks_since_ = env.now;
@@ -159,6 +161,7 @@ void Metadata::on_response(Env const& env, MetadataResponse const& response, Out
     }
     failures_ = 0;
     wanted_ = false;
+    has_rebootstrapped_ = false;
     ++updates_;
     ++without_progress_;
     last_success_ = env.now;

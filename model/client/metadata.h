@@ -84,6 +84,8 @@ public:
     // Of the known nodes the one with the fewest requests under way, ties by draw; else one that is
     // being connected to; else the one not tried for longest. Nothing when all are in backoff.
     std::optional<NodeId> least_loaded(Env const& env, NetworkClient const& network) const;
+    // Kafka discards its topics with its brokers, until the next update (Metadata.rebootstrap).
+    bool has_rebootstrapped() const { return has_rebootstrapped_; }
 
 private:
     Instant next_update() const;
@@ -99,6 +101,7 @@ private:
     bool wanted_{true};
     bool under_way_{false};
     bool knows_features_{false};
+    bool has_rebootstrapped_{false};
     std::uint64_t updates_{0};
     int failures_{0};          // Of requests, in a row.
     int without_progress_{0};  // Answers in a row that said nothing new.

@@ -323,6 +323,16 @@ class Outages(Case):
         self.assertLessEqual(per_client(result, "recordsUnknown")["p"], 5)
         self.assertGreater(per_client(result, "recordsFailed")["p"], 15)
 
+    def test_send_blocks_once_a_producer_without_brokers_has_rebootstrapped(self):
+        for strategy, blocks in ("rebootstrap", True), ("none", False):
+            config = {"request.timeout.ms": 1000, "delivery.timeout.ms": 2000,
+                      "metadata.recovery.strategy": strategy}
+            case = scenario(step(10, "crash", "brokers", 10), p={**PRODUCER, "config": config},
+                            topic={"assignment": {"0": [1]}})
+            case["cluster"]["brokers"]["count"] = 1
+            result = self.result(case, "--check-reckoning")
+            self.assertEqual(per_client(result, "recordsFailed")["p"] < 10, blocks)
+
 
 class Differences(Case):
     def test_only_a_run_that_meets_a_difference_reports_it(self):

@@ -113,8 +113,9 @@ public:
     // ProducerMetadata.retainTopic: an update drops topics idle for metadata.max.idle.ms.
     bool has_forgotten(ProducerConfig const& config, Instant last_sent) const
     {
-        return config.metadata_max_idle != Duration::forever() &&
-               metadata_.last_update() >= last_sent + config.metadata_max_idle;
+        return metadata_.has_rebootstrapped() ||
+               (config.metadata_max_idle != Duration::forever() &&
+                metadata_.last_update() >= last_sent + config.metadata_max_idle);
     }
 
     // Handles a network event. Returns false if it was ignored.
