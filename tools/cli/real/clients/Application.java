@@ -10,6 +10,9 @@ import org.apache.kafka.common.errors.InterruptException;
 
 // One incarnation of an application and its Kafka client, running on its own thread.
 abstract class Application {
+    // Also set in the background threads of its Kafka clients.
+    static final InheritableThreadLocal<Application> CURRENT = new InheritableThreadLocal<>();
+
     protected final String name;
     protected final JsonNode order;
     protected final DurableState kept;
@@ -95,6 +98,7 @@ abstract class Application {
     }
 
     private void run() {
+        CURRENT.set(this);
         try {
             Clock.sleepUntil(order.path("from").asLong());
             live();

@@ -31,11 +31,15 @@ final class ClientLog extends MarkerIgnoringBase {
         FormattingTuple line = MessageFormatter.arrayFormat(format, places);
         write(level, name.substring(name.lastIndexOf('.') + 1) + " " + line.getMessage(),
               line.getThrowable());
-        // "[Consumer clientId=billing[0], groupId=billing] Setting offset for ..."
+        // "[Consumer clientId=billing[0], groupId=billing] Resetting offset for ..."
         int id = format.indexOf(ID);
         int end = format.indexOf("] ", Math.max(id, 0));
-        if (id < 0 || end < 0)
+        if (id < 0 || end < 0) {
+            // ConsumerUtils logs the position from a committed offset without the client's ID.
+            if (Application.CURRENT.get() != null)
+                Application.CURRENT.get().hear(format, places);
             return;
+        }
         int comma = format.indexOf(", ", id);
         Application client = Main.client(
             format.substring(id + ID.length(), comma >= 0 && comma < end ? comma : end));
