@@ -34,13 +34,13 @@ Violation failure_of(Account const& account, OutcomeCounts const& counts, char c
             parts.push_back(fmt::format("{} {}", counts[outcome], text));
     if (!account.main_failure.empty())
         parts.push_back("most often with " + account.main_failure);
-    Violation violation =
-        violation_of({}, {end, 0}, counts.failed(),
-                     fmt::format("{} {}: {} of {} {} failed {} ({})",
-                                 nouns.at(static_cast<std::size_t>(account.kind)), account.name,
-                                 counts.failed(), counts.failed() + counts.succeeded(),
-                                 account.kind == Account::Kind::transform ? "attempts" : "inputs",
-                                 period, fmt::join(parts, ", ")));
+    char const* const noun = nouns.at(static_cast<std::size_t>(account.kind));
+    Violation violation = violation_of(
+        {}, {end, 0}, counts.failed(),
+        fmt::format("{} {}: {} of {} {} failed {} ({})", account.name == noun ? "the" : noun,
+                    account.name, counts.failed(), counts.failed() + counts.succeeded(),
+                    account.kind == Account::Kind::transform ? "attempts" : "inputs", period,
+                    fmt::join(parts, ", ")));
     violation.subject.workload = account.name;
     return violation;
 }

@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 
 #include "model/base/catalog/law_table.h"
+#include "model/base/config/values.h"
+#include "model/serving/formats/program_text.h"
 
 namespace odradek::kafka::serving {
 
@@ -93,6 +95,12 @@ private:
 check::Proof describe_absent_output(FlowReview const& review, std::string const& id)
 {
     using State = FlowItem::State;
+    // The row may exist, and only fail the query's condition.
+    if (std::string const& query = review.flow.output.query;
+        lower(query).find(" where ") != std::string::npos || query.ends_with('}'))
+        return {{},
+                fmt::format("`{}` in {} does not return this ID", printable_line(query, 80),
+                            review.output.query_name())};
     if (review.output.is_query())
         return {{}, fmt::format("{} has no row with this ID", review.output.query_name())};
     if (!review.output.is_topic())
