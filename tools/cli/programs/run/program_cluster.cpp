@@ -116,9 +116,15 @@ void ProgramCluster::review_progress()
         budget_.on_violation(violation.name);
     if (has_violated_any(cluster_, request_.enough))
         state_ = State::stopped;
-    else if (!budget_.exceeded(reviewed_bytes_).empty())
-        state_ = State::over_budget;
+    else if (std::string reason = budget_.exceeded(reviewed_bytes_); !reason.empty())
+        cut_short(std::move(reason));
     flush_files();
+}
+
+void ProgramCluster::cut_short(std::string reason)
+{
+    state_ = State::cut_short;
+    cut_reason_ = std::move(reason);
 }
 
 std::optional<ExternalOutput> ProgramCluster::take_command()
@@ -306,8 +312,8 @@ void ProgramCluster::close_logs()
 {
     for (auto& [client, log] : logs_) {
         on_killed(client);
-        if (state_ == State::over_budget)
-            log.note(now(), budget_.exceeded(reviewed_bytes_));
+        if (state_ == State::cut_short)
+            log.note(now(), cut_reason_);
     }
     flush_files();
 }
@@ -321,10 +327,9 @@ void ProgramCluster::finish(std::vector<ExternalInput> results, RunRecord& recor
     }
     for (ExternalInput& result : results)
         submit(std::move(result));
-    ExternalInput const settle{
-        .kind = ExternalInput::Kind::settle,
-        .time = now(),
-        .bytes = state_ == State::over_budget ? budget_.exceeded(reviewed_bytes_) : ""};
+    ExternalInput const settle{.kind = ExternalInput::Kind::settle,
+                               .time = now(),
+                               .bytes = state_ == State::cut_short ? cut_reason_ : ""};
     recorder_.append(settle);
     if (state_ == State::stopped)
         return conclude_run(cluster_, request_, record);

@@ -56,6 +56,7 @@ public:
     bool was_port_opened(std::uint16_t port) const;  // By a program or service.
     void describe_network(ProgramRun& run) const;    // Also adds notices to its result.
     void log_rejection(kafka::ConnectionId connection, std::string const& problem);
+    void cut_short(std::string reason);  // The run is inconclusive, unless it has a violation.
     void flush_files();
     void close_logs();  // Call it when no program runs any more.
 
@@ -66,7 +67,7 @@ private:
     enum class State : std::uint8_t {
         running,
         finished,
-        over_budget,
+        cut_short,
         stopped,  // By RunRequest::until or RunRequest::enough.
     };
 
@@ -92,6 +93,7 @@ private:
     std::set<std::string> datagram_addresses_;
     InputBudget budget_;
     State state_{State::running};
+    std::string cut_reason_;
     std::uint64_t reviewed_events_{0};
     std::uint64_t reviewed_bytes_{0};
     sim::Instant reviewed_time_;

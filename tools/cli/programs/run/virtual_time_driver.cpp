@@ -191,15 +191,19 @@ private:
     CommandOutput command_output_;
 };
 
+std::string supervised_name(supervisor::Error const& error, ProgramCluster const& cluster)
+{
+    return cluster.instances().contains(error.program) ? cluster.instance(error.program).name()
+                                                       : "a query or the check command";
+}
+
 UserError describe_supervisor_error(supervisor::Error const& error, ProgramCluster const& cluster)
 {
     std::string const cause = sim::one_line(error.what());
     if (error.kind == supervisor::Error::Kind::unavailable)
         return usage_error("virtual time is not available on this machine: " + cause,
                            "use --real-time");
-    std::string const name = cluster.instances().contains(error.program)
-                                 ? cluster.instance(error.program).name()
-                                 : "a query or the check command";
+    std::string const name = supervised_name(error, cluster);
     if (error.kind == supervisor::Error::Kind::cannot_start)
         return {ExitCode::io, "", fmt::format("{} cannot be started: {}", name, cause),
                 "check the command, or try --real-time"};
@@ -238,7 +242,12 @@ public:
                                          : run_in_real_time(launch, watch_.interrupted);
                 });
         } catch (supervisor::Error const& error) {
-            if (error.kind != supervisor::Error::Kind::cancelled)
+            // After a fault, the other seeds may not reach this code.
+            if (error.kind == supervisor::Error::Kind::spinning && cluster.is_running() &&
+                !cluster.cluster().deeds().empty())
+                cluster.cut_short(fmt::format("{} {}; raise --spin-limit if it is only computing",
+                                              supervised_name(error, cluster), error.what()));
+            else if (error.kind != supervisor::Error::Kind::cancelled)
                 throw describe_supervisor_error(error, cluster);
         }
     }
