@@ -412,7 +412,8 @@ struct ExternalWorkload {
     std::vector<std::string> command;  // Empty: the command line names it.
     std::map<std::string, std::string> environment;
     sim::Duration stop_timeout{30'000'000'000};  // From SIGTERM to SIGKILL.
-    bool restarts_on_failure{false};             // Otherwise a failure fails the run.
+    enum class Restart : std::uint8_t { never, on_failure, always };
+    Restart restart{Restart::never};             // Without one, a failure fails the run.
     std::optional<std::int32_t> port;            // Of instance 0. Instance n has port + n.
     std::optional<ServiceSpec> service;
     std::optional<HttpSpec> http;
@@ -424,6 +425,7 @@ struct ExternalWorkload {
     bool runs_once{false};                  // Its dependants wait for its successful exit.
     std::int32_t standbys{0};               // This many instances may redirect or refuse all calls.
 
+    bool restarts_on_failure() const { return restart != Restart::never; }
     bool operator==(ExternalWorkload const&) const = default;
 };
 

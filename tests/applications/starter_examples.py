@@ -13,8 +13,10 @@ from launch import EXAMPLES, HERE, command_of, describe, require_passes
 SECRETS = {"DB_PASSWORD": "first-canary-4711", "TOKEN_SECRET": "second-canary-0815"}
 
 
-def odradek(launcher, folder, exit_code, *words):
-    packages = command_of(HERE / "relays/database_sink.py")[1].removeprefix("PYTHONPATH=")
+def odradek(launcher, folder, exit_code, *words, release=None):
+    packages = ":".join(
+        command_of(HERE / "relays/database_sink.py", one)[1].removeprefix("PYTHONPATH=")
+        for one in dict.fromkeys([None, release]))
     done = subprocess.run([Path(launcher.program).resolve(), *words], cwd=folder, text=True,
                           capture_output=True, env={**os.environ, "PYTHONPATH": packages})
     with open(folder / "commands.log", "a") as log:
@@ -37,7 +39,7 @@ class Shop:
                           "--login", """curl localhost:8080/login --json '{"user": "ada"}'""",
                           "--request", """curl localhost:8080/orders --json '{"item": "tea"}'""")
         test = [*shlex.split(printed.splitlines()[-1])[1:], "--format", "json", "--jobs", "1"]
-        if arguments.short:  # Random faults take several seeds to hit the database.
+        if arguments.short:  # The starter's faults last four minutes.
             scenario = json.loads((folder / "starter.json").read_text())
             del scenario["chaos"]
             scenario["timeline"] = [{"at": "12s", "do": "crash", "target": "services", "for": "2s"}]
@@ -71,6 +73,8 @@ MIGRATIONS = {
 class Discovery:
     kind: str
     query: str
+    files: dict | None = None  # The migrations of the tool in `release`.
+    release: str | None = None
     source = HERE / "relays/database_sink.py"
 
     @property
@@ -78,12 +82,15 @@ class Discovery:
         return [self.kind]
 
     def test(self, launcher, arguments):
-        for name, text in MIGRATIONS.items():
-            file = launcher.folder / "db/migrations" / name
+        (launcher.folder / ".venv/bin").mkdir(parents=True)
+        (launcher.folder / ".venv/bin/python").symlink_to(sys.executable)
+        for name, text in (self.files or MIGRATIONS).items():
+            file = launcher.folder / ("" if self.files else "db/migrations") / name
             file.parent.mkdir(parents=True, exist_ok=True)
             file.write_text(text)
         odradek(launcher, launcher.folder, 2, "test", "--allow-programs", "--record", "orders={}",
-                "--env", f"STORE={self.kind}://db", "--", *command_of(self.source))
+                "--env", f"STORE={self.kind}://db", "--", *command_of(self.source),
+                release=self.release)
         scenario = json.loads((launcher.folder / "starter.json").read_text())
         outputs = [flow["output"] for flow in scenario["application"]["flows"]]
         assert outputs == [{"service": "db", "query": self.query}], outputs
@@ -95,23 +102,116 @@ class Status:
     needs = ("postgresql",)
 
     def test(self, launcher, arguments):
-        def start(column):
-            return odradek(launcher, launcher.folder, 2, "test", "--env", f"COLUMN={column}",
+        def start(change):
+            return odradek(launcher, launcher.folder, 2, "test", "--env", f"CHANGE={change}",
                            "--record", 'orders={"id": "a", "status": "NEW"}',
                            "--", *command_of(self.source))
 
-        start("status")
+        start("status = 'PAID'")
         flow, = json.loads((launcher.folder / "starter.json").read_text())["application"]["flows"]
-        assert flow["output"]["query"].endswith("WHERE CONCAT(status) = 'PAID'"), flow
+        assert "WHERE CONCAT(status) ~* '^(PAID)$|" in flow["output"]["query"], flow
         assert flow["deadLetter"] == {"topic": "orders-dlq", "id": "json:/original/id"}, flow
-        assert '"absent"' in start("absent")
+        assert '"absent"' in start("absent = 1")
         assert "application" not in json.loads((launcher.folder / "starter-2.json").read_text())
+        assert "does not stay NEW" in " ".join(start("status = '2'").split())
         return flow["output"]["query"]
+
+
+def update(change):
+    return f"UPDATE orders SET {change} WHERE id = %(id)s"
+
+
+@dataclass
+class SharedDatabase:
+    """The receiver inserts the rows, and two replicas of a consumer run a statement."""
+    statement: str
+    also_correct: str = ""
+    source = HERE / "relays/dual_writer.py"
+    needs = ("postgresql",)
+
+    def start(self, launcher):
+        (launcher.folder / "schema.sql").write_text(
+            "CREATE TABLE orders (id text, status text DEFAULT 'open', done bool DEFAULT false,"
+            " paid_at timestamp); CREATE TABLE events (body jsonb);")
+        roles = {"api": "api", "first": self.statement, "second": self.statement}
+        odradek(launcher, launcher.folder, 2, "test", "--allow-programs",
+                "--request", """curl localhost:8000/orders --json '{"id": "a"}'""",
+                *(f"--program={name}={shlex.join([*command_of(self.source), role])}"
+                  for name, role in roles.items()))
+        return json.loads((launcher.folder / "starter.json").read_text())
+
+    def run(self, launcher, scenario, exit_code, statement, *steps):
+        scenario.pop("chaos", None)
+        scenario["timeline"] = steps
+        scenario["run"]["duration"] = "20s"
+        scenario["application"]["drain"] = "90s"
+        for name in "first", "second":
+            scenario["workloads"][name]["command"][-1] = statement
+        (launcher.folder / "changed.json").write_text(json.dumps(scenario))
+        printed = odradek(launcher, launcher.folder, exit_code, "test", "changed.json", "--seed=1",
+                          "--allow-programs", "--format=json")
+        return [flow["missing"] for flow in json.loads(printed)["results"][0]["flows"]]
+
+    def test(self, launcher, arguments):
+        scenario = self.start(launcher)
+        assert "tags" not in scenario, scenario["tags"]
+        assert self.run(launcher, scenario, 1, self.statement + " AND %(id)s <> 'a3'")[1] == 1
+        if self.also_correct:
+            self.run(launcher, scenario, 0, self.also_correct)
+        return scenario["application"]["flows"][1]["output"]["query"]
+
+
+class DualWrite(SharedDatabase):
+    def test(self, launcher, arguments):
+        scenario = self.start(launcher)
+        assert scenario["tags"] == ["unchecked:first"], scenario["tags"]
+        missing = self.run(launcher, scenario, 1, self.statement, {
+            "when": {"event": "ServiceResponseSent", "where": {"contains": "a3"}},
+            "do": "kill-client", "target": "requester", "for": "1s"})
+        assert missing == [0, 0, 1, 0], missing
+        return "a row without its record"
+
+
+TABLE = "CREATE TABLE orders (id text PRIMARY KEY)"
+ALEMBIC = {
+    "alembic.ini": "[alembic]\nscript_location = changes",
+    "changes/env.py": """from alembic import context
+from sqlalchemy import create_engine
+with create_engine("postgresql+psycopg://db").begin() as connection:
+    context.configure(connection=connection)
+    context.run_migrations()""",
+    "changes/versions/first.py": f"""from alembic import op
+revision, down_revision = "first", None
+def upgrade():
+    op.execute("{TABLE}")""",
+}
+DJANGO = {
+    "manage.py": """import os
+from django.conf import settings
+from django.core.management import execute_from_command_line
+settings.configure(INSTALLED_APPS=["shop"], DATABASES={"default": {
+    "ENGINE": "django.db.backends.postgresql", "NAME": os.environ["PGDATABASE"]}})
+execute_from_command_line()""",
+    "shop/migrations/__init__.py": "",
+    "shop/migrations/0001_first.py": f"""from django.db import migrations
+class Migration(migrations.Migration):
+    operations = [migrations.RunSQL("{TABLE}")]""",
+}
 
 
 CASES = {
     "status-starter": Status(),
     "shop": Shop(),
+    "dual-write-starter": DualWrite("SELECT 1 FROM orders WHERE id = %(id)s"),
+    "null-starter": SharedDatabase(update("paid_at = now()")),
+    "flag-starter": SharedDatabase(update("done = true")),
+    "outcomes-starter": SharedDatabase(
+        update("status = CASE WHEN id < 'a2' THEN 'paid' ELSE 'free' END"),
+        also_correct=update("status = 'DECLINED'")),
+    "json-starter": SharedDatabase(
+        "INSERT INTO events SELECT json_build_object('order', %(id)s::text) WHERE true"),
+    "alembic-starter": Discovery("postgresql", "SELECT id FROM orders", ALEMBIC, "alembic==1.14.0"),
+    "django-starter": Discovery("postgresql", "SELECT id FROM orders", DJANGO, "django==4.2.16"),
     "postgresql-starter": Discovery(
         "postgresql", "SELECT id FROM orders WHERE id NOT IN ('2024-01-01')"),
     "mariadb-starter": Discovery(

@@ -31,6 +31,21 @@ class VirtualTimeTest(driver_cases.DriverCases):
         self.assertEqual(code, 64)
         self.assertRegex(str(document["errors"][0]), r"app\[0\].* at \d+\.\d+ s.*--real-time")
 
+    def test_spinning_after_a_fault_ends_only_that_seed(self):
+        scenario = driver_cases.scenario({"at": "1s", "do": "crash", "target": "broker:1"})
+        code, document, _ = self.run_test(
+            scenario, "--spin-limit", "300ms", "--seeds", "1..2",
+            command=fixture("snippet", "time.sleep(5)\nwhile True: pass"))
+        self.assertEqual((code, document["runs"]), (2, 2))
+        self.assertIn("spinning thread", str(document["results"][0]))
+
+    def test_always_restart_also_follows_exit_code_0(self):
+        scenario = driver_cases.scenario(duration="10s")
+        scenario["workloads"]["app"]["onFailure"] = "always-restart"
+        self.run_test(scenario, "--seed", 1, command=[
+            "sh", "-c", "[ $ODRADEK_INCARNATION = 0 ] || { touch again; exec sleep 999; }"])
+        self.assertTrue((self.directory / "again").exists())
+
     def test_an_invalid_frame_closes_the_connection_and_is_logged(self):
         self.run_snippet(r"kafka.socket.send(b'GET '); print(kafka.socket.recv(1))")
         self.assertEqual(self.logged(), ["b''"])

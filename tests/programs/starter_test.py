@@ -79,6 +79,11 @@ CMD wrong
 BUILT = {"api/bin/server": SLEEPER, "web/dist/main.sh": SLEEPER}
 
 
+def remove_faults(scenario):
+    del scenario["chaos"], scenario["timeline"]
+    scenario["run"]["duration"] = "30s"
+
+
 class StarterCase(ProgramTest):
     def write(self, files):
         for name, text in files.items():
@@ -135,6 +140,26 @@ class Repository(StarterCase):
         self.assertEqual([one["command"] for one in scenario["workloads"].values()],
                          [["./api"], ["./.venv/bin/celery"]])
 
+    def test_an_added_program_runs_beside_its_files_and_is_restarted(self):
+        self.write({"deploy/compose.yaml": "services: { ui: { image: grafana } }",
+                    "deploy/broker/Dockerfile": "FROM apache/kafka\nCMD kafka-server-start.sh",
+                    **{f"{name}/run": SLEEPER for name in "abc"}})
+        scenario, _ = self.start("deploy/compose.yaml", "--allow-programs", "--program=a=./run",
+                                 "--program=b=b/run", "--program=c=cd c && exec ./run")
+        self.assertEqual([(one.get("cwd"), one["onFailure"])
+                          for one in scenario["workloads"].values()],
+                         [("a", "restart"), (None, "restart"), (None, "restart")])
+
+    def test_a_shared_env_file_makes_no_second_broker(self):
+        self.write({".env": "KAFKA_NODE_ID=1\nKAFKA_PROCESS_ROLES=broker,controller\n"
+                            "KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka:9093", "compose.yaml": """
+services:
+  kafka: { image: "apache/kafka:4.1.0", env_file: .env }
+  app: { image: python, command: sleep 999, env_file: .env, restart: always }"""})
+        scenario, _ = self.start("compose.yaml", "--allow-programs")
+        self.assertEqual(scenario["run"]["kafka"], "4.1")
+        self.assertEqual(scenario["workloads"]["app"]["onFailure"], "always-restart")
+
     def test_reloaders_are_removed(self):
         commands = {"nodemon -L a.js": "node a.js", "node --watch a.js": "node a.js",
                     "uvicorn a:app --reload": "uvicorn a:app",
@@ -171,7 +196,7 @@ class Repository(StarterCase):
         scenario, output = self.start(
             "compose.yaml", "--allow-programs", "--without", "web", "--program",
             f"api={command}", *[s.replace("customer", "id") for s in STEPS])
-        del scenario["chaos"]
+        remove_faults(scenario)
         done = self.odradek("test", self.write_scenario(scenario), "--allow-programs",
                             "--report", "html=starter.html")
         self.assertEqual(done.returncode, 0, done)
@@ -214,6 +239,9 @@ class Example(StarterCase):
             *(f"--program={name}={shlex.join(words)}" for name, words in programs.items()))
         self.assertEqual(len(scenario["application"]["flows"]), 2)
         self.assertIn("No flow checks the processing in mails, because", output)
+        remove_faults(scenario)
+        done = self.odradek("test", self.write_scenario(scenario), "--allow-programs")
+        self.assertIn("PASS  but losses in mails were NOT CHECKED", done.stdout)
 
     def test_a_rejected_request_shows_its_response(self):
         scenario, output = self.start("--request", "curl localhost:8000/carts", "--",
@@ -251,6 +279,18 @@ class Outputs(StarterCase):
                            "orders.DLT")
         self.assertEqual(flow["output"], {"line": "billed {id} in"})
         self.assertEqual(flow["deadLetter"], {"topic": "orders.DLT", "id": "key"})
+
+    def test_a_generator_supplies_the_example_and_the_partition_count(self):
+        generator = fixture("snippet", """from small_client import SmallClient
+kafka = SmallClient()
+kafka.call(kafka.bootstrap[0], "CreateTopics", 4,
+           topics=[dict(name="orders", num_partitions=2, replication_factor=1)])
+kafka.produce("orders", 0, [(None, b'{"text": "hi"}')])""")
+        worker = fixture("small_worker", "print('stored', value.decode())")
+        scenario, _ = self.start("--program=generator=" + shlex.join(generator), "--", *worker)
+        self.assertEqual(scenario["topics"]["orders"], {"partitions": 2, "replicationFactor": 3})
+        self.assertEqual(scenario["tags"], ["unchecked:generator"])
+        self.assertEqual(scenario["application"]["flows"][0]["input"]["id"], "json:/text")
 
     def test_the_starter_waits_for_a_slow_consumer(self):
         flow, = self.flows("import time; time.sleep(3); kafka.produce('bills', 0, [(key, value)])",
@@ -295,7 +335,7 @@ while True:
             "--request", "curl 'localhost:8000?k=c4nary&' -u me:fig --json @body.json", *command)
         self.assertIn("got HTTP 400", output)
         self.assertEqual(scenario["workloads"]["caller"]["body"], ["${API_KEY}", "x"])
-        del scenario["chaos"]
+        remove_faults(scenario)
         done = self.odradek("test", self.write_scenario(scenario), *command)
         files = [*self.directory.glob("starter.*"), *self.directory.glob("out/**/*")]
         saved = b"".join(file.read_bytes() for file in files if file.is_file())

@@ -90,10 +90,11 @@ constexpr std::array program_fields{
         .within(1, UINT16_MAX),
     field<&ExternalWorkload::stop_timeout>(
         "stopTimeout", "Time from SIGTERM to SIGKILL when an instance is stopped."),
-    field<&ExternalWorkload::restarts_on_failure>(
+    field<&ExternalWorkload::restart>(
         "onFailure", "Behavior when an instance fails by itself: \"fail\" violates "
-                     "`program-failed`; \"restart\" starts it again.")
-        .words("fail restart"),
+                     "`program-failed`; \"restart\" starts it again; \"always-restart\" "
+                     "also does so after exit code 0.")
+        .words("fail restart always-restart"),
     directory_field,
     env_file_field,
     aliases_field,

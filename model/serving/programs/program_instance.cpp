@@ -189,7 +189,7 @@ void ProgramInstance::stop_permanently(ProgramContext const& context)
 {
     // Without onFailure "restart", one failure is excused only if a later start succeeds.
     bool const is_suspect =
-        workload_->restarts_on_failure
+        workload_->restarts_on_failure()
             ? backoff_ == max_restart_backoff
             : tolerated_failures_ != 0 && !(is_running() && has_worked(context));
     if (!retired_ && is_suspect &&
@@ -304,7 +304,7 @@ std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& c
     if (!is_service())
         context.observer.on_program_ended(context.about(origin_));
     report(context, ProgramEvent::Kind::exited, exit_status_text(status));
-    if (failed && !workload_->restarts_on_failure && (retired_ || time == ExitTime::ordinary)) {
+    if (failed && !workload_->restarts_on_failure() && (retired_ || time == ExitTime::ordinary)) {
         retire(context);
         check::Violation violation = check::violation_of(
             {metadata_topic, 0}, {exited_, context.cluster.engine().last().event.seq}, 1,
@@ -319,6 +319,9 @@ std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& c
         first_failure_ = failure;
     if (by_itself && failed) {
         last_failure_ = failure;
+        schedule_restart(context);
+    } else if (by_itself && workload_->restart == ExternalWorkload::Restart::always) {
+        last_failure_ = describe_failure(context, status);
         schedule_restart(context);
     } else if (by_itself) {
         retire(context);
@@ -341,7 +344,7 @@ void ProgramInstance::add_notices(std::vector<Notice>& notices) const
         MessageParts const parts = with_title_prefix(
             fmt::format("{} failed {}{}; it first ", name_,
                         occurrence_count_text(tolerated_failures_),
-                        workload_->restarts_on_failure
+                        workload_->restarts_on_failure()
                             ? ", which onFailure \"restart\" allows"
                             : " while starting during an injected outage, and was restarted"),
             first_failure_);

@@ -1,4 +1,4 @@
-"""Inserts each order and then marks it as paid. After an error, it writes a dead letter."""
+"""Inserts each order and then applies $CHANGE. After an error, it writes a dead letter."""
 import json
 import os
 
@@ -17,7 +17,7 @@ while True:
     order = json.loads(record.value())
     try:
         database.execute("INSERT INTO orders VALUES (%(id)s, %(status)s)", order)
-        database.execute(f"UPDATE orders SET {os.environ['COLUMN']} = 'PAID'")
+        database.execute(f"UPDATE orders SET {os.environ['CHANGE']}")
     except psycopg.Error:
         producer.produce("orders-dlq", json.dumps({"original": order}))
         producer.flush()

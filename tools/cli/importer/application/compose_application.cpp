@@ -117,7 +117,10 @@ private:
             return add_broker(service);
         if (contains_one_of(service.image, {"zookeeper"}) || read_topics(service))
             return;
-        if (kind != service_kinds.end() && !is_database_client(node))
+        if (node["build"] &&
+            equals_one_of(service.image, {"kafka", "kafka-native", "cp-kafka", "cp-server"}))
+            add_broker(service);
+        else if (kind != service_kinds.end() && !is_database_client(node))
             add_compose_database(service, *kind, draft_);
         else if ((node["build"] || runtime.matches(service.image)) && service.image != "nginx" &&
                  (has_command || !service.missing.empty()))
@@ -202,8 +205,9 @@ private:
                              "",
                              {{YamlNode::Kind::scalar, origin, "build", "."}}},
                             YamlNode{});
-                draft_.remark("The Compose file has no program, so each Dockerfile became one.");
             }
+        if (!draft_.json["workloads"].empty())
+            draft_.remark("The Compose file has no program, so each Dockerfile became one.");
     }
 
     void read_cluster()

@@ -167,6 +167,9 @@ void add_compose_program(ComposeService const& service, Words const& own_command
     if (policy ? policy["condition"].text != "none"
                : !equals_one_of(service.text(node["restart"]), {"no", "false"}))
         json["onFailure"] = "restart";
+    if (policy ? equals_one_of(policy["condition"].text, {"", "any"})
+               : equals_one_of(service.text(node["restart"]), {"always", "unless-stopped"}))
+        json["onFailure"] = "always-restart";
     if (!policy && !node["restart"])
         draft.remark("Programs without a restart policy are restarted too, as in production. "
                      "Remove \"onFailure\" to make an exit fail the test.");

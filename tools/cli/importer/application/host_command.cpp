@@ -107,6 +107,11 @@ private:
             words_.erase(words_.begin(), dashes + 1);
         } else if (equals_one_of(name, {"exec", "tini", "dumb-init", "cross-env"})) {
             words_.erase(words_.begin());
+        } else if (equals_one_of(name, {"poetry", "uv", "pipenv", "pdm"}) && words_.size() > 2 &&
+                   words_[1] == "run" && !words_[2].starts_with('-')) {
+            words_.erase(words_.begin(), words_.begin() + 2);
+            if (words_[0].ends_with(".py"))
+                words_.insert(words_.begin(), "python");
         } else if (equals_one_of(name, {"sh", "bash", "ash"}) && words_.size() > 2 &&
                    words_[1] == "-c") {
             return use_simple_script(words_[2]);
@@ -288,6 +293,25 @@ Words with_project_path(Words words, std::filesystem::path const& directory,
         words.insert(words.begin(), {"sh", "-c", R"(exec "$0" "$@")"});
     words[2].insert(0, fmt::format(R"(PATH="{}$PATH"; )", folders));
     return words;
+}
+
+std::filesystem::path command_directory(Words const& command,
+                                        std::vector<std::filesystem::path> const& folders)
+{
+    Words words = split_at_any(fmt::format("{}", fmt::join(command, " ")), " ;:'\"");
+    auto const change = std::ranges::find(words, "cd");
+    bool const changes_directory = words.end() - change > 1;
+    if (changes_directory)
+        words = {change[1]};
+    return normal_path(std::ranges::max(folders, {}, [&](std::filesystem::path const& folder) {
+        auto const is_there = [&](std::string const& word) {
+            std::string source = word;
+            std::ranges::replace(source, '.', '/');
+            return (is_present(folder / word) && is_folder(folder / word) == changes_directory) ||
+                   is_present(folder / (source + ".py"));
+        };
+        return is_folder(folder) ? std::ranges::count_if(words, is_there) : -1;
+    }));
 }
 
 HostCommand host_command(ContainerFiles const& files, Origin const& origin)

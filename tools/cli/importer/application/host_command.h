@@ -24,4 +24,8 @@ Words with_project_path(Words words, std::filesystem::path const& directory,
 // Paths in the result are relative to its directory.
 HostCommand host_command(ContainerFiles const& files, Origin const& origin);
 
+// The first of the folders that has the most of the command's files and Python modules.
+std::filesystem::path command_directory(Words const& command,
+                                        std::vector<std::filesystem::path> const& folders);
+
 }  // namespace odradek::importer

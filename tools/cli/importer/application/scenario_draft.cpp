@@ -23,12 +23,12 @@ static Element draft_element(std::string const& key, DraftJson const& value, boo
 
 ScenarioDraft::ScenarioDraft()
     : json(DraftJson::parse(R"({
-      "version": 1, "name": "starter", "_remarks": null,
+      "version": 1, "name": "starter", "tags": null, "_remarks": null,
       "run": { "kafka": "4.4", "duration": "60s" },
       "cluster": { "brokers": { "count": 3 },
                    "config": { "default.replication.factor": 3, "min.insync.replicas": 2 } },
       "security": null, "topics": {}, "schemas": {}, "services": {}, "workloads": {},
-      "chaos": null, "application": {} })"))
+      "timeline": null, "chaos": null, "application": {} })"))
 {
 }
 

@@ -83,7 +83,7 @@ for name in $(run -d "$DB" -c 'SELECT datname FROM pg_database WHERE NOT datiste
     [ "$name" = "$DB" ] && prefix= || prefix="\\c $name "
     run -d "$name" -v prefix="$prefix" <<'SQL'
 SELECT format($$SELECT %L, %L, %L, v FROM (SELECT '' UNION ALL (SELECT %I::text FROM %s LIMIT 5000))
-                t(v) WHERE length(v) < 200 AND v !~ '\n'$$,
+                t(v) WHERE length(v) < 2000 AND v !~ '\n'$$,
               current_database() || '/' || c.oid::regclass, attname,
               :'prefix' || format('SELECT %I FROM %s', attname, c.oid::regclass),
               attname, c.oid::regclass)
@@ -97,12 +97,14 @@ constexpr char const* mariadb_dump = R"sh(
 run() { "$CLIENT" --no-defaults --default-character-set=utf8mb4 -BN -h 127.0.0.1 -P "$PORT"; }
 run <<'SQL' | run
 SELECT CONCAT('SELECT ', QUOTE(label), ',', QUOTE(name), ',', QUOTE(query), ',v FROM (SELECT "" v ',
-              'UNION ALL (', query, ' LIMIT 5000)) t WHERE LENGTH(v) < 200;')
+              'UNION ALL (', query, ' LIMIT 5000)) t WHERE LENGTH(v) < 2000;')
 FROM (SELECT CONCAT(table_schema, '/', table_name) label, column_name name,
-             CONCAT('SELECT `', REPLACE(column_name, '`', '``'), '` FROM `',
+             CONCAT('SELECT `', REPLACE(column_name, '`', '``'),
+                    IF(data_type = 'bit', '`+0', '`'), ' FROM `',
                     REPLACE(table_schema, '`', '``'), '`.`',
                     REPLACE(table_name, '`', '``'), '`') query
-      FROM information_schema.columns WHERE data_type RLIKE 'char|text|^(big|medium)?int|uuid'
+      FROM information_schema.columns
+      WHERE data_type RLIKE 'char|text|^(big|medium|small|tiny)?int|uuid|enum|bit|date|time|dec'
           AND table_schema NOT IN ('information_schema', 'mysql', 'performance_schema', 'sys')) c;
 SQL
 )sh";
@@ -111,7 +113,8 @@ SQL
 constexpr char const* redis_dump = R"sh("$CLIENT" --raw -p "$PORT" --eval /dev/stdin <<'LUA'
 local rows = {}
 local function add(...) rows[#rows + 1] = table.concat({...}, '\t') end
-local readers = {set = {'SMEMBERS'}, hash = {'HKEYS'}, zset = {'ZRANGE', 0, -1}}
+local readers = {set = {'SMEMBERS'}, hash = {'HKEYS'}, zset = {'ZRANGE', 0, -1},
+                 list = {'LRANGE', 0, -1}}
 for _, key in ipairs(redis.call('KEYS', '*')) do
     local ttl = redis.call('TTL', key)
     if (ttl < 0 or ttl > 1800) and key:match('^[%w:@_.-]+$') then

@@ -11,6 +11,7 @@
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/report/campaign/formats.h"
 #include "tools/cli/report/campaign/search_output.h"
+#include "tools/cli/report/campaign/test_text.h"
 #include "tools/cli/runner/campaign/test_details.h"
 #include "tools/cli/runner/results/cause_counts.h"
 #include "tools/cli/runner/results/client_sum.h"
@@ -162,6 +163,8 @@ std::string campaign_json(CampaignResult const& result)
                 json["failures"].push_back(failure_json(campaign, part, *run));
     }
     if (campaign.has_programs()) {
+        if (auto const names = unchecked_programs(campaign); !names.empty())
+            json["unchecked"] = names;
         json["results"] = Json::array();
         for (Report const& report : result.reports)
             for (RunRecord const& run : report.runs)

@@ -310,6 +310,16 @@ std::string test_coverage(CampaignResult const& result, bool verbose)
     return text + required_acl_lines(result);
 }
 
+std::set<std::string> unchecked_programs(Campaign const& campaign)
+{
+    std::set<std::string> names;
+    for (Campaign::Part const& part : campaign.parts())
+        for (std::string const& tag : campaign.variant_of(part).scenario->tags)
+            if (tag.starts_with(unchecked_tag))
+                names.insert(sim::one_line(tag.substr(unchecked_tag.size())));
+    return names;
+}
+
 std::string failed_run_headline(RunRecord const& run)
 {
     if (!run.test && !run.divergence.empty())

@@ -1,7 +1,9 @@
 // The text in which the result of `odradek test` differs from that of a sweep.
 #pragma once
 
+#include <set>
 #include <string>
+#include <string_view>
 
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/runner/campaign/result.h"
@@ -20,6 +22,10 @@ std::string test_log_lines(RunRecord const& run);
 std::string test_failures(CampaignResult const& result, bool verbose, Paint const& paint);
 // The application checks that were made, the notices, and the digest of a single run.
 std::string test_coverage(CampaignResult const& result, bool verbose);
+
+// The starter gives a scenario the tag "unchecked:NAME" for each program that no flow covers.
+inline constexpr std::string_view unchecked_tag = "unchecked:";
+std::set<std::string> unchecked_programs(Campaign const& campaign);
 
 // One line with the failures of a run and their causes.
 std::string failed_run_headline(RunRecord const& run);

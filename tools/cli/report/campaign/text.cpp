@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/counted.h"
@@ -198,6 +199,9 @@ std::string summary(CampaignResult const& result)
     std::string text = result.campaign->count_text(result.run_count());
     if (result.run_count() < planned)
         text += fmt::format(" of {}", planned);
+    if (auto const names = unchecked_programs(*result.campaign);
+        !names.empty() && result.code == ExitCode::held)
+        text.insert(0, fmt::format("but losses in {} were NOT CHECKED  ", fmt::join(names, ", ")));
     std::vector<TestedLaws::Law> const laws = result.laws.of_all();
     auto const unused =
         static_cast<std::size_t>(std::ranges::count(laws, false, &TestedLaws::Law::tested));

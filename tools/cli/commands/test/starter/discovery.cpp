@@ -18,15 +18,27 @@ namespace {
 using importer::add_once;
 
 // Kafka Streams creates its internal topics itself, with its own partition counts.
+bool is_application_topic(std::string const& topic)
+{
+    return !topic.starts_with("__") && kafka::wrong_topic_name(topic).empty() &&
+           !topic.ends_with("-changelog") && !topic.ends_with("-repartition");
+}
+
 bool add_probed_topics(ScenarioDraft& draft, Probe const& probe)
 {
-    std::size_t const before = draft.json["topics"].size();
+    DraftJson& declared = draft.json["topics"];
+    std::size_t const before = declared.size();
     for (auto const* const topics : {&probe.usage.named_topics, &probe.usage.written_topics})
         for (std::string const& topic : *topics)
-            if (!topic.starts_with("__") && kafka::wrong_topic_name(topic).empty() &&
-                !topic.ends_with("-changelog") && !topic.ends_with("-repartition"))
+            if (is_application_topic(topic))
                 draft.add_topic(topic, draft.default_partitions);
-    return draft.json["topics"].size() != before;
+    for (auto const& [topic, partitions] : probe.requested_partitions)
+        if (is_application_topic(topic)) {
+            draft.add_topic(topic, draft.default_partitions);
+            if (partitions > 0 && declared[topic]["partitions"] == draft.default_partitions)
+                declared[topic]["partitions"] = partitions;
+        }
+    return declared.size() != before;
 }
 
 // Gives the first service of that kind an address, and adds one if there is none.

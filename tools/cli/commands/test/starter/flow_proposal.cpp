@@ -1,13 +1,14 @@
 #include "tools/cli/commands/test/starter/flow_proposal.h"
 
 #include <algorithm>
+#include <optional>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "model/scenario/passwords.h"
 #include "tools/cli/commands/test/starter/dead_letters.h"
 #include "tools/cli/commands/test/starter/printed_lines.h"
+#include "tools/cli/commands/test/starter/row_conditions.h"
 #include "tools/cli/importer/input/pattern.h"
 
 namespace odradek::cli {
@@ -25,6 +26,9 @@ ValuesByField identifying_fields(FlowInput const& input)
                (field.first.starts_with("response:") && !id_name.matches(name) &&
                 name != input.noun);
     });
+    if (input.endpoint.contains("topic"))  // The flow covers the programs' own records too.
+        for (ItemFields const& other : input.others)
+            std::erase_if(fields, [&](auto const& field) { return !other.contains(field.first); });
     return fields;
 }
 
@@ -57,9 +61,10 @@ int match_score(FieldMatch const& match, FieldValues const& ids, FlowInput const
         return 0;
     if (is_counter && !is_named && !(is_generic && is_own_store))
         return 0;
+    bool const is_nested = !store.service.empty() && match.output.find('/') != std::string::npos;
     return 1 + (is_counter ? 0 : 8) + (is_named ? 4 : 0) +
            (match.input.starts_with("json:") ? 2 : 0) +
-           (match.output == "value" || match.output.starts_with("header:") ? 0 : 1);
+           (is_nested || match.output == "value" || match.output.starts_with("header:") ? 0 : 1);
 }
 
 FieldMatch best_field_match(ValuesByField const& ids, FlowInput const& input,
@@ -77,12 +82,6 @@ FieldMatch best_field_match(ValuesByField const& ids, FlowInput const& input,
                 best = match;
         }
     return best;
-}
-
-// Filters and queries copy values into the scenario.
-bool contains_env_secret(std::string const& value)
-{
-    return kafka::password_hooks().hide(value) != value;
 }
 
 // In a topic with other events too, a field such as their type selects ours.
@@ -104,107 +103,6 @@ DraftJson topic_endpoint(ProbedStore const& topic, std::string const& field, Fie
             break;
         }
     return endpoint;
-}
-
-// A consumer may only update a row that the receiver of the input has inserted.
-struct RowState {
-    std::string column;
-    std::string value;
-    bool is_final{false};  // Rows must reach it, instead of leaving it.
-};
-
-bool is_state_column(std::string const& name)
-{
-    static importer::Pattern const state(R"((?i)\w*(?:status|state))");
-    return state.matches(name);
-}
-
-bool is_initial_state(std::string const& value)
-{
-    static importer::Pattern const initial(
-        R"((?i)\w*(?:pending|new|created|placed|received|queued|submitted|initiated|processing))");
-    return initial.matches(value);
-}
-
-// A state of the inputs or their records that all their rows have left.
-std::optional<RowState> initial_row_state(ProbedStore const& table, FlowInput const& input,
-                                          Probe const& probe)
-{
-    std::vector<ItemFields> earlier = input.items;
-    for (ProbedStore const& topic : probe.stores)
-        if (topic.service.empty())
-            earlier.insert(earlier.end(), topic.items.begin(), topic.items.end());
-    for (auto const& [field, values] : values_by_field(earlier))
-        for (auto const& [column, query] : table.queries) {
-            if (!is_state_column(column) || plain_field_name(column) != plain_field_name(field))
-                continue;
-            for (std::string const& value : values) {
-                std::size_t changed = 0;
-                for (ItemFields const& row : table.items)
-                    changed += row.contains(column) && row.at(column) != value ? 1 : 0;
-                if (is_initial_state(value) && changed >= input.items.size())
-                    return RowState{column, value};
-            }
-        }
-    return std::nullopt;
-}
-
-// The first state may be a column's default, which no input or record shows.
-std::optional<RowState> final_row_state(ProbedStore const& table, FlowInput const& input,
-                                        Probe const& probe)
-{
-    static importer::Pattern const word(R"([A-Za-z_]{3,})");
-    std::map<std::pair<std::string, std::string>, std::size_t> counts;
-    for (ItemFields const& row : table.items)
-        for (auto const& [column, value] : row)
-            if (++counts[{column, value}] == input.items.size() && is_state_column(column) &&
-                word.matches(value) && !is_initial_state(value) && !contains_env_secret(value) &&
-                probe.writers.is_later_value(value))
-                return RowState{column, value, true};
-    return std::nullopt;
-}
-
-// The rows of the schema have no input. Empty if there are none, or they cannot be excluded.
-std::string own_rows_condition(std::string_view column, FieldValues const& ids, FieldValues others)
-{
-    constexpr std::size_t max_excluded = 20;
-    auto const is_plain = [](std::string const& value) {
-        static importer::Pattern const plain(R"([\w@.-]+)");
-        return plain.matches(value) && !contains_env_secret(value);
-    };
-    std::erase_if(others, [&](std::string const& value) { return ids.contains(value); });
-    if (others.empty())
-        return {};
-    if (others.size() <= max_excluded && std::ranges::all_of(others, is_plain))
-        return fmt::format("{} NOT IN ('{}')", column, fmt::join(others, "', '"));
-    std::string const prefix(ids.begin()->begin(),
-                             std::ranges::mismatch(*ids.begin(), *ids.rbegin()).in1);
-    return is_plain(prefix) ? fmt::format("CONCAT({}) LIKE '{}_%'", column, prefix) : "";
-}
-
-DraftJson table_endpoint(ProbedStore const& table, FieldMatch const& match, FieldValues const& ids,
-                         std::optional<RowState> const& state)
-{
-    auto const sql_name = [&](std::string const& column) {
-        static importer::Pattern const selected(R"(SELECT\s(\S+)\sFROM\s)");
-        auto const name = selected.find(table.queries.at(column));
-        return name ? (*name)[1] : "";
-    };
-    std::string query = table.queries.at(match.output);
-    std::vector<std::string> conditions;
-    if (std::string const own = own_rows_condition(sql_name(match.output), ids,
-                                                   values_by_field(table.items)[match.output]);
-        !own.empty() && !match.input.starts_with("response:"))
-        conditions.push_back(own);
-    if (state)  // The column may be an enumeration without that value.
-        conditions.push_back(fmt::format("CONCAT({}) {} '{}'", sql_name(state->column),
-                                         state->is_final ? "=" : "<>", state->value));
-    if (!sql_name(match.output).empty() && !conditions.empty())
-        query += fmt::format(" WHERE {}", fmt::join(conditions, " AND "));
-    else if (state)
-        query += fmt::format(R"( {{"{}": {{"{}": "{}"}}}})", state->column,
-                             state->is_final ? "$eq" : "$ne", state->value);
-    return {{"service", table.service}, {"query", query}};
 }
 
 bool is_checked_by(std::vector<ProposedFlow> const& flows, std::string const& consumer)
@@ -232,10 +130,8 @@ public:
             result_.remarks.push_back(fmt::format(
                 "These topics have no flow, because the example's ID is not in them: {}.",
                 fmt::join(unreached_, ", ")));
-        if (has_output_before_consumers("topic") && has_output_before_consumers("query"))
-            result_.remarks.emplace_back(
-                "The flows cover only successful calls. A failed one may leave a row without its "
-                "record; to check that, add a flow from the table's query to the topic.");
+        if (input_.endpoint.contains("http"))
+            add_dual_write();
         return std::move(result_);
     }
 
@@ -245,12 +141,32 @@ private:
         return !store.service.empty() && draft_.json["services"][store.service]["type"] == "redis";
     }
 
-    bool has_output_before_consumers(char const* kind) const
+    FieldValues sent_ids(std::string const& location) const
     {
-        return input_.endpoint.contains("http") &&
-               std::ranges::any_of(result_.flows, [&](ProposedFlow const& flow) {
-                   return flow.consumers.empty() && flow.json["output"].contains(kind);
-               });
+        FieldValues ids = ids_.at(location);
+        ids.merge(values_by_field(input_.others)[location]);
+        return ids;
+    }
+
+    // A failed call requires no output, but must not leave a row without its record, or the
+    // reverse.
+    void add_dual_write()
+    {
+        if (!receiver_rows_)
+            return;
+        ProposedFlow to_table = result_.flows[receiver_rows_->flow];
+        auto const topic = std::ranges::find_if(result_.flows, [&](ProposedFlow const& flow) {
+            return flow.consumers.empty() && flow.json["output"].contains("topic") &&
+                   flow.json["input"] == to_table.json["input"];
+        });
+        if (topic == result_.flows.end())
+            return;
+        ProposedFlow to_topic = *topic;
+        to_topic.source = receiver_rows_->label;
+        to_topic.json["input"] = receiver_rows_->endpoint;
+        to_table.source = topic->store;
+        to_table.json["input"] = topic->json["output"];
+        result_.flows.insert(result_.flows.end(), {to_topic, to_table});
     }
 
     // Empty if there is none.
@@ -260,6 +176,26 @@ private:
             if (program.fetches && probe_.writers.is_updated_by(table, name))
                 return name;
         return {};
+    }
+
+    std::vector<std::string> connected_consumers(ProbedStore const& table) const
+    {
+        std::vector<std::string> names;
+        for (auto const& [name, program] : probe_.programs)
+            if (program.fetches && program.servers.contains(table.service))
+                names.push_back(name);
+        return names;
+    }
+
+    std::optional<RowCondition> change_by_consumers(ProbedStore const& table,
+                                                    FieldMatch const& match) const
+    {
+        for (ProbedStore const& before : probe_.unconsumed_stores)
+            if (before.service == table.service && before.name == table.name &&
+                values_by_field(before.items)[match.output].size() + match.found / 5 >=
+                    values_by_field(table.items)[match.output].size())
+                return changed_row_value(table, before, match.found);
+        return std::nullopt;
     }
 
     void mark_writer_as_checked(ProbedStore const& store)
@@ -287,14 +223,13 @@ private:
         if (match.found == 0 || (is_topic && input_.endpoint.value("topic", "") == store.name))
             return;
         std::string const label = (is_topic ? "topic " : "table ") + store.name;
-        FieldValues const& wanted = ids_.at(match.input);
         if (match.found < input_.items.size() || (is_topic && is_dead_letter_topic(store.name))) {
             result_.has_partial_output |= match.found < input_.items.size();
             result_.remarks.push_back(
                 fmt::format("{} of {} inputs reached the {}, which has no flow.", match.found,
                             input_.items.size(), label));
         } else if (is_topic) {
-            add(label, match.input, topic_endpoint(store, match.output, wanted));
+            add(label, match.input, topic_endpoint(store, match.output, sent_ids(match.input)));
             mark_writer_as_checked(store);
         } else if (temporary.occurs_in(store.name)) {
             result_.remarks.push_back(
@@ -304,19 +239,32 @@ private:
         }
     }
 
-    void add_table(ProbedStore const& table, FieldMatch const& match, std::string label)
+    void add_table(ProbedStore const& table, FieldMatch const& match, std::string const& label)
     {
-        std::string const updater = updating_consumer(table);
-        std::optional<RowState> state = initial_row_state(table, input_, probe_);
+        std::vector<std::string> const consumers = connected_consumers(table);
+        std::string updater = updating_consumer(table);
+        std::optional<RowCondition> state = change_by_consumers(table, match);
+        if (state && consumers.size() == 1)
+            updater = consumers.front();
+        if (!state)
+            state = left_row_state(table, input_.items, probe_);
         // Leaving the first state is the weaker check, because a row can stop in a later one.
-        if (state || (!updater.empty() && !probe_.writers.is_filled_by(table, updater)))
-            if (auto const last = final_row_state(table, input_, probe_))
-                state = last;
-        if (state)
-            label += (state->is_final ? ", and becomes " : ", and does not stay ") + state->value;
+        if (auto const last = final_row_state(table, match.found, probe_);
+            last && (state || !updater.empty()))
+            state = last;
         result_.has_partial_output |= !state && !updater.empty();
-        add(label, match.input, table_endpoint(table, match, ids_.at(match.input), state));
+        FieldValues const ids = sent_ids(match.input);
+        add(label + (state ? ", and " + state->text : ""), match.input,
+            table_endpoint(table, match.output,
+                           match.input.starts_with("response:") ? FieldValues{} : ids, state));
         mark_writer_as_checked(table);
+        if (result_.flows.back().consumers.empty()) {
+            result_.may_miss_updates |= !state && !consumers.empty();
+            if (!receiver_rows_ || label.size() < receiver_rows_->label.size())  // Not its details.
+                receiver_rows_ = ReceiverRows{
+                    label, table_endpoint(table, match.output, ids, unfailed_row_state(table)),
+                    result_.flows.size() - 1};
+        }
         if (state && !updater.empty())
             result_.flows.back().consumers.insert(updater);
     }
@@ -329,17 +277,24 @@ private:
         static importer::Pattern const temporary("(?i)cache|lock|idempoten|dedup|session|bull:");
         for (ProbedStore const& store : probe_.stores) {
             if (!is_redis(store) || !probe_.programs.at(consumer).servers.contains(store.service) ||
-                temporary.occurs_in(store.name))
+                temporary.occurs_in(store.name) || probe_.writers.is_trimmed(store.name))
                 continue;
             if (FieldMatch const match = best_field_match(ids_, input_, store);
                 match.found != 0 && match.found == input_.items.size()) {
                 add("Redis key " + store.name, match.input,
-                    table_endpoint(store, match, ids_.at(match.input), std::nullopt));
+                    table_endpoint(store, match.output, {}, std::nullopt));
                 mark_writer_as_checked(store);
                 return true;
             }
         }
         return false;
+    }
+
+    bool may_write_outputs(std::string const& consumer) const
+    {
+        ProbedProgram const& program = probe_.programs.at(consumer);
+        std::size_t const input_topics = probe_.writers.is_receiver(consumer) ? 1 : 0;
+        return !program.servers.empty() || program.written_topics.size() > input_topics;
     }
 
     // A line is the last resort: a program that detects repeated records may never print it.
@@ -348,20 +303,29 @@ private:
         static importer::Pattern const small(R"(\d{1,4})");
         importer::Pattern const named(fmt::format(R"((?i)(?:id|{})\W*\{{id\}})", input_.noun));
         for (auto const& [location, wanted] : ids_)
-            if (std::string const line = find_line_pattern(wanted, program, probe_);
+            if (std::string const line =
+                    find_line_pattern(wanted, sent_ids(location), program, probe_);
                 !line.empty() && (!small.matches(*wanted.begin()) || named.occurs_in(line))) {
                 add(fmt::format("line `{}` of {}", line, program), location, {{"line", line}});
-                if (!probe_.writers.writes_tables(program))  // It may precede a failed write.
+                if (!may_write_outputs(program))  // It may precede a failed write.
                     result_.flows.back().consumers.insert(program);
                 return;
             }
     }
+
+    // The main table that the receiver of a call fills.
+    struct ReceiverRows {
+        std::string label;
+        DraftJson endpoint;
+        std::size_t flow;
+    };
 
     FlowInput const& input_;
     Probe const& probe_;
     ScenarioDraft const& draft_;
     ValuesByField ids_;
     std::vector<std::string> unreached_;
+    std::optional<ReceiverRows> receiver_rows_;
     ProposedFlows result_;
 };
 

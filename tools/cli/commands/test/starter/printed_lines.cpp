@@ -57,7 +57,7 @@ std::string_view shared_line_prefix(std::string_view text, std::vector<LineParts
 
 // A pattern that also matched the sender's line would hide every loss.
 bool matches_each_item_once(std::string const& text, FieldValues const& ids,
-                            std::string const& program, Probe const& probe)
+                            FieldValues const& sent, std::string const& program, Probe const& probe)
 {
     kafka::serving::LinePattern const pattern(text);
     FieldValues found;
@@ -66,13 +66,13 @@ bool matches_each_item_once(std::string const& text, FieldValues const& ids,
             for (auto const& match : pattern.find_all(line))
                 if (name != program || (!found.insert(match.id).second && printer.produces))
                     return false;
-    return found == ids;
+    return std::ranges::includes(found, ids) && std::ranges::includes(sent, found);
 }
 
 }  // namespace
 
-std::string find_line_pattern(FieldValues const& ids, std::string const& program,
-                              Probe const& probe)
+std::string find_line_pattern(FieldValues const& ids, FieldValues const& sent,
+                              std::string const& program, Probe const& probe)
 {
     static importer::Pattern const word("[A-Za-z]{2}");
     static importer::Pattern const receiving("(?i)receiv|consum|process|handl|listen");
@@ -97,7 +97,7 @@ std::string find_line_pattern(FieldValues const& ids, std::string const& program
         for (std::string const& end : {suffix, std::string{}})
             if (std::string pattern = std::string{prefix}.append("{id}").append(end);
                 word.occurs_in(prefix + end) &&
-                matches_each_item_once(pattern, ids, program, probe))
+                matches_each_item_once(pattern, ids, sent, program, probe))
                 return pattern;
     }
     return {};

@@ -8,8 +8,8 @@
 namespace odradek::cli {
 
 // The last kind of line in which the program prints every ID, and which no other line resembles.
-// Empty if there is none.
-std::string find_line_pattern(FieldValues const& ids, std::string const& program,
-                              Probe const& probe);
+// It may also print the other IDs in `sent`. Empty if there is none.
+std::string find_line_pattern(FieldValues const& ids, FieldValues const& sent,
+                              std::string const& program, Probe const& probe);
 
 }  // namespace odradek::cli

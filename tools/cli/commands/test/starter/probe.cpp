@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/base/config/values.h"
 #include "model/scenario/reader.h"
@@ -12,6 +13,7 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/importer/application/container_files.h"
+#include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/programs/services/databases.h"
 #include "tools/cli/programs/services/service_setup.h"
@@ -73,6 +75,44 @@ ProbedStore read_probed_topic(std::filesystem::path const& file)
     return topic;
 }
 
+// The query for one member of the JSON texts that `query` returns. Empty if the store has none.
+std::string json_member_query(std::string const& query, std::string const& pointer)
+{
+    static importer::Pattern const plain(R"((?:/[A-Za-z_]\w*)+)");
+    static importer::Pattern const sql(R"((.*SELECT\s)(\S+)(\sFROM\s.*))");
+    static importer::Pattern const redis(R"((?:[LZ]RANGE|SMEMBERS)\s.*)");
+    if (!plain.matches(pointer))
+        return {};
+    auto const path = kafka::split(std::string_view{pointer}.substr(1), '/');
+    if (auto const parts = sql.match(query))
+        return fmt::format(
+            "{}{}{}", (*parts)[1],
+            (*parts)[2].starts_with('`')
+                ? fmt::format("JSON_VALUE({},'$.{}')", (*parts)[2], fmt::join(path, "."))
+                : fmt::format("json_extract_path_text({}::json,'{}')", (*parts)[2],
+                              fmt::join(path, "','")),
+            (*parts)[3]);
+    if (!redis.matches(query))
+        return {};
+    return fmt::format("EVAL \"local r = redis.call('{}') for i, v in ipairs(r) do "
+                       "r[i] = cjson.decode(v)['{}'] or '' end return r\" 0",
+                       fmt::join(kafka::split(query, ' '), "', '"), fmt::join(path, "']['"));
+}
+
+void add_probed_value(ProbedStore& table, std::string const& column, std::string const& value)
+{
+    ItemFields& item = table.items.emplace_back();
+    ItemFields members;
+    item[column] = value;
+    add_json_fields("", value, members);
+    for (auto const& [pointer, text] : members)
+        if (std::string const query = json_member_query(table.queries.at(column), pointer);
+            !query.empty()) {
+            table.queries[column + pointer] = query;
+            item[column + pointer] = text;
+        }
+}
+
 void read_probed_tables(std::filesystem::path const& file, std::vector<ProbedStore>& stores)
 {
     std::map<std::string, ProbedStore> tables;
@@ -85,7 +125,7 @@ void read_probed_tables(std::filesystem::path const& file, std::vector<ProbedSto
             table.service = file.stem();
             table.queries[column] = parts[2];
             if (parts.size() == 4 && !parts[3].empty())
-                table.items.emplace_back()[column] = parts[3];
+                add_probed_value(table, column, std::string{parts[3]});
         }
     for (auto& [name, table] : tables)
         stores.push_back(std::move(table));

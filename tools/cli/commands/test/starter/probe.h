@@ -1,6 +1,7 @@
 // One run of a draft without faults, and everything that the starter can observe in it.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <set>
 #include <string>
@@ -21,6 +22,7 @@ using ItemFields = std::map<std::string, std::string>;
 
 // The header that marks the calls to observe. Its value is {id}.
 inline constexpr char const* probe_header = "x-odradek-probe";
+inline constexpr std::int64_t probe_rate = 2;  // Inputs per second.
 
 struct ProbedCall {
     unsigned status{0};
@@ -48,7 +50,9 @@ struct ProbedProgram {
     std::size_t invalid_statements{0};  // Their syntax, table or column is wrong.
     std::string statement_error;        // The last one.
     bool fetches{false};  // Among the replicas of a consumer, only the first; it has all lines.
+    bool is_replica{false};
     bool produces{false};
+    std::set<std::string> written_topics;
 };
 
 struct Probe {
@@ -61,7 +65,11 @@ struct Probe {
     std::set<std::pair<std::string, std::string>> unknown_databases;
     std::vector<ProbedCall> calls;
     std::vector<ProbedStore> stores;
+    std::vector<ProbedStore> unconsumed_stores;  // From a probe without fetches, if one was needed.
     StoreWriters writers;
+    std::map<std::string, std::int32_t> requested_partitions;  // In CreateTopics, by topic.
+    std::vector<sim::Instant> produce_times;
+    bool has_java_client{false};
     sim::Instant last_start;  // The latest time at which a program first used the network.
 
     bool has_failed_program() const;

@@ -107,6 +107,7 @@ public:
                 std::ranges::copy(std::exchange(replica.lines, {}),
                                   std::back_inserter(probe_.programs.at(first).lines));
                 replica.fetches = false;
+                replica.is_replica = true;
             }
     }
 
@@ -171,14 +172,22 @@ private:
             groups_[client].insert(join->group_id);
         if (auto const* const join = std::any_cast<serving::ConsumerGroupHeartbeatRequest>(&body))
             groups_[client].insert(join->group_id);
-        if (produce == nullptr || input.time < input_start_)
+        if (auto const* const hello = std::any_cast<serving::ApiVersionsRequest>(&body))
+            probe_.has_java_client |= hello->client_software_name == "apache-kafka-java";
+        if (auto const* const creation = std::any_cast<serving::CreateTopicsRequest>(&body))
+            for (auto const& topic : creation->topics)
+                probe_.requested_partitions.emplace(topic.name, topic.num_partitions);
+        if (produce == nullptr)
             return;
+        probe_.produce_times.push_back(input.time);
         std::set<std::string> topics;
         for (auto const& topic : produce->topic_data) {
             auto const id = kafka::topic_of_uuid(topic.topic_id);
             topics.insert(id ? names_.topic(*id) : topic.name);
         }
-        probe_.writers.on_produce(first_replica(client), topics, input.time);
+        probe_.programs[client].written_topics.insert(topics.begin(), topics.end());
+        if (input.time >= input_start_)
+            probe_.writers.on_produce(first_replica(client), topics, input.time);
     }
 
     void add_stream_data(kafka::ExternalInput const& input)
@@ -205,7 +214,7 @@ private:
     {
         constexpr int tolerated = 2;
         bool const restarts =
-            std::get<kafka::ExternalWorkload>(workloads_.at(input.client).is).restarts_on_failure;
+            std::get<kafka::ExternalWorkload>(workloads_.at(input.client).is).restarts_on_failure();
         if (restarts && ++failures_[input.client] <= tolerated)
             return program(input).last_lines.clear();
         program(input).failure = kafka::serving::exit_status_text(input.status);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
+#include <filesystem>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -16,7 +17,6 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/importer/application/compose_application.h"
-#include "tools/cli/importer/application/container_files.h"
 #include "tools/cli/importer/application/host_command.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/output/values.h"
@@ -66,9 +66,14 @@ ScenarioDraft read_starter_system(SweepArguments const& arguments, StarterArgume
         arguments.files.empty() ? ScenarioDraft{} : read_compose_application(selection);
     DraftJson& programs = draft.json["workloads"];
     for (auto const& [name, words] : selection.commands) {
-        if (programs.emplace(name, DraftJson{{"type", "program"}, {"command", words}}).second &&
-            importer::is_folder(draft.root / name))
-            programs[name]["cwd"] = importer::normal_path(draft.root / name).string();
+        std::vector<std::filesystem::path> folders{draft.root / name, name, ".", draft.root};
+        if (programs.contains(name))
+            folders.insert(folders.begin(), programs[name].value("cwd", "."));
+        else
+            programs[name] = {{"type", "program"}, {"command", words}, {"onFailure", "restart"}};
+        programs[name].erase("cwd");
+        if (auto const folder = importer::command_directory(words, folders); folder != ".")
+            programs[name]["cwd"] = folder.string();
         if (!words.empty())
             programs[name]["command"][0] =
                 importer::find_project_tool(words[0], programs[name].value("cwd", "."), draft.root);
@@ -77,7 +82,7 @@ ScenarioDraft read_starter_system(SweepArguments const& arguments, StarterArgume
         program["command"] = importer::with_project_path(program["command"].get<importer::Words>(),
                                                          program.value("cwd", "."), draft.root);
     if (selection.has_other_program)
-        programs[draft.free_name("app")] = {{"type", "program"}};
+        programs[draft.free_name("app")] = {{"type", "program"}, {"onFailure", "restart"}};
     return draft;
 }
 
@@ -177,8 +182,11 @@ void print_findings(StarterFindings const& found, ScenarioDraft const& draft)
             print_starter_row("warning", notice.what);
     for (int number = 0; ProposedFlow const& flow : found.flows)  // As a result numbers them.
         print_starter_row(found.flows.size() == 1 ? "flow" : fmt::format("flow {}", ++number),
-                          fmt::format("each {} ({}) reaches the {}", flow.json.value("name", ""),
-                                      flow.json["input"].value("id", ""), flow.store));
+                          fmt::format("each {} {} reaches the {}", flow.json.value("name", ""),
+                                      flow.source.empty()
+                                          ? "(" + flow.json["input"].value("id", "") + ")"
+                                          : "in the " + flow.source,
+                                      flow.store));
     if (auto const unchecked = unchecked_consumers(found.flows, probe);
         !found.flows.empty() && !unchecked.empty())
         print_starter_row("warning",
@@ -217,9 +225,10 @@ void add_starter_options(Options& options, StarterArguments& starter)
                        "May be repeated.");
     options.value("--record", starter.record, "TOPIC=JSON",
                   "Follow this example record, or TOPIC=@FILE, instead of a request.");
-    options.json_value("--program", starter.programs, "NAME=COMMAND",
-                       "Replace the command of a Compose service, or add a program to the starter. "
-                       "It runs in the folder NAME, if there is one. May be repeated.");
+    options.json_value(
+        "--program", starter.programs, "NAME=COMMAND",
+        "Replace the command of a Compose service, or add a program to the starter. "
+        "It runs in the folder NAME, unless its files are elsewhere. May be repeated.");
     options.json_value("--without", starter.omitted, "NAME",
                        "Leave out this Compose service. May be repeated.");
     options.json_value("--profile", starter.profiles, "NAME",

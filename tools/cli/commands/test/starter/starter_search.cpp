@@ -10,10 +10,13 @@
 #include "model/serving/formats/program_text.h"
 #include "tools/cli/commands/test/starter/dead_letters.h"
 #include "tools/cli/commands/test/starter/discovery.h"
+#include "tools/cli/commands/test/starter/fault_plan.h"
+#include "tools/cli/commands/test/starter/own_producers.h"
 #include "tools/cli/commands/test/starter/protobuf_topics.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/importer/yaml/field_reader.h"
 #include "tools/cli/programs/run/request_variables.h"
+#include "tools/cli/report/campaign/test_text.h"
 #include "tools/cli/serving/security/env_secrets.h"
 
 namespace odradek::cli {
@@ -39,7 +42,7 @@ public:
           example_(std::move(example)),
           arguments_(arguments),
           is_quiet_(is_quiet),
-          sender_(draft.free_name(example_.topic.empty() ? "caller" : "feed"))
+          sender_(draft.free_name(example_.requests.empty() ? "feed" : "caller"))
     {
     }
 
@@ -47,6 +50,7 @@ public:
     {
         constexpr std::int64_t time_to_join_groups = 10;
         probe_until_complete("the programs", nullptr, 30);
+        auto const producers = replace_own_producers(draft_, found_.probe, example_);
         remove_secrets_from_example();
         start_ = found_.probe.last_start.ns / 1'000'000'000 + time_to_join_groups;
         if (found_.probe.has_failed_program())
@@ -61,16 +65,28 @@ public:
             found_.obstacle =
                 "There was no input. Add --request 'curl ...' or --record TOPIC=JSON.";
         keep_flows_that_hold();
-        draft_.json["run"]["duration"] = after_start(60);
-        bool const has_services = std::ranges::any_of(draft_.json["services"], [](auto const& one) {
-            return one["type"] != "schema-registry";
-        });
-        draft_.json["chaos"] = {{"profile", has_services ? "services" : "application"},
-                                {"from", after_start(0)}};
+        if (draft_.json["workloads"].contains(sender_))
+            draft_.json["workloads"][sender_]["rate"] = "1/s";
+        plan_starter_faults(draft_, found_.probe, start_);
+        tag_unchecked_programs(producers);
         return std::move(found_);
     }
 
 private:
+    void tag_unchecked_programs(std::vector<std::string> names)
+    {
+        for (std::string const& name : unchecked_consumers(found_.flows, found_.probe))
+            names.push_back(name);
+        if (std::ranges::none_of(found_.probe.programs,
+                                 [](auto const& one) { return one.second.fetches; })) {
+            names.emplace_back("consumers");
+            if (!found_.flows.empty())
+                draft_.remark("No program consumed a record. Add a consumer with --program.");
+        }
+        for (std::string const& name : names)
+            draft_.json["tags"].push_back(std::string{unchecked_tag} + name);
+    }
+
     // The first probe has read the env files.
     void remove_secrets_from_example()
     {
@@ -96,7 +112,7 @@ private:
 
     DraftJson scheduled(DraftJson workload) const
     {
-        workload.update({{"rate", "2/s"}, {"start", after_start(0)}});
+        workload.update({{"rate", fmt::format("{}/s", probe_rate)}, {"start", after_start(0)}});
         return workload;
     }
 
@@ -194,10 +210,11 @@ private:
             body ? body_template(*body) : DraftJson(caller_.last_path()),
             [&](DraftJson const& marked) {
                 FlowInput input{noun, {{"http", sender_}}, {}};
-                for (ProbedCall& one : call(request, {{body ? "body" : "path", marked}}, 60)) {
+                call(request, {{body ? "body" : "path", marked}}, 60);
+                for (ProbedCall one : found_.probe.calls) {
                     if (!needs_key)
                         one.fields.erase("key");
-                    input.items.push_back(std::move(one.fields));
+                    (one.has_succeeded() ? input.items : input.others).push_back(one.fields);
                 }
                 return input;
             });
@@ -214,7 +231,10 @@ private:
         FlowInput input{item_noun(topic), {{"topic", topic}}, {}};
         for (ProbedStore const& store : found_.probe.stores)
             if (store.service.empty() && store.name == topic && !found_.probe.has_failed_program())
-                input.items = store.items;
+                for (ItemFields const& item : store.items) {
+                    bool const is_ours = item.contains("key") && item.at("key").starts_with("7300");
+                    (is_ours ? input.items : input.others).push_back(item);
+                }
         return input;
     }
 
@@ -235,6 +255,17 @@ private:
     ProposedFlows propose(FlowInput const& input)
     {
         decode_protobuf_topics(found_.probe, draft_);
+        ProposedFlows proposed = propose_flows(input, found_.probe, draft_);
+        if (!proposed.may_miss_updates || !example_.topic.empty())
+            return proposed;
+        DraftJson json = short_draft(18);
+        json["workloads"][sender_]["stop"] = after_start(15);
+        json["timeline"].push_back(
+            {{"at", after_start(-1)},
+             {"do", "drop-request"},
+             {"with", {{"api", "Fetch"}, {"count", 1000}, {"disconnect", false}}}});
+        found_.probe.unconsumed_stores =
+            probe("without fetches, to find the consumers' updates", json, 1).stores;
         return propose_flows(input, found_.probe, draft_);
     }
 
@@ -326,11 +357,13 @@ private:
     {
         constexpr std::size_t frequent = 20;  // Of 30 inputs.
         for (auto const& [name, program] : found_.probe.programs)
-            if (program.fetches && program.invalid_statements >= frequent) {
+            if ((program.fetches || found_.flows.empty()) &&
+                program.invalid_statements >= frequent) {
                 found_.flows.clear();
                 found_.obstacle = fmt::format(
-                    "The SQL of {0} fails even without faults. That is a bug, unless a tool must "
-                    "create its tables first, as with --program '{0}=MIGRATE && exec START'.",
+                    "The SQL of {0} fails even without faults. That is a bug, unless its tables "
+                    "must be created first. Put their CREATE TABLE statements into schema.sql, or "
+                    "run a tool with --program '{0}=MIGRATE && exec START'.",
                     name);
             }
         if (found_.flows.empty())
@@ -341,8 +374,10 @@ private:
             std::erase_if(found_.flows, [&](ProposedFlow const& flow) {
                 std::string const own = is_only ? failure : verify("the " + flow.store, {flow});
                 if (!own.empty())
-                    draft_.remark(fmt::format("The flow to the {} does not hold without faults: {}",
-                                              flow.store, own));
+                    draft_.remark(
+                        fmt::format("The flow {}to the {} does not hold without faults: {}",
+                                    flow.source.empty() ? "" : "from the " + flow.source + " ",
+                                    flow.store, own));
                 return !own.empty();
             });
         }

@@ -97,6 +97,16 @@ bool StoreWriters::writes_tables(std::string const& consumer) const
     return false;
 }
 
+bool StoreWriters::is_trimmed(std::string const& key) const
+{
+    static importer::Pattern const removal(
+        R"((?i)\n(?:LTRIM|B?[LRSZ]POP\w*|[LSZ]REM\w*|HDEL)\r\n\$\d+\r\n([^\r]*))");
+    for (std::string_view rest = later_statements_; auto const found = removal.consume(rest);)
+        if ((*found)[1] == key)
+            return true;
+    return false;
+}
+
 bool StoreWriters::is_later_value(std::string const& value) const
 {
     return earlier_statements_.find(value) == std::string::npos &&

@@ -25,9 +25,12 @@ public:
     // True if the store gets its items only from this program, after it has consumed them.
     bool is_filled_by(ProbedStore const& store, std::string const& consumer) const;
     bool is_updated_by(ProbedStore const& table, std::string const& consumer) const;
+    bool is_receiver(std::string const& program) const { return last_responses_.contains(program); }
     bool writes_tables(std::string const& consumer) const;
     // True if statements had this text only after the first record.
     bool is_later_value(std::string const& value) const;
+    // True if a program removed elements from this Redis key, as from a queue or a capped list.
+    bool is_trimmed(std::string const& key) const;
 
 private:
     // For each writer, whether its first write followed the first record.

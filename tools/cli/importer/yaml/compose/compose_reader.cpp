@@ -56,6 +56,24 @@ void report_server_mounts(YamlNode const& service, FieldReader const& read)
             read.difference(mount, "the initialization scripts are not read");
 }
 
+// An env file that all services share gives each of them the broker's settings.
+bool shares_broker_env_file(YamlNode const& service, YamlNode const& services,
+                            FieldReader const& read)
+{
+    auto const has_kafka_image = [&](YamlNode const& one) {
+        return identify_image(read.peek(one["image"]).text).family != ImageFamily::unknown;
+    };
+    auto const has_same_settings = [&](YamlNode const& broker) {
+        return broker["env_file"] && has_kafka_image(broker) &&
+               std::ranges::all_of(service["environment"].children, [&](YamlNode const& variable) {
+                   return !contains_one_of(variable.key, {"LISTENERS", "NODE_ID", "BROKER_ID"}) ||
+                          variable.text == broker["environment"][variable.key].text;
+               });
+    };
+    return service["env_file"] && !has_kafka_image(service) &&
+           std::ranges::any_of(services.children, has_same_settings);
+}
+
 class ComposeCluster {
 public:
     explicit ComposeCluster(FieldReader const& read) : read_{read} {}
@@ -88,7 +106,9 @@ private:
     {
         YamlNode const& environment = service["environment"];
         std::string const image = read_.peek(service["image"]).text;
-        bool const server = runs_kafka_server(service, read_) ||
+        bool const is_bystander =
+            has_server_environment(service) && shares_broker_env_file(service, services, read_);
+        bool const server = (!is_bystander && runs_kafka_server(service, read_)) ||
                             runs_server_from_mounted_file(service, services, read_);
         if (server && service_replicas(service, read_) == 0)
             return read_.ignore(service, "it has no replicas");
@@ -111,7 +131,7 @@ private:
             zookeepers_[service.key] = &service;
             for (char const* field : {"hostname", "container_name"})
                 zookeepers_.emplace(read_.peek(service[field]).text, &service);
-        } else if (has_server_environment(service)) {
+        } else if (has_server_environment(service) && !is_bystander) {
             read_.difference(service, "it has a server's settings, but its image or command "
                                       "suggests a tool, so it is not imported as a server");
         } else if (!creates_topics) {

@@ -1,0 +1,204 @@
+#include "tools/cli/commands/test/starter/row_conditions.h"
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "model/scenario/passwords.h"
+#include "tools/cli/importer/input/pattern.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// A probe without faults rarely shows these outcomes. Like a dead letter, they are no silent loss.
+constexpr char const* failure_states =
+    "fail|error|reject|declin|denied|cancel|expired|refund|dead|dlq|out.of|insufficient";
+
+bool is_state_column(std::string const& name)
+{
+    static importer::Pattern const state(R"((?i)\w*(?:status|state))");
+    return state.matches(name);
+}
+
+bool is_unfinished_state(std::string const& value)
+{
+    static importer::Pattern const unfinished(
+        R"((?i)\w*(?:pending|new|created|placed|received|queued|submitted|initiated|processing)"
+        R"(|progress|running|started|waiting|retrying))");
+    return unfinished.matches(value);
+}
+
+bool is_plain_row_value(std::string const& value)
+{
+    static importer::Pattern const plain(R"([\w@.-]+)");
+    return plain.matches(value) && !contains_env_secret(value);
+}
+
+// Empty unless the store has SQL.
+std::string sql_column(ProbedStore const& table, std::string const& column)
+{
+    static importer::Pattern const selected(R"(SELECT\s(\S+)\sFROM\s)");
+    auto const name = selected.find(table.queries.at(column));
+    return std::string{name ? (*name)[1] : ""};
+}
+
+// CONCAT turns an enumeration into text, and only MariaDB's names have backquotes.
+std::string sql_pattern_test(std::string const& name, std::string const& pattern)
+{
+    return fmt::format("CONCAT({}) {} '{}'", name, name.starts_with('`') ? "RLIKE" : "~*", pattern);
+}
+
+std::map<std::string, std::size_t> column_value_counts(ProbedStore const& table,
+                                                       std::string const& column)
+{
+    std::map<std::string, std::size_t> counts;
+    for (ItemFields const& row : table.items)
+        if (row.contains(column))
+            ++counts[row.at(column)];
+    return counts;
+}
+
+std::size_t filled_row_count(ProbedStore const& table, std::string const& column)
+{
+    return static_cast<std::size_t>(
+        std::ranges::count_if(table.items, [&](auto const& row) { return row.contains(column); }));
+}
+
+RowCondition other_value_condition(ProbedStore const& table, std::string const& column,
+                                   std::string const& value)
+{
+    DraftJson forms = DraftJson::array({value});  // A probe has no types.
+    if (DraftJson const typed = parse_shallow_json(value); !typed.is_discarded())
+        forms.push_back(typed);
+    std::string const name = sql_column(table, column);
+    bool const is_boolean = forms.back().is_boolean();  // PostgreSQL's CONCAT abbreviates it.
+    return {fmt::format("its {} does not stay {}", column, value),
+            fmt::format("{} <> '{}'", is_boolean ? name : "CONCAT(" + name + ")", value),
+            {{column, {{"$nin", forms}}}}};
+}
+
+// The rows of the schema have no input. Empty if there are none, or they cannot be excluded.
+std::string own_rows_condition(std::string_view column, FieldValues const& ids, FieldValues others)
+{
+    constexpr std::size_t max_excluded = 20;
+    std::erase_if(others, [&](std::string const& value) { return ids.contains(value); });
+    if (others.empty() || ids.empty())
+        return {};
+    if (others.size() <= max_excluded && std::ranges::all_of(others, is_plain_row_value))
+        return fmt::format("{} NOT IN ('{}')", column, fmt::join(others, "', '"));
+    std::string const prefix(ids.begin()->begin(),
+                             std::ranges::mismatch(*ids.begin(), *ids.rbegin()).in1);
+    return is_plain_row_value(prefix) ? fmt::format("CONCAT({}) LIKE '{}_%'", column, prefix) : "";
+}
+
+}  // namespace
+
+bool contains_env_secret(std::string const& value)
+{
+    return kafka::password_hooks().hide(value) != value;
+}
+
+std::optional<RowCondition> final_row_state(ProbedStore const& table, std::size_t count,
+                                            Probe const& probe)
+{
+    static importer::Pattern const word(R"([A-Za-z_]{3,})");
+    for (auto const& [column, query] : table.queries) {
+        if (!is_state_column(column))
+            continue;
+        std::vector<std::string> states;
+        std::size_t finished = 0;
+        for (auto const& [value, rows] : column_value_counts(table, column))
+            if (word.matches(value) && !is_unfinished_state(value) && !contains_env_secret(value) &&
+                probe.writers.is_later_value(value)) {
+                states.push_back(value);
+                finished += rows;
+            }
+        std::string const pattern =
+            fmt::format("^({})$|{}", fmt::join(states, "|"), failure_states);
+        if (finished >= count)
+            return RowCondition{
+                fmt::format("becomes {} or reports a failure", fmt::join(states, " or ")),
+                sql_pattern_test(sql_column(table, column), pattern),
+                {{column, {{"$regex", "(?i)" + pattern}}}}};
+    }
+    return std::nullopt;
+}
+
+std::optional<RowCondition>
+left_row_state(ProbedStore const& table, std::vector<ItemFields> const& inputs, Probe const& probe)
+{
+    std::vector<ItemFields> earlier = inputs;
+    for (ProbedStore const& topic : probe.stores)
+        if (topic.service.empty())
+            earlier.insert(earlier.end(), topic.items.begin(), topic.items.end());
+    for (auto const& [field, values] : values_by_field(earlier))
+        for (auto const& [column, query] : table.queries) {
+            if (!is_state_column(column) || plain_field_name(column) != plain_field_name(field))
+                continue;
+            auto counts = column_value_counts(table, column);
+            for (std::string const& value : values)
+                if (is_unfinished_state(value) &&
+                    filled_row_count(table, column) - counts[value] >= inputs.size())
+                    return other_value_condition(table, column, value);
+        }
+    return std::nullopt;
+}
+
+// A fetch that was already waiting may have delivered a few records. A column such as updated_at
+// or attempts can change before the work is done, so it is the last choice.
+std::optional<RowCondition> changed_row_value(ProbedStore const& table, ProbedStore const& before,
+                                              std::size_t count)
+{
+    static importer::Pattern const early("(?i)updated|modified|start|attempt|retr|version|lock");
+    std::size_t const most = count - count / 5;
+    std::optional<RowCondition> found;
+    for (auto const& [column, query] : table.queries) {
+        if (found && early.occurs_in(column))
+            continue;
+        if (filled_row_count(table, column) >= filled_row_count(before, column) + most)
+            found = RowCondition{fmt::format("its {} gets a value", column),
+                                 sql_column(table, column) + " IS NOT NULL",
+                                 {{column, {{"$ne", nullptr}}}}};
+        auto counts = column_value_counts(table, column);
+        for (auto const& [value, rows] : column_value_counts(before, column))
+            if (rows >= counts[value] + most && is_plain_row_value(value)) {
+                found = other_value_condition(table, column, value);
+                if (is_state_column(column))
+                    return found;
+            }
+    }
+    return found;
+}
+
+std::optional<RowCondition> unfailed_row_state(ProbedStore const& table)
+{
+    for (auto const& [column, query] : table.queries)
+        if (is_state_column(column))
+            return RowCondition{
+                "",
+                "(" + sql_pattern_test(sql_column(table, column), failure_states) + ") IS NOT TRUE",
+                {{column, {{"$not", {{"$regex", fmt::format("(?i){}", failure_states)}}}}}}};
+    return std::nullopt;
+}
+
+DraftJson table_endpoint(ProbedStore const& table, std::string const& column,
+                         FieldValues const& ids, std::optional<RowCondition> const& condition)
+{
+    std::string query = table.queries.at(column);
+    std::string const name = sql_column(table, column);
+    std::vector<std::string> conditions{
+        own_rows_condition(name, ids, values_by_field(table.items)[column]),
+        condition ? condition->sql : ""};
+    std::erase(conditions, "");
+    if (!name.empty() && !conditions.empty())
+        query += fmt::format(" WHERE {}", fmt::join(conditions, " AND "));
+    else if (condition)
+        query += " " + condition->filter.dump(-1, ' ', false, DraftJson::error_handler_t::replace);
+    return {{"service", table.service}, {"query", query}};
+}
+
+}  // namespace odradek::cli
