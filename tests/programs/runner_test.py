@@ -37,7 +37,7 @@ class VirtualTimeTest(driver_cases.DriverCases):
             scenario, "--spin-limit", "300ms", "--seeds", "1..2",
             command=fixture("snippet", "time.sleep(5)\nwhile True: pass"))
         self.assertEqual((code, document["runs"]), (2, 2))
-        self.assertIn("spinning thread", str(document["results"][0]))
+        self.assertIn("spinning thread", str(document["variants"][0]["notices"]))
 
     def test_always_restart_also_follows_exit_code_0(self):
         scenario = driver_cases.scenario(duration="10s")
