@@ -207,7 +207,7 @@ CASES = {
     "flag-starter": SharedDatabase(update("done = true")),
     "outcomes-starter": SharedDatabase(
         update("status = CASE WHEN id < 'a2' THEN 'paid' ELSE 'free' END"),
-        also_correct=update("status = 'DECLINED'")),
+        also_correct=update("status = CASE WHEN id < 'a2' THEN 'paid' ELSE 'DECLINED' END")),
     "json-starter": SharedDatabase(
         "INSERT INTO events SELECT json_build_object('order', %(id)s::text) WHERE true"),
     "alembic-starter": Discovery("postgresql", "SELECT id FROM orders", ALEMBIC, "alembic==1.14.0"),
