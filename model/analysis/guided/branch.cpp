@@ -112,6 +112,7 @@ bool Branch::end_early()
     Cluster copy(cluster_);
     copy.settle_early();
     RunResult result = run_to_end(copy);
+    steps_ += copy.events_handled() - cluster_.events_handled();
     if (result.verdict != RunResult::Verdict::held || !result.violations.empty())
         return false;
     early_result_ = std::move(result);

@@ -28,6 +28,7 @@ public:
     bool ended_early() const { return early_result_.has_value(); }
     RunResult result();
 
+    std::uint64_t event_count() const { return steps_; }
     Cluster& cluster() { return cluster_; }
     std::vector<Move> const& moves() const { return moves_; }  // In the order of time.
     // How often each signal occurred, by its key.

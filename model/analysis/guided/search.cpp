@@ -38,6 +38,7 @@ struct Search::State {
     std::set<std::uint64_t> signals{};
     std::map<sim::Instant, Cluster> snapshots{};  // Of the run without moves.
     std::uint64_t snapshot_events{0};
+    std::uint64_t events{0};
 
     void keep_snapshot(Cluster const& cluster);
     bool run(Branch& branch, Trial& trial);
@@ -113,12 +114,14 @@ std::optional<Trial> Search::next(std::function<bool()> const& stop)
         trial.failures = {trial.error.substr(0, trial.error.find('\n'))};
     }
     state.has_begun = true;
+    state.events += branch.event_count();
     for (Move const& move : branch.moves())
         trial.steps.push_back(move.step());
     return trial;
 }
 
 std::size_t Search::state_count() const { return state_->signals.size(); }
+std::uint64_t Search::event_count() const { return state_->events; }
 
 Scenario scenario_of(Scenario const& searched, std::uint64_t seed, std::vector<Step> const& steps)
 {

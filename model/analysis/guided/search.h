@@ -39,6 +39,8 @@ public:
     // Returns nothing if `stop` returns true during the run.
     std::optional<Trial> next(std::function<bool()> const& stop = {});
     std::size_t state_count() const;  // The distinct signals seen so far.
+    // The events simulated so far, without those that a snapshot saved.
+    std::uint64_t event_count() const;
 
 private:
     struct State;

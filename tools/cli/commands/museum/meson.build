@@ -4,6 +4,7 @@ endif
 sources += files(
   'json.cpp',
   'museum.cpp',
+  'search_log.cpp',
   'text.cpp',
   'tournament.cpp',
   'tournament_report.cpp',

@@ -3,6 +3,7 @@
 #include "tools/cli/commands/museum/museum.h"
 
 #include <algorithm>
+#include <charconv>
 #include <cstdio>
 
 #include <fmt/format.h>
@@ -35,6 +36,8 @@ struct MuseumArguments : ScenarioArguments {
     std::string starts;
     std::string strategies;
     std::string budget;
+    std::string event_budget;
+    bool explain_misses{false};
     std::string real_out;
     std::vector<std::string> reports;
 };
@@ -181,29 +184,54 @@ ExitCode run_on_real_brokers(MuseumArguments const& arguments,
     return code;
 }
 
+std::uint64_t read_event_budget(std::string const& text)
+{
+    std::uint64_t events = 0;
+    char const* const end = text.data() + text.size();
+    if (std::from_chars(text.data(), end, events).ptr != end || events == 0)
+        throw usage_error(fmt::format("--event-budget: \"{}\" is not a number of events", text),
+                          "use a positive integer such as 10000000");
+    return events;
+}
+
+TournamentPlan read_tournament_plan(MuseumArguments const& arguments, MuseumOptions const& options)
+{
+    TournamentPlan plan;
+    if (options.seeds && (options.seeds->has_first || options.seeds->count == 0))
+        throw usage_error("museum tournament does not take a seed range or --seed",
+                          "use --seeds N to set the number of seeds per search");
+    if (!arguments.strategies.empty())
+        plan.searches = read_searches(arguments.strategies);
+    if (!arguments.budget.empty()) {
+        plan.budget_us = (read_time("--time-budget", arguments.budget) - sim::Instant{}).us();
+        if (*plan.budget_us <= 0)
+            throw usage_error("--time-budget must be greater than zero", "use a time such as 20s");
+        plan.seeds = 1'000'000;
+    }
+    if (!arguments.event_budget.empty()) {
+        plan.budget_events = read_event_budget(arguments.event_budget);
+        plan.seeds = 1'000'000;
+    }
+    if (options.seeds)
+        plan.seeds = options.seeds->count;
+    if (!arguments.starts.empty())
+        plan.starts = read_count("--starts", arguments.starts);
+    plan.explains_misses = arguments.explain_misses;
+    if (plan.explains_misses && std::ranges::none_of(plan.searches, is_guided))
+        throw usage_error("--explain-misses needs a guided search", "add --strategy guided");
+    if (plan.explains_misses && options.format == Format::tsv)
+        throw usage_error("--explain-misses has no TSV output", "use --format text or json");
+    return plan;
+}
+
 ExitCode hold_tournament(MuseumArguments const& arguments,
                          std::vector<FoundExhibit> const& exhibits)
 {
     MuseumOptions const options = read_museum_options(arguments);
     TournamentResult result;
     result.whole_museum = arguments.all;
-    if (options.seeds && (options.seeds->has_first || options.seeds->count == 0))
-        throw usage_error("museum tournament does not take a seed range or --seed",
-                          "use --seeds N to set the number of seeds per search");
-    if (!arguments.strategies.empty())
-        result.plan.searches = read_searches(arguments.strategies);
+    result.plan = read_tournament_plan(arguments, options);
     std::vector<Search> const& searches = result.plan.searches;
-    if (!arguments.budget.empty()) {
-        result.plan.budget_us =
-            (read_time("--time-budget", arguments.budget) - sim::Instant{}).us();
-        if (*result.plan.budget_us <= 0)
-            throw usage_error("--time-budget must be greater than zero", "use a time such as 20s");
-        result.plan.seeds = 1'000'000;
-    }
-    if (options.seeds)
-        result.plan.seeds = options.seeds->count;
-    if (!arguments.starts.empty())
-        result.plan.starts = read_count("--starts", arguments.starts);
     CampaignRunner runner(options.jobs, arguments.quiet);
     catch_crashes(number(ExitCode::internal, options.style));
     runner.run(
@@ -266,6 +294,9 @@ static ExitCode museum(MuseumArguments const& arguments)
     if (action != "tournament" && !(arguments.strategies.empty() && arguments.budget.empty()))
         throw usage_error("--strategy and --time-budget only work with `museum tournament`",
                           "remove them");
+    if (action != "tournament" && (arguments.explain_misses || !arguments.event_budget.empty()))
+        throw usage_error("--event-budget and --explain-misses only work with `museum tournament`",
+                          "remove them");
     if (arguments.real.empty() && !arguments.real_out.empty())
         throw usage_error("--out only works with --real",
                           "use `odradek run --exhibit NAME --out DIR` to keep a simulated run");
@@ -312,6 +343,11 @@ static void museum_options(Options& options, MuseumArguments& a)
                   "triggers, guided or unguided (default: the first five).");
     options.time_budget(a.budget,
                         "End each tournament search after this much CPU time, such as 20s.");
+    options.value("--event-budget", a.event_budget, "N",
+                  "Start no further run once a tournament search has simulated N events. The "
+                  "result does not depend on the machine.");
+    options.flag("--explain-misses", a.explain_misses,
+                 "Report why a guided tournament search missed its bug. This can double its cost.");
     options.real(a, "Run the exhibit and a control on real brokers of this Kafka release, such as "
                     "4.4.0. Use --seeds for more than one attempt.");
     options.value("--out", a.real_out, "DIR", "With --real, keep the run folders in DIR.");

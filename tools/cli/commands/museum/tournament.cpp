@@ -113,18 +113,23 @@ public:
           plan_(plan),
           watch_(watch),
           flawed_(read_exhibit(match.found, false)),
-          fixed_(read_exhibit(match.found, true))
+          fixed_(read_exhibit(match.found, true)),
+          log_(match.found.exhibit)
     {
     }
 
     Start search(std::uint64_t first_seed)
     {
-        if (match_.search == Search::guided || match_.search == Search::unguided)
+        if (is_guided(match_.search))
             for (std::uint64_t seed = first_seed; !must_stop(); ++seed)
                 search_with_moves(seed);
         else
             search_seeds(first_seed);
         start_.cpu_us = used_us();
+        if (plan_.explains_misses && is_guided(match_.search) && !start_.caught) {
+            start_.miss = log_.miss_reason(*fixed_, watch_.interrupted);
+            start_.runs_with_hits = log_.runs_with_hits();
+        }
         return start_;
     }
 
@@ -136,6 +141,7 @@ private:
     bool must_stop() const
     {
         return start_.caught || start_.seeds >= plan_.seeds || watch_.interrupted ||
+               (plan_.budget_events && start_.events >= *plan_.budget_events) ||
                (plan_.budget_us && used_us() >= *plan_.budget_us);
     }
 
@@ -158,7 +164,7 @@ private:
                                          match_.found.exhibit.name, to_string(match_.search)));
         guided::Search search(*flawed_, seed);
         for (auto left = guided::default_runs_per_search; left > 0 && !must_stop(); --left) {
-            std::optional<guided::Trial> trial = search.next([&] { return must_stop(); });
+            std::optional<guided::Trial> trial = next_trial(search);
             if (!trial)
                 return;
             ++start_.seeds;
@@ -181,10 +187,23 @@ private:
         }
     }
 
+    std::optional<kafka::guided::Trial> next_trial(kafka::guided::Search& search)
+    {
+        kafka::HitCollector hits;
+        std::uint64_t const before = search.event_count();
+        std::optional<kafka::guided::Trial> trial = search.next([&] { return must_stop(); });
+        start_.events += search.event_count() - before;
+        if (trial)
+            log_.add(start_.seed, *trial, hits.take());
+        return trial;
+    }
+
     // Random faults can also fail a check without the bug, so the run must pass it with the fix.
     void confirm(ScenarioPointer const& flawed, ScenarioPointer const& fixed)
     {
         Attempt const control = run(fixed, match_.found.exhibit.judges);
+        if (control.caught())
+            log_.add_failed_control();
         if (control.caught() || !control.error.empty())
             return;
         Attempt const attempt = run(flawed, {});
@@ -200,6 +219,7 @@ private:
     Attempt run(ScenarioPointer const& scenario, std::vector<std::string> const& stop_at)
     {
         RunRecord const record = run_one({scenario, start_.seed, {}, {}, false, stop_at}, watch_);
+        start_.events += record.result.events;
         if (!record.error.empty())
             keep_error(record.error);
         return attempt_of(match_.found.exhibit, record);
@@ -215,6 +235,7 @@ private:
     Watch& watch_;
     ScenarioPointer flawed_;
     ScenarioPointer fixed_;
+    SearchLog log_;
     std::int64_t begun_us_{thread_cpu_us()};
     Start start_;
 };

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "tools/cli/commands/museum/search_log.h"
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/runs/one_run.h"
 
@@ -24,6 +25,10 @@ enum class Search : std::uint8_t {
     unguided,    // The same; scripts may still name it.
 };
 std::string_view to_string(Search search);
+inline bool is_guided(Search search)
+{
+    return search == Search::guided || search == Search::unguided;
+}
 // Reads the comma-separated value of --strategy.
 std::vector<Search> read_searches(std::string const& names);
 
@@ -35,6 +40,11 @@ struct Start {
     std::uint64_t seed{0};  // That caught it.
     std::string error;      // A bug of ours has ended it.
     std::string repeat;     // The command that repeats the detection.
+
+    std::uint64_t events{0};  // Includes the runs with the fix.
+    // With TournamentPlan::explains_misses.
+    std::optional<MissReason> miss;
+    std::uint64_t runs_with_hits{0};
 };
 
 // An exhibit under one way of searching.
@@ -54,6 +64,8 @@ struct TournamentPlan {
     std::uint64_t seeds{50};  // Of a start, at most.
     std::uint64_t starts{3};
     std::optional<std::int64_t> budget_us;  // The CPU time of a start.
+    std::optional<std::uint64_t> budget_events;
+    bool explains_misses{false};
     std::vector<Search> searches{Search::story, Search::uniform, Search::swarm, Search::priorities,
                                  Search::triggers};
 };

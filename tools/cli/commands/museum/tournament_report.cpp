@@ -73,11 +73,24 @@ std::string matches_table(TournamentResult const& result)
     return aligned_text(rows, "lr", 0);
 }
 
+std::string misses_text(std::vector<Match> const& matches)
+{
+    std::map<MissReason, std::set<std::string>> misses;
+    for (Match const& match : matches)
+        if (Start const* const median = match.median(); median != nullptr && median->miss)
+            misses[*median->miss].insert(match.found.exhibit.name);
+    std::string text;
+    for (auto const& [reason, exhibits] : misses)
+        text += paragraph(fmt::format("missed {} ({}):", exhibits.size(), to_string(reason)), 2,
+                          fmt::format("{}", fmt::join(exhibits, ", ")));
+    return text;
+}
+
 }  // namespace
 
 std::string tournament_text(TournamentResult const& result, Paint const& paint)
 {
-    std::string text = matches_table(result) + "\n";
+    std::string text = matches_table(result) + "\n" + misses_text(result.matches);
     Kills const kills = kills_of(result.matches);
     for (auto const& [judge, exhibits] : kills)
         text += paragraph(fmt::format("{} detected {}:", judge, exhibits.size()), 2,
@@ -115,6 +128,8 @@ std::string tournament_json(TournamentResult const& result)
               {"matches", Json::array()}};
     if (result.plan.budget_us)
         json["budgetCpuSeconds"] = static_cast<double>(*result.plan.budget_us) / 1e6;
+    if (result.plan.budget_events)
+        json["budgetEvents"] = *result.plan.budget_events;
     for (Match const& match : result.matches) {
         Json item{{"exhibit", match.found.exhibit.name},
                   {"search", to_string(match.search)},
@@ -123,9 +138,14 @@ std::string tournament_json(TournamentResult const& result)
         for (Start const& start : match.starts) {
             Json each{{"caught", start.caught},
                       {"seeds", start.seeds},
+                      {"events", start.events},
                       {"cpuSeconds", static_cast<double>(start.cpu_us) / 1e6}};
             if (start.caught)
                 each["repeat"] = start.repeat;
+            if (start.miss) {
+                each["miss"] = to_string(*start.miss);
+                each["runsWithHits"] = start.runs_with_hits;
+            }
             if (!start.error.empty())
                 each["error"] = start.error;
             item["starts"].push_back(std::move(each));
