@@ -1,7 +1,7 @@
 #include "model/analysis/guided/branch.h"
 
 #include "model/analysis/guided/admission.h"
-#include "model/analysis/guided/moves.h"
+#include "model/analysis/guided/sequences.h"
 #include "model/analysis/guided/targets.h"
 #include "model/cluster/actions/sequencer.h"
 #include "model/cluster/figures/metrics.h"
@@ -20,7 +20,8 @@ Branch::Branch(Context context, Plan const& plan, Cluster const& start)
       cluster_(start),
       extended_(std::make_shared<Scenario>(cluster_.scenario())),
       episodes_left_(plan.episodes),
-      next_move_(plan.episodes > 0 ? plan.start : sim::Instant::never())
+      next_move_(plan.episodes > 0 ? plan.start : sim::Instant::never()),
+      focus_(plan.landmark ? plan.landmark->focus : Focus{})
 {
 }
 
@@ -146,18 +147,19 @@ bool Branch::act()
     if (due == repair) {
         restart_if_halted(disk_repairs_.extract(disk_repairs_.begin()).mapped(), at);
     } else if (due == pending) {
-        Move move = std::move(pending_.extract(pending_.begin()).mapped());
-        move.at = at;
-        if (at < context_.window.until &&
-            is_admitted(move, moves_, cluster_, context_.searched, context_.limit))
-            schedule(std::move(move));
+        MoveRequest request = std::move(pending_.extract(pending_.begin()).mapped());
+        request.at = at;
+        if (at < context_.window.until)
+            try_move(request);
     } else if (is_between_episodes_) {
         is_between_episodes_ = plan_.awaits_recovery && !has_recovered(cluster_.situation());
         next_move_ = at + context_.random.between(100_ms, 2_s);
         if (!is_between_episodes_)
             arm_trigger();
     } else {
-        if (at < context_.window.until)
+        if (at < context_.window.until && plan_.uses_sequences && moves_left_ == 0)
+            add_sequence(at);
+        else if (at < context_.window.until)
             add_random_move(at);
         plan_next_move(at);
     }
@@ -166,30 +168,57 @@ bool Branch::act()
     return true;
 }
 
+// With the searched scenario, which still has its chaos section.
+Situation Branch::situation() const
+{
+    Situation const now = cluster_.situation();
+    return {context_.searched, now.engine, now.roster, now.names, now.processes};
+}
+
+bool Branch::try_move(MoveRequest const& request)
+{
+    Random& random = context_.random;
+    std::optional<Move> move = draw_move(request, situation(), random);
+    if (!move || !is_admitted(*move, moves_, cluster_, context_.searched, context_.limit))
+        return false;
+    episode_end_ = std::max({episode_end_, move->end(), request.at + request.length / 2});
+    // Operators move a leader by reordering the replicas and starting an election.
+    if (move->action.verb == Verb::reassign && random.percent(plan_.is_rapid ? 95 : 60)) {
+        sim::Instant const at = request.at + random.between(20_ms, plan_.is_rapid ? 200_ms : 1_s);
+        pending_.emplace(at, MoveRequest{index_of(MoveKind::elect_leaders), at, {}, {}});
+    }
+    schedule(*std::move(move));
+    return true;
+}
+
+// A sequence counts as the first move of an episode. One random move may join it.
+void Branch::add_sequence(sim::Instant at)
+{
+    for (MoveRequest const& request : draw_sequence(at, focus_, situation(), context_.random)) {
+        episode_end_ = std::max(episode_end_, request.at + request.length);
+        pending_.emplace(request.at, request);
+    }
+    --episodes_left_;
+    moves_left_ = context_.random.percent(35) ? 2 : 1;
+}
+
 void Branch::add_random_move(sim::Instant at)
 {
     constexpr int attempts = 12;
     Random& random = context_.random;
-    Situation const now = cluster_.situation();
+    Situation const now = situation();
     if (plan_.is_rapid && !focus_.partition)
         focus_.partition = Targets{now, focus_, random}.partition();
     for (int attempt = 0; attempt < attempts; ++attempt) {
-        sim::Duration const length =
-            random.percent(plan_.is_rapid ? 50 : 15)
-                ? random.between(50_ms, 2_s)
-                : random.between(plan_.longest_fault / 4, plan_.longest_fault);
-        std::optional<Move> move = draw_move(
-            {random.weighted(plan_.weights), at, length, focus_},
-            {context_.searched, now.engine, now.roster, now.names, now.processes}, random);
-        if (!move || !is_admitted(*move, moves_, cluster_, context_.searched, context_.limit))
-            continue;
-        episode_end_ = std::max({episode_end_, move->end(), at + length / 2});
-        // Operators move a leader by reordering the replicas and starting an election.
-        if (move->action.verb == Verb::reassign && random.percent(plan_.is_rapid ? 95 : 60))
-            pending_.emplace(
-                at + random.between(20_ms, plan_.is_rapid ? 200_ms : 1_s),
-                Move{{}, {.verb = Verb::elect_leaders, .with = ElectLeadersDetails{}}, {}});
-        return schedule(*std::move(move));
+        sim::Duration length = random.percent(plan_.is_rapid ? 50 : 15)
+                                   ? random.between(50_ms, 2_s)
+                                   : random.between(plan_.longest_fault / 4, plan_.longest_fault);
+        if (random.percent(20))  // Only the longest faults outlast the longest timeout.
+            length = plan_.longest_fault;
+        if (plan_.landmark && moves_.empty() && at + length < plan_.landmark->at)
+            length += plan_.landmark->at - at;
+        if (try_move({random.weighted(plan_.weights), at, length, focus_}))
+            return;
     }
 }
 
@@ -245,6 +274,9 @@ void Branch::observe()
     collect_signals(cluster_, signals_);
     for (Signal const& signal : signals_) {
         std::uint64_t const count = ++occurrences_[signal.key];
+        if (plan_.episodes == 0)
+            landmarks_.add_signal(signal.key, {cluster_.now(), focus_of(cluster_, signals_)},
+                                  context_.random);
         if (cluster_.now() >= armed_from_ && context_.random.below(8 * count) == 0) {
             focus_ = focus_of(cluster_, signals_);
             next_move_ = cluster_.now();

@@ -6,6 +6,7 @@
 
 #include "model/analysis/guided/coverage.h"
 #include "model/analysis/guided/data_loss_limit.h"
+#include "model/analysis/guided/moves.h"
 #include "model/analysis/guided/plan.h"
 
 namespace odradek::kafka::guided {
@@ -33,6 +34,7 @@ public:
     std::vector<Move> const& moves() const { return moves_; }  // In the order of time.
     // How often each signal occurred, by its key.
     std::map<std::uint64_t, std::uint64_t> const& occurrences() const { return occurrences_; }
+    Landmarks const& landmarks() const { return landmarks_; }  // If the plan has no episodes.
 
 private:
     bool step();
@@ -41,6 +43,9 @@ private:
     bool has_nothing_left() const;
     bool end_early();
     RunResult run_to_end(Cluster& cluster) const;
+    Situation situation() const;
+    bool try_move(MoveRequest const& request);
+    void add_sequence(sim::Instant at);
     void add_random_move(sim::Instant at);
     void plan_next_move(sim::Instant after);
     void arm_trigger();
@@ -57,7 +62,7 @@ private:
     sim::Instant next_recovery_check_;
     std::optional<RunResult> early_result_;
 
-    std::multimap<sim::Instant, Move> pending_;
+    std::multimap<sim::Instant, MoveRequest> pending_;
     std::multimap<sim::Instant, NodeId> disk_repairs_;
     std::uint64_t episodes_left_;
     std::uint64_t moves_left_{0};  // In the current episode.
@@ -69,6 +74,7 @@ private:
 
     std::vector<Signal> signals_;
     std::map<std::uint64_t, std::uint64_t> occurrences_;
+    Landmarks landmarks_;
 };
 
 }  // namespace odradek::kafka::guided

@@ -96,6 +96,11 @@ bool DataLossLimit::endangers(Move const& fault, Move const& loss, Roster const&
         std::none_of(victims.begin(), victims.end(),
                      [&](NodeId node) { return roster.is_broker(node); }))
         return false;
+    // A further stop of the same broker cannot make it the last in-sync replica.
+    Verb const verb = fault.action.verb;
+    if (victims.size() == 1 && fault.impact.touched == victims &&
+        (verb == Verb::crash || verb == Verb::shutdown))
+        return false;
     return std::any_of(fault.impact.touched.begin(), fault.impact.touched.end(), [&](NodeId node) {
         return is_exclusive_ ? roster.is_server(node)
                              : may_stop_uncleanly(fault.action) && roster.is_broker(node) &&

@@ -1,5 +1,6 @@
 #include "model/analysis/guided/moves.h"
 
+#include <algorithm>
 #include <array>
 
 #include "model/analysis/guided/targets.h"
@@ -31,7 +32,8 @@ public:
     using Result = std::optional<Move>;
 
     MoveBuilder(MoveRequest const& request, Situation const& cluster, Random& random)
-        : at_(request.at),
+        : request_(request),
+          at_(request.at),
           remaining_(sim::Instant{} + cluster.scenario.run.duration - at_),
           length_(std::min(request.length, remaining_)),
           cluster_(cluster),
@@ -45,8 +47,16 @@ public:
     Result crash() { return on_nodes(Verb::crash, targets_.servers()); }
     Result shutdown() { return on_nodes(Verb::shutdown, targets_.servers()); }
     Result pause() { return on_nodes(Verb::pause, targets_.process()); }
-    Result kill_client() { return on_nodes(Verb::kill_client, targets_.client()); }
-    Result close_client() { return on_nodes(Verb::shutdown, targets_.client()); }
+    Result kill_client() { return on_nodes(Verb::kill_client, targets_.clients()); }
+    Result close_client() { return on_nodes(Verb::shutdown, targets_.clients()); }
+
+    // The wall clock jumps, and jumps back when the fault ends.
+    Result step_clock()
+    {
+        sim::Duration const step = random_.between(500_ms, 8_s);
+        action_.with = ClockDetails{.step = random_.percent(50) ? step : 0_s - step};
+        return on_nodes(Verb::clock, targets_.server());
+    }
 
     // -- Network
 
@@ -71,7 +81,7 @@ public:
     // The same for a client's requests, with a delay that fits its timeout.
     Result late_requests()
     {
-        Nodes const client = targets_.client();
+        Nodes const client = requested_or(targets_.client());
         if (client.empty())
             return std::nullopt;
         Roster const& roster = cluster_.roster;
@@ -138,9 +148,17 @@ public:
         return on_nodes(Verb::disk, targets_.broker());
     }
 
+    // The append that fills the disk may be written in part.
+    Result fill_disk()
+    {
+        auto const free_bytes = static_cast<std::int64_t>(random_.below(2000));
+        action_.with = DiskFullDetails{free_bytes, random_.percent(70)};
+        return on_nodes(Verb::disk_full, targets_.broker());
+    }
+
     Result fail_directory()
     {
-        NodeId const node = targets_.broker().front();
+        NodeId const node = requested_or(targets_.broker()).front();
         std::size_t const count =
             cluster_.engine.process(node).as<Broker>()->replicas().directories().all().size();
         if (count > 1)
@@ -313,8 +331,17 @@ private:
         return DurationSpec::constant(drawn);
     }
 
-    Result on_nodes(Verb verb, Nodes const& nodes)
+    Nodes requested_or(Nodes const& drawn) const
     {
+        return request_.nodes.empty() ? drawn : cluster_.present(request_.nodes);
+    }
+
+    Result on_nodes(Verb verb, Nodes const& drawn)
+    {
+        Nodes nodes = requested_or(drawn);
+        std::erase_if(nodes, [&](NodeId node) {
+            return cluster_.roster.client_number(node) && !cluster_.engine.running(node);
+        });
         action_.verb = verb;
         action_.lasts = DurationSpec::constant(length_);
         return nodes.empty() ? std::nullopt : resolved(nodes, {});
@@ -322,8 +349,13 @@ private:
 
     Result on_link(Verb verb, bool symmetric) { return between(verb, targets_.link(), symmetric); }
 
-    Result between(Verb verb, Sides const& sides, bool symmetric = false)
+    Result between(Verb verb, Sides sides, bool symmetric = false)
     {
+        if (!request_.recipients.empty()) {
+            sides = {cluster_.present(request_.nodes), cluster_.present(request_.recipients)};
+            std::size_t const larger = sides[0].size() > sides[1].size() ? 0 : 1;
+            sides[larger] = without(sides[larger], sides[1 - larger]);
+        }
         action_.verb = verb;
         action_.symmetric = symmetric;
         action_.lasts = DurationSpec::constant(length_);
@@ -345,6 +377,7 @@ private:
         return move;
     }
 
+    MoveRequest const& request_;
     sim::Instant at_;
     sim::Duration remaining_;
     sim::Duration length_;
@@ -355,6 +388,7 @@ private:
 };
 
 struct BuiltInMove {
+    MoveKind kind;
     MoveBuilder::Result (MoveBuilder::*build)();
     std::uint64_t weight;
     std::uint64_t rapid_weight;
@@ -362,33 +396,38 @@ struct BuiltInMove {
     bool (*applies)(Scenario const&){nullptr};  // Null: to every scenario.
 };
 
-constexpr std::array<BuiltInMove, 25> built_in_moves{{
-    {&MoveBuilder::crash, 16, 10},
-    {&MoveBuilder::shutdown, 10, 10},
-    {&MoveBuilder::pause, 12, 4},
-    {&MoveBuilder::kill_client, 8, 5},
-    {&MoveBuilder::close_client, 2, 1},
-    {&MoveBuilder::isolate, 4, 1},
-    {&MoveBuilder::cut, 14, 3},
-    {&MoveBuilder::hold, 5, 2},
-    {&MoveBuilder::slow_link, 7, 2},
-    {&MoveBuilder::late_messages, 12, 3},
-    {&MoveBuilder::late_requests, 6, 5},
-    {&MoveBuilder::disturb_replication, 6, 36},
-    {&MoveBuilder::stale_metadata, 3, 10},
-    {&MoveBuilder::reset_connections, 5, 1},
-    {&MoveBuilder::power_loss, 8, 3},
-    {&MoveBuilder::wipe_disk, 3, 0},
-    {&MoveBuilder::slow_disk, 4, 2},
-    {&MoveBuilder::io_errors, 5, 1},
-    {&MoveBuilder::fail_directory, 5, 1},
-    {&MoveBuilder::elect_leaders, 5, 10, true},
-    {&MoveBuilder::reassign, 8, 36, true},
-    {&MoveBuilder::delete_records, 1, 0},
-    {&MoveBuilder::store_fault, 16, 6, false, uses_tiered_storage},
-    {&MoveBuilder::move_replica, 16, 16, false, tracks_log_directories},
-    {&MoveBuilder::stall_or_fill_directory, 5, 2, false, tracks_log_directories},
+constexpr std::array<BuiltInMove, 27> built_in_moves{{
+    {MoveKind::crash, &MoveBuilder::crash, 16, 10},
+    {MoveKind::shutdown, &MoveBuilder::shutdown, 10, 10},
+    {MoveKind::pause, &MoveBuilder::pause, 12, 4},
+    {MoveKind::kill_client, &MoveBuilder::kill_client, 8, 5},
+    {MoveKind::close_client, &MoveBuilder::close_client, 2, 1},
+    {MoveKind::step_clock, &MoveBuilder::step_clock, 3, 0},
+    {MoveKind::isolate, &MoveBuilder::isolate, 4, 1},
+    {MoveKind::cut, &MoveBuilder::cut, 14, 3},
+    {MoveKind::hold, &MoveBuilder::hold, 5, 2},
+    {MoveKind::slow_link, &MoveBuilder::slow_link, 7, 2},
+    {MoveKind::late_messages, &MoveBuilder::late_messages, 12, 3},
+    {MoveKind::late_requests, &MoveBuilder::late_requests, 6, 5},
+    {MoveKind::disturb_replication, &MoveBuilder::disturb_replication, 6, 36},
+    {MoveKind::stale_metadata, &MoveBuilder::stale_metadata, 3, 10},
+    {MoveKind::reset_connections, &MoveBuilder::reset_connections, 5, 1},
+    {MoveKind::power_loss, &MoveBuilder::power_loss, 8, 3},
+    {MoveKind::wipe_disk, &MoveBuilder::wipe_disk, 3, 0},
+    {MoveKind::slow_disk, &MoveBuilder::slow_disk, 4, 2},
+    {MoveKind::io_errors, &MoveBuilder::io_errors, 5, 1},
+    {MoveKind::fill_disk, &MoveBuilder::fill_disk, 3, 0},
+    {MoveKind::fail_directory, &MoveBuilder::fail_directory, 5, 1},
+    {MoveKind::elect_leaders, &MoveBuilder::elect_leaders, 5, 10, true},
+    {MoveKind::reassign, &MoveBuilder::reassign, 8, 36, true},
+    {MoveKind::delete_records, &MoveBuilder::delete_records, 1, 0},
+    {MoveKind::store_fault, &MoveBuilder::store_fault, 16, 6, false, uses_tiered_storage},
+    {MoveKind::move_replica, &MoveBuilder::move_replica, 16, 16, false, tracks_log_directories},
+    {MoveKind::stall_or_fill_directory, &MoveBuilder::stall_or_fill_directory, 5, 2, false,
+     tracks_log_directories},
 }};
+static_assert(std::ranges::is_sorted(built_in_moves, {}, &BuiltInMove::kind) &&
+              index_of(built_in_moves.back().kind) + 1 == built_in_moves.size());
 
 }  // namespace
 
@@ -408,6 +447,8 @@ std::vector<std::uint64_t> move_weights(Scenario const& searched, Pace pace)
 
 std::optional<Move> draw_move(MoveRequest const& request, Situation const& cluster, Random& random)
 {
+    if (!request.nodes.empty() && cluster.present(request.nodes).empty())
+        return std::nullopt;
     MoveBuilder builder(request, cluster, random);
     return request.kind < built_in_moves.size()
                ? (builder.*built_in_moves[request.kind].build)()

@@ -7,6 +7,38 @@
 
 namespace odradek::kafka::guided {
 
+// The built-in kinds. The faults of the scenario's chaos section have the following indexes.
+enum class MoveKind : std::uint8_t {
+    crash,
+    shutdown,
+    pause,
+    kill_client,
+    close_client,
+    step_clock,
+    isolate,
+    cut,
+    hold,
+    slow_link,
+    late_messages,
+    late_requests,
+    disturb_replication,
+    stale_metadata,
+    reset_connections,
+    power_loss,
+    wipe_disk,
+    slow_disk,
+    io_errors,
+    fill_disk,
+    fail_directory,
+    elect_leaders,
+    reassign,
+    delete_records,
+    store_fault,
+    move_replica,
+    stall_or_fill_directory,
+};
+constexpr std::size_t index_of(MoveKind kind) { return static_cast<std::size_t>(kind); }
+
 enum class Pace : std::uint8_t { usual, rapid };
 
 // The relative frequency of each kind of move.
@@ -17,6 +49,9 @@ struct MoveRequest {
     sim::Instant at;
     sim::Duration length;  // Of a built-in fault.
     Focus focus;
+    // The targets of a built-in fault, or the two sides of its link. They are drawn if empty.
+    std::vector<NodeId> nodes{};
+    std::vector<NodeId> recipients{};
 };
 
 // Returns nothing if the kind has no target now. `cluster.scenario` is the searched scenario.

@@ -28,10 +28,8 @@ Plan rapid_plan(Scenario const& searched, Random& random)
 }
 
 // Swarm testing: faults mask each other, so most runs concentrate on a few kinds.
-Plan plan_with_style(Scenario const& searched, Random& random)
+Plan swarm_plan(Scenario const& searched, Random& random)
 {
-    if (random.percent(25))
-        return rapid_plan(searched, random);
     Plan plan;
     std::vector<std::uint64_t> const usual = move_weights(searched, Pace::usual);
     plan.weights = usual;
@@ -47,11 +45,52 @@ Plan plan_with_style(Scenario const& searched, Random& random)
     return plan;
 }
 
+// Favours planned stops, which should do no harm at all.
+Plan single_move_plan(Scenario const& searched, Random& random)
+{
+    Plan plan = swarm_plan(searched, random);
+    plan.episodes = plan.episode_size = 1;
+    plan.weights = move_weights(searched, Pace::usual);
+    for (MoveKind const kind : {MoveKind::shutdown, MoveKind::close_client})
+        plan.weights[index_of(kind)] *= 5;
+    return plan;
+}
+
+Plan plan_with_style(Scenario const& searched, Experience const& experience, Random& random)
+{
+    // If most runs fail, as with a tight bound on a metric, only light runs show anything new.
+    if (random.below(2 * experience.runs + 1) < experience.failed_runs)
+        return single_move_plan(searched, random);
+    if (random.percent(20))
+        return rapid_plan(searched, random);
+    Plan plan = swarm_plan(searched, random);
+    plan.uses_sequences = (!searched.chaos || searched.chaos->faults.empty()) && random.percent(45);
+    return plan;
+}
+
+// The move affects the event's output, follows the event, or is in effect well before it.
+sim::Duration offset_from_landmark(Plan const& plan, Random& random)
+{
+    if (random.percent(35))
+        return 0_s - 1_ns;
+    if (random.percent(30))
+        return random.between(1_ms, 2_s);
+    return 0_s - random.between(plan.longest_fault / 32, plan.longest_fault);
+}
+
 }  // namespace
 
-Plan draw_plan(Scenario const& searched, Window window, Random& random)
+Plan draw_plan(Scenario const& searched, Window window, Experience const& experience,
+               Random& random)
 {
-    Plan plan = plan_with_style(searched, random);
+    Plan plan = plan_with_style(searched, experience, random);
+    if (random.percent(50))
+        plan.landmark = experience.landmarks.draw(random);
+    if (plan.landmark) {
+        plan.start = std::clamp(plan.landmark->at + offset_from_landmark(plan, random), window.from,
+                                window.until - 1_ns);
+        return plan;
+    }
     std::uint64_t const span = (window.until - window.from).ns;
     std::uint64_t const offset = random.below(1 + span / std::bit_width(plan.episodes));
     plan.start = window.from + sim::Duration{static_cast<std::int64_t>(offset)};

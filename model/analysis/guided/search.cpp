@@ -1,5 +1,6 @@
 #include "model/analysis/guided/search.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -34,6 +35,8 @@ struct Search::State {
     Window window{};
     DataLossLimit limit{};
     bool has_begun{false};
+    Experience experience{};
+    std::vector<std::string> baseline_failures{};
     std::set<std::string> created_topics{};
     std::set<std::uint64_t> signals{};
     std::map<sim::Instant, Cluster> snapshots{};  // Of the run without moves.
@@ -41,6 +44,7 @@ struct Search::State {
     std::uint64_t events{0};
 
     void keep_snapshot(Cluster const& cluster);
+    void learn_from_baseline(Branch& branch, Trial const& trial);
     bool run(Branch& branch, Trial& trial);
 };
 
@@ -52,6 +56,16 @@ void Search::State::keep_snapshot(Cluster const& cluster)
     if (snapshots.size() < max_count && snapshot_events < max_events &&
         snapshots.try_emplace(cluster.now(), cluster).second)
         snapshot_events += cluster.events_handled();
+}
+
+void Search::State::learn_from_baseline(Branch& branch, Trial const& trial)
+{
+    limit = DataLossLimit(branch.cluster());
+    baseline_failures = trial.failures;
+    experience.landmarks = branch.landmarks();
+    for (Deed const& applied : branch.cluster().deeds())
+        experience.landmarks.add_step(applied.at);
+    experience.landmarks.restrict_to(window.from, window.until);
 }
 
 bool Search::State::run(Branch& branch, Trial& trial)
@@ -74,9 +88,12 @@ bool Search::State::run(Branch& branch, Trial& trial)
         return false;
     trial.ended_early = branch.ended_early();
     trial.result = branch.result();
-    if (!has_begun)
-        limit = DataLossLimit(cluster);
     trial.failures = failures_of(trial.result);
+    if (!has_begun)
+        learn_from_baseline(branch, trial);
+    ++experience.runs;
+    if (!std::ranges::includes(baseline_failures, trial.failures))
+        ++experience.failed_runs;
     for (auto const& [signal, count] : branch.occurrences())
         signals.insert(signal);
     return true;
@@ -99,8 +116,9 @@ Search::~Search() = default;
 std::optional<Trial> Search::next(std::function<bool()> const& stop)
 {
     State& state = *state_;
-    Plan const plan = state.has_begun ? draw_plan(state.searched, state.window, state.random)
-                                      : Plan{.start = state.window.from};
+    Plan const plan = state.has_begun
+                          ? draw_plan(state.searched, state.window, state.experience, state.random)
+                          : Plan{.start = state.window.from};
     auto const later = state.snapshots.lower_bound(plan.start);
     Branch branch({state.searched, state.window, state.limit, state.random, stop}, plan,
                   later == state.snapshots.begin() ? state.root : std::prev(later)->second);

@@ -1,8 +1,35 @@
 #include "model/analysis/guided/targets.h"
 
+#include <algorithm>
+
 #include "model/cluster/process.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::guided {
+
+// Prefers a partition with records, because most partitions of internal topics are unused.
+static std::optional<TopicPartition> draw_partition(std::vector<TopicView> const& topics,
+                                                    Situation const& cluster, Random& random)
+{
+    constexpr std::uint64_t max_inspected = 64;
+    if (topics.empty())
+        return std::nullopt;
+    TopicView const topic = random.pick(topics);
+    auto const count = static_cast<std::uint64_t>(topic.partition_count());
+    std::uint64_t const first = count == 0 ? 0 : random.below(count);
+    std::optional<TopicPartition> drawn;
+    for (std::uint64_t i = 0; i < std::min(count, max_inspected); ++i) {
+        TopicPartition const id{topic.id(), static_cast<std::int32_t>((first + i) % count)};
+        // In ZooKeeper mode, the metadata can lack some partitions of a topic.
+        if (PartitionRegistration const* const partition = cluster.image().partition(id)) {
+            drawn = id;
+            Log const* const log = cluster.log(partition->leader, id);
+            if (log != nullptr && log->high_watermark() > Offset{0})
+                break;
+        }
+    }
+    return drawn;
+}
 
 Nodes without(Nodes nodes, Nodes const& removed)
 {
@@ -63,6 +90,26 @@ Nodes Targets::client() const
     return one_of(running);
 }
 
+Nodes Targets::clients() const
+{
+    Nodes one = client();
+    if (one.empty() || random.percent(75))
+        return one;
+    Roster const& roster = cluster.roster;
+    Nodes members;
+    roster.for_each_of(
+        roster.plans()[*roster.client_number(one.front())].workload,
+        [&](Roster::Client const& member, std::int32_t) { members.push_back(member.node); });
+    return members;
+}
+
+Nodes Targets::coordinator() const
+{
+    std::vector<TopicView> topics = cluster.image().topics();
+    std::erase_if(topics, [](TopicView const& topic) { return !topic.name().starts_with("__"); });
+    return topics.empty() ? Nodes{} : leader_of(draw_partition(topics, cluster, random));
+}
+
 Nodes Targets::process() const
 {
     bool const is_client = focus.node && cluster.roster.client_number(*focus.node);
@@ -75,6 +122,9 @@ Sides Targets::link() const
     Sides sides;
     if (focus.node && focus.peer && random.percent(45)) {
         sides = {{*focus.node}, {*focus.peer}};
+    } else if (!roster.controllers().empty() && !roster.zookeepers().empty() &&
+               random.percent(35)) {
+        sides = {roster.controllers(), roster.zookeepers()};  // The two quorums of a migration.
     } else {
         Nodes const from = process();
         bool const is_server = !from.empty() && roster.is_server(from.front());
@@ -105,11 +155,7 @@ Sides Targets::link() const
 
 Sides Targets::replication_link() const
 {
-    Nodes replicas;
-    if (std::optional<TopicPartition> const id = partition())
-        for (BrokerId const broker : cluster.image().partition(*id)->replicas)
-            if (std::optional<NodeId> const node = cluster.roster.broker_node(broker))
-                replicas.push_back(*node);
+    Nodes const replicas = replicas_of(partition());
     Nodes const one = one_of(replicas);
     Nodes const others = without(replicas, one);
     Sides sides{one, random.percent(50) ? others : one_of(others)};
@@ -123,16 +169,24 @@ std::optional<TopicPartition> Targets::partition() const
     MetadataImage const& image = cluster.image();
     if (focus.partition && image.partition(*focus.partition) != nullptr && random.percent(75))
         return focus.partition;
-    std::vector<TopicView> const topics = image.topics();
-    if (topics.empty())
-        return std::nullopt;
-    TopicView const topic = random.pick(topics);
-    if (topic.partition_count() == 0)
-        return std::nullopt;
-    TopicPartition const id{topic.id(),
-                            static_cast<std::int32_t>(random.below(topic.partition_count()))};
-    // In ZooKeeper mode, the metadata can lack some partitions of a topic.
-    return image.partition(id) != nullptr ? std::optional{id} : std::nullopt;
+    return draw_partition(image.topics(), cluster, random);
+}
+
+Nodes Targets::replicas_of(std::optional<TopicPartition> id) const
+{
+    Nodes replicas;
+    if (id)
+        for (BrokerId const broker : cluster.image().partition(*id)->replicas)
+            if (std::optional<NodeId> const node = cluster.roster.broker_node(broker))
+                replicas.push_back(*node);
+    return replicas;
+}
+
+Nodes Targets::leader_of(std::optional<TopicPartition> id) const
+{
+    std::optional<NodeId> const leader =
+        id ? cluster.roster.broker_node(cluster.image().partition(*id)->leader) : std::nullopt;
+    return leader ? Nodes{*leader} : broker();
 }
 
 }  // namespace odradek::kafka::guided

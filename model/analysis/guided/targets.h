@@ -20,10 +20,14 @@ struct Targets {
     Nodes server() const;
     Nodes servers() const;  // Usually one.
     Nodes client() const;   // A running one.
+    Nodes clients() const;  // Usually one, or else its whole workload.
+    Nodes coordinator() const;  // The leader of a partition of an internal topic.
     Nodes process() const;
     Sides link() const;              // Senders and recipients.
     Sides replication_link() const;  // Between replicas of one partition.
     std::optional<TopicPartition> partition() const;
+    Nodes replicas_of(std::optional<TopicPartition> id) const;
+    Nodes leader_of(std::optional<TopicPartition> id) const;  // Any broker if there is none.
 };
 
 Nodes without(Nodes nodes, Nodes const& removed);

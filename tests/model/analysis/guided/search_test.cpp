@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "model/analysis/guided/sequences.h"
 #include "model/scenario/reader.h"
 #include "tests/support/model_cluster.h"
 
@@ -76,7 +77,8 @@ TEST_CASE("every trial repeats from its scenario file, and the moves include ope
             verbs.insert(step.action.verb);
     }
     CHECK(early_ends > 0);
-    for (Verb const verb : {Verb::crash, Verb::partition, Verb::reassign, Verb::elect_leaders})
+    for (Verb const verb : {Verb::crash, Verb::partition, Verb::reassign, Verb::elect_leaders,
+                            Verb::clock, Verb::disk_full})
         CHECK(verbs.contains(verb));
 }
 
@@ -176,6 +178,48 @@ TEST_CASE("records are not deleted while a broker is down, unless the budget per
     };
     CHECK(deletions({}) == 0);
     CHECK(deletions({"/chaos/budget/keepInSync=0"}) > 0);
+}
+
+TEST_CASE("some faults begin just before a step of the scenario")
+{
+    Scenario const scenario = small_scenario({R"(/timeline=[{"at":"31s","do":"add-partitions",
+        "with":{"topic":"orders","partitions":8}}])"});
+    CHECK(std::ranges::any_of(trials_of(scenario, 50), [](Trial const& trial) {
+        return !trial.steps.empty() && begin_of(trial.steps.front()) == 31_s - 1_ns;
+    }));
+}
+
+TEST_CASE("a search makes more runs with a single move if most runs fail")
+{
+    auto const single_moves = [](std::vector<std::string> const& set) {
+        return std::ranges::count_if(trials_of(small_scenario(set), 50),
+                                     [](Trial const& trial) { return trial.steps.size() == 1; });
+    };
+    CHECK(single_moves({R"(/expect/metrics=[{"metric":"produce.ack.latency",
+                                            "max":{"max":"1s"}}])"}) > single_moves({}) + 5);
+}
+
+TEST_CASE("the moves of a sequence affect the nodes that it names")
+{
+    Cluster cluster(std::make_shared<Scenario>(small_scenario()), seed);
+    cluster.run_until(sim::Instant{} + 10_s);
+    Situation const now = cluster.situation();
+    guided::Random random(seed);
+    int faults = 0;
+    for (int i = 0; i < 100; ++i)
+        for (auto request : guided::draw_sequence(cluster.now(), {}, now, random)) {
+            request.at = cluster.now();
+            auto const move = guided::draw_move(request, now, random);
+            if (!move || guided::is_operator_action(move->action))
+                continue;
+            ++faults;
+            std::set<NodeId> named(request.nodes.begin(), request.nodes.end());
+            if (!move->action.between.empty())
+                named.insert(request.recipients.begin(), request.recipients.end());
+            auto const& touched = move->impact.touched;
+            CHECK((std::set<NodeId>(touched.begin(), touched.end()) == named));
+        }
+    CHECK(faults > 150);
 }
 
 TEST_CASE("a stopped run is no trial")
