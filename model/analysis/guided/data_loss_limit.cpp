@@ -5,6 +5,7 @@
 #include "model/cluster/faults/chaos_budget.h"
 #include "model/cluster/steps/selection.h"
 #include "model/kafka/controller/decision.h"
+#include "model/kafka/replica/partition.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka::guided {
@@ -55,7 +56,12 @@ bool needs_exclusive_loss(Situation const& cluster, bool timeline_stops_brokers)
     bool has_unsafe_topic = false;
     image.for_each_partition([&](TopicPartition id, PartitionRegistration const& partition) {
         std::string const name = image.topic(id.topic)->name();
-        if (effective_min_isr(image, by_default, name, partition.replicas.size()) < 2) {
+        // In ZooKeeper mode, only the brokers know a topic's configuration.
+        Partition const* const leader = cluster.replica(partition.leader, id);
+        std::int32_t const fallback = cluster.scenario.cluster.zookeeper && leader != nullptr
+                                          ? leader->topic().min_insync_replicas
+                                          : by_default;
+        if (effective_min_isr(image, fallback, name, partition.replicas.size()) < 2) {
             is_protected = false;
             has_unsafe_topic = has_unsafe_topic || !name.starts_with("__");
         }

@@ -22,7 +22,7 @@ public:
     // Keeps a uniform sample of the occurrences of each signal.
     void add_signal(std::uint64_t key, Landmark const& landmark, Random& random);
     void add_step(sim::Instant at) { steps_.push_back({at}); }
-    void restrict_to(sim::Instant from, sim::Instant until);
+    void restrict_to(sim::Instant from, sim::Instant until);  // After the last addition.
 
     // A rare signal is as likely as a frequent one.
     std::optional<Landmark> draw(Random& random) const;

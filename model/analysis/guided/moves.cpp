@@ -54,7 +54,7 @@ public:
     Result step_clock()
     {
         sim::Duration const step = random_.between(500_ms, 8_s);
-        action_.with = ClockDetails{.step = random_.percent(50) ? step : 0_s - step};
+        action_.with = ClockDetails{.step = random_.percent(50) ? step : -step};
         return on_nodes(Verb::clock, targets_.server());
     }
 

@@ -72,10 +72,10 @@ Plan plan_with_style(Scenario const& searched, Experience const& experience, Ran
 sim::Duration offset_from_landmark(Plan const& plan, Random& random)
 {
     if (random.percent(35))
-        return 0_s - 1_ns;
+        return -1_ns;
     if (random.percent(30))
         return random.between(1_ms, 2_s);
-    return 0_s - random.between(plan.longest_fault / 32, plan.longest_fault);
+    return -random.between(plan.longest_fault / 32, plan.longest_fault);
 }
 
 }  // namespace

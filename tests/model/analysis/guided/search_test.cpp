@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "model/analysis/guided/data_loss_limit.h"
 #include "model/analysis/guided/sequences.h"
 #include "model/scenario/reader.h"
 #include "tests/support/model_cluster.h"
@@ -143,6 +144,28 @@ TEST_CASE("no other broker crashes while one loses data, unless the budget permi
     };
     CHECK(overlaps({}) == 0);
     CHECK(overlaps({"/chaos/budget/keepInSync=0"}) > 0);
+}
+
+TEST_CASE("with ZooKeeper, a topic's min.insync.replicas decides which faults may join a data loss")
+{
+    for (int const min_isr : {1, 2}) {
+        Cluster cluster(
+            std::make_shared<Scenario>(small_scenario(
+                {"/run/kafka=3.9", R"(/cluster/controllers={"mode":"zookeeper"})",
+                 "/cluster/config/min.insync.replicas=1",
+                 "/topics/orders/config/min.insync.replicas=" + std::to_string(min_isr)})),
+            seed);
+        cluster.run();
+        auto const fault = [&](Verb verb, std::size_t broker) {
+            guided::Move move{{}, {.verb = verb}, {}};
+            move.impact.touched = {cluster.brokers()[broker]};
+            return move;
+        };
+        guided::DataLossLimit const limit(cluster);
+        std::vector<guided::Move> const loss{fault(Verb::power_loss, 0)};
+        CHECK(limit.allows(fault(Verb::pause, 1), loss, cluster.situation()) == (min_isr == 1));
+        CHECK(limit.allows(fault(Verb::crash, 0), loss, cluster.situation()));
+    }
 }
 
 TEST_CASE("a share consumer's connections are not reset, unless the budget permits it")
