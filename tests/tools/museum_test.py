@@ -314,9 +314,19 @@ class Tournament(Case):
         self.assertEqual([(one["search"], one["starts"][0]["caught"]) for one in result["matches"]],
                          [("swarm", False), ("unguided", False)])
 
+    def test_an_event_budget_ends_a_search_and_its_miss_has_a_reason(self):
+        # The budget permits only the run without faults.
+        result = self.loads(0, "museum", "tournament", "registers-over-former-session",
+                            "leader-checks-broker-epoch", "--strategy", "guided", "--starts", "1",
+                            "--event-budget", "1", "--explain-misses", "--format", "json")
+        starts = [match["starts"][0] for match in result["matches"]]
+        self.assertEqual([(start["seeds"], start["miss"]) for start in starts],
+                         [(1, "not-reached"), (1, "no-harm")])
+
     def test_invalid_options_are_rejected(self):
         for option, value in (("--strategy", "guidde"), ("--strategy", "swarm,swarm"),
-                              ("--strategy", "swarm,"), ("--time-budget", "0s")):
+                              ("--strategy", "swarm,"), ("--time-budget", "0s"),
+                              ("--event-budget", "0"), ("--event-budget", "6M")):
             self.assertIn(option, self.exits(64, "museum", "tournament", "--all", option,
                                              value).stderr)
         self.exits(64, "museum", "list", "--budget", "1s")
