@@ -16,7 +16,7 @@ struct Window {
 };
 
 struct Plan {
-    sim::Instant start;  // Of the first move.
+    sim::Instant start;                  // Of the first move.
     std::optional<Landmark> landmark{};  // The first move is aimed at it.
 
     // An episode is a few overlapping moves. The cluster may recover before the next one.

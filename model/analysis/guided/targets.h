@@ -18,9 +18,9 @@ struct Targets {
     Nodes one_of(Nodes const& nodes) const;
     Nodes broker() const;  // Never empty.
     Nodes server() const;
-    Nodes servers() const;  // Usually one.
-    Nodes client() const;   // A running one.
-    Nodes clients() const;  // Usually one, or else its whole workload.
+    Nodes servers() const;      // Usually one.
+    Nodes client() const;       // A running one.
+    Nodes clients() const;      // Usually one, or else its whole workload.
     Nodes coordinator() const;  // The leader of a partition of an internal topic.
     Nodes process() const;
     Sides link() const;              // Senders and recipients.

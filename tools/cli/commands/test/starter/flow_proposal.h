@@ -7,8 +7,8 @@ namespace odradek::cli {
 
 struct FlowInput {
     std::string noun;
-    DraftJson endpoint;             // Without "id".
-    std::vector<ItemFields> items;  // Those that require an output.
+    DraftJson endpoint;                // Without "id".
+    std::vector<ItemFields> items;     // Those that require an output.
     std::vector<ItemFields> others{};  // Unfinished calls, and the programs' own records.
 };
 
