@@ -334,6 +334,18 @@ class Outages(Case):
             self.assertEqual(per_client(result, "recordsFailed")["p"] < 10, blocks)
 
 
+class Operators(Case):
+    def test_strimzi_respects_the_minimum_isr_of_a_topic_with_zookeeper(self):
+        cut = {"at": "6s", "do": "partition", "between": ["broker:1", "broker:2"], "for": "30s"}
+        case = scenario(cut, step(20, "rolling-restart", "broker:3", policy="strimzi"), seconds=90,
+                        topic={"assignment": {"0": [1, 2, 3]},
+                               "config": {"min.insync.replicas": 2}},
+                        config={"replica.lag.time.max.ms": 5000})
+        case["expect"] = {"metrics": [{"metric": "partition.isr", "labels": {"topic": "t"},
+                                       "window": ["5s", "90s"], "min": {"min": 2}}]}
+        self.assertEqual(self.result(with_zookeeper(case))["outcome"], "held")
+
+
 class Differences(Case):
     def test_only_a_run_that_meets_a_difference_reports_it(self):
         self.assertFalse(notices(self.result(scenario(c=GROUP)), "model-differs"))

@@ -7,6 +7,7 @@
 
 #include "model/base/config/server_config.h"
 #include "model/kafka/controller/decision.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
 
@@ -30,8 +31,13 @@ std::string min_isr_obstacle(BrokerId broker, Situation const& cluster)
         auto const topic = image.topic(id.topic);
         if (!found.empty() || !topic || !partition.has_replica(broker))
             return;
+        // In ZooKeeper mode, only the brokers know a topic's configuration.
+        Partition const* const leader =
+            scenario.cluster.zookeeper ? cluster.replica(partition.leader, id) : nullptr;
         std::int32_t const min_isr =
-            effective_min_isr(image, by_default, topic->name(), partition.replicas.size());
+            leader != nullptr
+                ? leader->topic().min_insync_replicas
+                : effective_min_isr(image, by_default, topic->name(), partition.replicas.size());
         auto const others = std::count_if(partition.isr.begin(), partition.isr.end(),
                                           [&](BrokerId other) { return other != broker; });
         // A partition without a spare replica would block the restart forever, so it is ignored.
