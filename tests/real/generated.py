@@ -29,7 +29,6 @@ from agreement import (
     RESULTS,
     ROOT,
     SEEDS,
-    TIMEOUT,
     VERDICT_CODES,
     at_least_one,
     build_of,
@@ -40,6 +39,7 @@ from hard_generator import generate_hard
 from selection import branches_of, select
 
 RELEASES = {"4.4": "4.4.0", "3.9": "3.9.1"}
+TIMEOUT = 3600  # Seconds. A busy machine slows a run in virtual time, but does not change it.
 SELECTION_END = "40s"  # Ten seconds into the settle phase. Later events are mostly retries.
 
 
