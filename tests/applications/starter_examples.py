@@ -117,55 +117,76 @@ class Status:
         return flow["output"]["query"]
 
 
-def update(change):
-    return f"UPDATE orders SET {change} WHERE id = %(id)s"
+SHARED_TABLES = """CREATE TABLE orders (id text, status text DEFAULT 'open');
+CREATE TABLE parcels (id text, done bool DEFAULT false);
+CREATE TABLE payments (id text, paid_at timestamp);
+CREATE TABLE journal (body jsonb);"""
+SQL_INSERTS = [f"INSERT INTO {table} VALUES ('@id')" for table in ("orders", "parcels", "payments")]
+SQL_UPDATES = [f"{change} AND '@id' <> 'skipped'" for change in (
+    "UPDATE orders SET status = CASE WHEN id < 'a2' THEN 'paid' ELSE 'free' END WHERE id = '@id'",
+    "UPDATE parcels SET done = true WHERE id = '@id'",
+    "UPDATE payments SET paid_at = now() WHERE id = '@id'",
+    "INSERT INTO journal SELECT json_build_object('order', '@id') WHERE true")]
+# A collection, a field, and its values before and after the consumer.
+DOCUMENTS = [("orders", "status", "open", "free"), ("parcels", "done", False, True),
+             ("payments", "paid_at", None, "noon")]
+MONGODB_INSERTS = [json.dumps({"insert": name, "documents": [{"_id": "@id", field: before}]})
+                   for name, field, before, _ in DOCUMENTS]
+MONGODB_UPDATES = [json.dumps({"update": name, "updates": [
+    {"q": {"_id": {"$eq": "@id", "$ne": "skipped"}}, "u": {"$set": {field: after}}}]})
+    for name, field, _, after in DOCUMENTS]
 
 
 @dataclass
 class SharedDatabase:
-    """The receiver inserts the rows, and two replicas of a consumer run a statement."""
-    statement: str
-    also_correct: str = ""
+    """The receiver inserts the rows, and a consumer finishes each table in another way."""
+    kind: str
+    statements: dict  # By program.
     source = HERE / "relays/dual_writer.py"
-    needs = ("postgresql",)
+
+    @property
+    def needs(self):
+        return [self.kind]
 
     def start(self, launcher):
-        (launcher.folder / "schema.sql").write_text(
-            "CREATE TABLE orders (id text, status text DEFAULT 'open', done bool DEFAULT false,"
-            " paid_at timestamp); CREATE TABLE events (body jsonb);")
-        roles = {"api": "api", "first": self.statement, "second": self.statement}
-        odradek(launcher, launcher.folder, 2, "test", "--allow-programs",
+        (launcher.folder / "schema.sql").write_text(SHARED_TABLES)
+        (launcher.folder / "compose.yaml").write_text(json.dumps({"services": {"db": {
+            "image": self.kind, "volumes": ["./schema.sql:/docker-entrypoint-initdb.d/1.sql"]}}}))
+        commands = {name: [*command_of(self.source), "api" if name == "api" else "sink", *words]
+                    for name, words in self.statements.items()}
+        odradek(launcher, launcher.folder, 2, "test", "compose.yaml", "--allow-programs",
                 "--request", """curl localhost:8000/orders --json '{"id": "a"}'""",
-                *(f"--program={name}={shlex.join([*command_of(self.source), role])}"
-                  for name, role in roles.items()))
+                *(f"--program={name}={shlex.join(words)}" for name, words in commands.items()))
         return json.loads((launcher.folder / "starter.json").read_text())
 
-    def run(self, launcher, scenario, exit_code, statement, *steps):
-        scenario.pop("chaos", None)
+    def missing_outputs(self, launcher, scenario, *steps):
+        del scenario["chaos"]
         scenario["timeline"] = steps
         scenario["run"]["duration"] = "20s"
         scenario["application"]["drain"] = "90s"
-        for name in "first", "second":
-            scenario["workloads"][name]["command"][-1] = statement
         (launcher.folder / "changed.json").write_text(json.dumps(scenario))
-        printed = odradek(launcher, launcher.folder, exit_code, "test", "changed.json", "--seed=1",
+        printed = odradek(launcher, launcher.folder, 1, "test", "changed.json", "--seed=1",
                           "--allow-programs", "--format=json")
         return [flow["missing"] for flow in json.loads(printed)["results"][0]["flows"]]
 
     def test(self, launcher, arguments):
         scenario = self.start(launcher)
         assert "tags" not in scenario, scenario["tags"]
-        assert self.run(launcher, scenario, 1, self.statement + " AND %(id)s <> 'a3'")[1] == 1
-        if self.also_correct:
-            self.run(launcher, scenario, 0, self.also_correct)
-        return scenario["application"]["flows"][1]["output"]["query"]
+        sink = scenario["workloads"]["sink"]
+        # A skipped order is a loss in each table, but a declined one is not.
+        tables = len(self.statements["sink"])
+        sink["command"][-tables:] = [one.replace("skipped", "a3").replace("free", "DECLINED")
+                                     for one in self.statements["sink"]]
+        missing = self.missing_outputs(launcher, scenario)
+        assert missing == [0, *[1] * tables, 0, 1], missing
+        return f"a skipped update in {tables} tables"
 
 
 class DualWrite(SharedDatabase):
     def test(self, launcher, arguments):
         scenario = self.start(launcher)
         assert scenario["tags"] == ["unchecked:first"], scenario["tags"]
-        missing = self.run(launcher, scenario, 1, self.statement, {
+        missing = self.missing_outputs(launcher, scenario, {
             "when": {"event": "ServiceResponseSent", "where": {"contains": "a3"}},
             "do": "kill-client", "target": "requester", "for": "1s"})
         assert missing == [0, 0, 1, 0], missing
@@ -202,14 +223,11 @@ class Migration(migrations.Migration):
 CASES = {
     "status-starter": Status(),
     "shop": Shop(),
-    "dual-write-starter": DualWrite("SELECT 1 FROM orders WHERE id = %(id)s"),
-    "null-starter": SharedDatabase(update("paid_at = now()")),
-    "flag-starter": SharedDatabase(update("done = true")),
-    "outcomes-starter": SharedDatabase(
-        update("status = CASE WHEN id < 'a2' THEN 'paid' ELSE 'free' END"),
-        also_correct=update("status = CASE WHEN id < 'a2' THEN 'paid' ELSE 'DECLINED' END")),
-    "json-starter": SharedDatabase(
-        "INSERT INTO events SELECT json_build_object('order', %(id)s::text) WHERE true"),
+    "dual-write-starter": DualWrite(
+        "postgresql", {"api": SQL_INSERTS[:1], "first": ["SELECT 1"], "second": ["SELECT 1"]}),
+    "updates-starter": SharedDatabase("postgresql", {"api": SQL_INSERTS, "sink": SQL_UPDATES}),
+    "documents-starter": SharedDatabase(
+        "mongodb", {"api": MONGODB_INSERTS, "sink": MONGODB_UPDATES}),
     "alembic-starter": Discovery("postgresql", "SELECT id FROM orders", ALEMBIC, "alembic==1.14.0"),
     "django-starter": Discovery("postgresql", "SELECT id FROM orders", DJANGO, "django==4.2.16"),
     "postgresql-starter": Discovery(

@@ -1,20 +1,46 @@
-"""`api` inserts an order and then publishes it. Any other argument is a consumer's statement."""
+"""Usage: ROLE STATEMENT... The role `api` runs the statements before it publishes an order, and any
+other one after it consumes the order. A statement is SQL, or a MongoDB command in JSON."""
 import json
 import os
 import sys
+import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from typing import Any
 
-import psycopg
 from confluent_kafka import Consumer, Producer
 
 config = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
-database = psycopg.connect(host="postgres", autocommit=True)
+database: Any = None
+
+
+def execute(statement):
+    global database
+    if "MONGODB_URI" in os.environ:
+        import pymongo
+        database = database or pymongo.MongoClient("db")
+        database.test.command(json.loads(statement))
+    else:
+        import psycopg
+        if not database or database.closed:
+            database = psycopg.connect(host="db", autocommit=True)
+        database.execute(statement)
+
+
+def store(order):
+    for statement in sys.argv[2:]:
+        while True:
+            try:
+                execute(statement.replace("@id", json.loads(order)["id"]))
+                break
+            except Exception as error:
+                print(error, file=sys.stderr)
+                time.sleep(5)
 
 
 class Api(BaseHTTPRequestHandler):
     def do_POST(self):  # noqa: N802 (the name is http.server's)
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        database.execute("INSERT INTO orders (id) VALUES (%(id)s)", json.loads(body))
+        store(body)
         producer.produce("orders", body)
         producer.flush()
         self.send_response(201)
@@ -29,4 +55,4 @@ consumer = Consumer({**config, "group.id": "sink", "auto.offset.reset": "earlies
 consumer.subscribe(["orders"])
 while True:
     if (record := consumer.poll(1)) is not None and not record.error():
-        database.execute(sys.argv[1], json.loads(record.value()))
+        store(record.value())
