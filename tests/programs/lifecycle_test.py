@@ -100,6 +100,7 @@ class LifecycleTest(ProgramTest):
         self.run_script(PASSED, scenario(onFailure="restart"), "fail=3@0.0 fail=4@0.1 produce")
         self.assertEqual(self.started, ["0.0", "0.1", "0.2"])
         self.assertIn("failed 2 times", self.notices["program-restarted"])
+        self.assertIn("app[0] exited with status 0", self.notices["program-exited"])
 
     def test_a_crash_loop_is_inconclusive_unless_it_ends(self):
         self.run_script(INCONCLUSIVE, scenario(onFailure="restart"), "produce fail=3")

@@ -297,7 +297,7 @@ std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& c
     bool const by_itself = is_running();
     bool const failed =
         is_service() ? by_itself : status != 0 && (by_itself || !is_sigterm_status(status));
-    MessageParts const failure = failed ? describe_failure(context, status) : MessageParts{};
+    MessageParts const failure = describe_failure(context, status);
     state_ = State::lingering;
     exited_ = context.now();
     deadline_ = context.wake_after(exit_linger);
@@ -317,13 +317,13 @@ std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& c
     }
     if (failed && tolerated_failures_++ == 0)
         first_failure_ = failure;
-    if (by_itself && failed) {
+    if (by_itself && (failed || workload_->restart == ExternalWorkload::Restart::always)) {
         last_failure_ = failure;
         schedule_restart(context);
-    } else if (by_itself && workload_->restart == ExternalWorkload::Restart::always) {
-        last_failure_ = describe_failure(context, status);
-        schedule_restart(context);
     } else if (by_itself) {
+        if (!retired_ && !workload_->runs_once &&
+            (workload_->restarts_on_failure() || !context.cluster.deeds().empty()))
+            final_exit_ = failure;
         retire(context);
     }
     return std::nullopt;
@@ -340,6 +340,14 @@ MessageParts ProgramInstance::describe_failure(ProgramContext const& context,
 
 void ProgramInstance::add_notices(std::vector<Notice>& notices) const
 {
+    if (!final_exit_.title.empty()) {
+        MessageParts parts = with_title_prefix(name_ + " ", final_exit_);
+        parts.title += " and stayed down; only onFailure \"always-restart\" would restart it";
+        notices.insert(notices.begin(), {.name = "program-exited",
+                                         .about = name_,
+                                         .what = joined_message(parts),
+                                         .parts = parts});
+    }
     if (tolerated_failures_ != 0) {
         MessageParts const parts = with_title_prefix(
             fmt::format("{} failed {}{}; it first ", name_,

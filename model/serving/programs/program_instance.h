@@ -108,6 +108,7 @@ private:
     MessageParts last_failure_;
     sim::Duration last_uptime_{};  // Before that failure.
     MessageParts crash_loop_;
+    MessageParts final_exit_;  // With status 0, if the user may not expect it.
     std::uint64_t stop_timeouts_{0};
 };
 

@@ -171,8 +171,8 @@ void add_compose_program(ComposeService const& service, Words const& own_command
                : equals_one_of(service.text(node["restart"]), {"always", "unless-stopped"}))
         json["onFailure"] = "always-restart";
     if (!policy && !node["restart"])
-        draft.remark("Programs without a restart policy are restarted too, as in production. "
-                     "Remove \"onFailure\" to make an exit fail the test.");
+        draft.remark("Programs without a restart policy are restarted after a failure, but not "
+                     "after exit code 0. Remove \"onFailure\" to make a failure fail the test.");
     Words const names = service.host_names();
     json["aliases"] = Words(names.begin() + 1, names.end());
     read_health_check(service, json, draft);
