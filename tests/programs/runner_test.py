@@ -39,6 +39,16 @@ class VirtualTimeTest(driver_cases.DriverCases):
         self.assertEqual((code, document["runs"]), (2, 2))
         self.assertIn("spinning thread", str(document["variants"][0]["notices"]))
 
+    def test_the_run_limit_names_the_program_that_used_the_time(self):
+        scenario = driver_cases.scenario()
+        scenario["workloads"]["app"]["onFailure"] = "restart"
+        scenario["workloads"]["idle"] = {"type": "program", "command": ["sleep", "999"]}
+        done = self.odradek(
+            "test", self.write_scenario(scenario), "--seed=1", "--run-limit=1s", "--allow-programs",
+            "--", "sh", "-c", "echo up; [ $ODRADEK_INCARNATION = 2 ] && while :; do :; done")
+        self.assertIn("app[0] (starts: 3, socket writes: 0, printed lines: 3)", done.stderr)
+        self.assertNotIn("idle", done.stderr)
+
     def test_always_restart_also_follows_exit_code_0(self):
         scenario = driver_cases.scenario(duration="10s")
         scenario["workloads"]["app"]["onFailure"] = "always-restart"

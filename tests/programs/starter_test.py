@@ -172,10 +172,13 @@ services:
         self.assertEqual([" ".join(one["command"]) for one in scenario["workloads"].values()],
                          ["./bin/" + text for text in commands.values()])
 
-    def test_scripts_find_the_tools_of_a_venv(self):
+    def test_scripts_and_commands_find_the_tools_of_a_venv(self):
         self.write({".venv/bin/own-tool": '#!/bin/sh\necho "found $1"',
                     "start.sh": '#!/bin/sh\nown-tool "$1"'})
-        _, output = self.start("--program", "a=true && own-tool a", "--program", "b=./start.sh b")
+        _, output = self.start("--program", "a=true && own-tool a", "--program", "b=./start.sh b",
+                               "--", "own-tool", "c")
+        self.assertIn("| found c", output)
+        self.assertTrue(output.endswith("-- ./.venv/bin/own-tool c"), output)
         self.assertIn("| found a", output)
         self.assertIn("| found b", output)
 
@@ -257,6 +260,10 @@ class Example(StarterCase):
         self.assertEqual((self.directory / "starter.json").read_text(), "mine")
         self.assertEqual(self.odradek("validate", "starter-2.json").returncode, 0)
 
+    def test_an_error_before_a_long_shutdown_is_shown_without_colours(self):
+        _, output = self.start("--", "sh", "-c", r"printf '\33[31merror\33[m: x\n'; seq 30; exit 1")
+        self.assertIn("| error: x | ... | 19 | 20", output)
+
     def test_no_shell_reads_the_request(self):
         for end in ("; touch x", "| tee x", "> x", "-d `touch x`", '-d "$(touch x)"', "-K x", "'"):
             done = self.odradek("test", "--request", f"curl localhost:8000 {end}", "--", "true")
@@ -280,12 +287,13 @@ class Outputs(StarterCase):
         self.assertEqual(flow["output"], {"line": "billed {id} in"})
         self.assertEqual(flow["deadLetter"], {"topic": "orders.DLT", "id": "key"})
 
-    def test_a_generator_supplies_the_example_and_the_partition_count(self):
+    def test_an_endless_generator_supplies_the_example_and_the_partition_count(self):
         generator = fixture("snippet", """from small_client import SmallClient
 kafka = SmallClient()
 kafka.call(kafka.bootstrap[0], "CreateTopics", 4,
            topics=[dict(name="orders", num_partitions=2, replication_factor=1)])
-kafka.produce("orders", 0, [(None, b'{"text": "hi"}')])""")
+while True:
+    kafka.produce("orders", 0, [(None, b'{"text": "hi"}')] * 600)""")
         worker = fixture("small_worker", "print('stored', value.decode())")
         scenario, _ = self.start("--program=generator=" + shlex.join(generator), "--", *worker)
         self.assertEqual(scenario["topics"]["orders"], {"partitions": 2, "replicationFactor": 3})

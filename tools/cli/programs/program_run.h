@@ -3,6 +3,7 @@
 
 #include <csignal>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -37,6 +38,9 @@ struct ProgramSettings {
     std::string directory;                  // The working directory, absolute.
     bool real_time{false};
     sim::Duration spin_limit{10'000'000'000};
+    // Both are optional. A program that a Kafka request pauses stays paused until it is stopped.
+    std::function<bool(std::string const& workload, std::string const& request)> pauses_sender{};
+    std::function<void(std::string const& text)> on_slow_run{};
 };
 
 struct ProgramRun {

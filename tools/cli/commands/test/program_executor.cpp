@@ -14,6 +14,7 @@
 #include "tools/cli/host/path_part.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/programs/run/slow_run_monitor.h"
 #include "tools/cli/report/campaign/output.h"
 #include "tools/cli/runner/campaign/simulation_executor.h"
 #include "tools/cli/runner/campaign/test_details.h"
@@ -139,6 +140,9 @@ ProgramExecutor::ProgramExecutor(Campaign const& campaign, SweepArguments const&
 {
     if (arguments.plan_only)
         return;
+    SlowRunListener const printer = arguments.quiet ? nullptr : make_slow_run_printer();
+    for (ProgramChoice& choice : choices_)
+        choice.settings.on_slow_run = printer;
     // A report needs a recording of each variant, even if all runs pass.
     bool const keeps_first = campaign.run_count() == 1 || reports_show_runs(arguments);
     for (Campaign::Part const& part : campaign.parts()) {

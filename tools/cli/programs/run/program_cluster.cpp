@@ -187,6 +187,10 @@ kafka::ConnectionId ProgramCluster::open(BrokerPort const& port)
 void ProgramCluster::send(kafka::ConnectionId connection, std::string frame)
 {
     budget_.count_request();
+    if (std::uint32_t const client = client_of_connection_.at(connection - 1);
+        settings_.pauses_sender && instances_.contains(client) &&
+        settings_.pauses_sender(instance(client).workload, frame))
+        commands_.push_back({.kind = ExternalOutput::Kind::pause_program, .client = client});
     RecordedCluster::send(connection, std::move(frame));
 }
 

@@ -28,6 +28,7 @@ public:
 
     ProgramInstance const& instance(std::uint32_t client) const { return instances_.at(client); }
     ProgramInstances const& instances() const { return instances_; }
+    ProgramSettings const& settings() const { return settings_; }
     // Once this is false, the driver kills the remaining programs and returns.
     bool is_running() const { return state_ == State::running && !must_stop(); }
     bool have_programs_finished() const { return state_ == State::finished && !must_stop(); }

@@ -9,6 +9,7 @@
 
 #include "model/base/process/names.h"
 #include "model/serving/programs/committed_records.h"
+#include "tools/cli/host/signals.h"
 #include "tools/cli/serving/security/env_secrets.h"
 
 namespace odradek::cli {
@@ -16,6 +17,8 @@ namespace odradek::cli {
 static void add_secret_places(std::string_view text, std::string const& place,
                               std::set<std::string>& found)
 {
+    if (interrupted_flag())
+        return;
     for (SecretPlace const& secret : find_env_secrets(text))
         found.insert(secret.variable + " is in " + place);
 }

@@ -12,6 +12,7 @@
 #include "model/cluster/external/gateway.h"
 #include "model/serving/programs/committed_records.h"
 #include "model/serving/schemas/record_decoder.h"
+#include "tools/cli/host/signals.h"
 #include "tools/cli/host/whole_file.h"
 
 namespace odradek::cli {
@@ -47,6 +48,8 @@ void write_topic_files(kafka::Cluster const& cluster, std::string const& directo
         kafka::serving::RecordDecoder const decoder(cluster.scenario(), topic);
         kafka::serving::visit_committed_records(
             cluster, topic, [&](std::int32_t partition, kafka::RecordInFile const& record) {
+                if (interrupted_flag())
+                    return;
                 Json headers = Json::object();
                 for (auto const& [name, value] : record.headers)
                     headers[name] = record_field_json(value);

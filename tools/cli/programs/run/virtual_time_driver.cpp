@@ -9,9 +9,11 @@
 #include "model/cluster/situation.h"
 #include "model/serving/schemas/registry_server.h"
 #include "sim/trace/one_line.h"
+#include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/programs/run/program_driver.h"
 #include "tools/cli/programs/run/query_schedule.h"
+#include "tools/cli/programs/run/slow_run_monitor.h"
 #include "tools/cli/programs/run/supervised_connections.h"
 #include "tools/cli/programs/run/supervised_streams.h"
 #include "tools/cli/programs/run/virtual_addresses.h"
@@ -33,25 +35,29 @@ public:
           launches_(launches),
           connections_(supervisor_, cluster, tls),
           streams_(supervisor_, cluster),
-          queries_(cluster, launches)
+          queries_(cluster, launches),
+          monitor_(cluster.settings().on_slow_run)
     {
     }
 
-    void run()
+    void run(Watch const& watch)
     try {
         while (cluster_.is_running()) {
             if (command_output_.status)
                 queries_.on_result(std::exchange(command_output_, {}));
             if (auto const query = queries_.take_due_query())
-                supervisor_.start(command_id(), *query);
+                start(command_id(), *query, "the flows' queries");
             bool const has_run = supervisor_.run_slice();
             if (submit_events() || has_run)
                 catch_up();
             else
                 skip_idle_time();
+            monitor_.report_if_slow(supervisor_.now());
         }
+        report_run_limit(watch);
     } catch (supervisor::Error const&) {
         submit_events();  // For the logs.
+        report_run_limit(watch);
         throw;
     }
 
@@ -81,6 +87,18 @@ private:
         return static_cast<supervisor::ProgramId>(cluster_.cluster().clients().size());
     }
 
+    void start(supervisor::ProgramId program, supervisor::Launch const& launch, std::string name)
+    {
+        supervisor_.start(program, launch);
+        monitor_.on_start(program, std::move(name));
+    }
+
+    void report_run_limit(Watch const& watch)
+    {
+        if (watch.interrupted && !interrupted_flag())
+            monitor_.report(supervisor_.now());
+    }
+
     void catch_up()
     {
         sim::Instant const target{supervisor_.now().count()};
@@ -107,6 +125,7 @@ private:
             if (event.kind == supervisor::Event::Kind::connected && !event.server &&
                 addresses_.is_registry_port(event.port))
                 event.server = kafka::serving::registry_client(cluster_.cluster().situation());
+            monitor_.on_event(event);
             submit(event);
         }
         return !events.empty();
@@ -167,7 +186,8 @@ private:
     {
         using Kind = kafka::ExternalOutput::Kind;
         if (command == Kind::start_program)
-            supervisor_.start(program, launches_.next_incarnation(cluster_.instance(program)));
+            start(program, launches_.next_incarnation(cluster_.instance(program)),
+                  cluster_.instance(program).name());
         else if (command == Kind::stop_program)
             supervisor_.signal(program, launches_.stop_signal(cluster_.instance(program)));
         else if (command == Kind::pause_program)
@@ -177,8 +197,10 @@ private:
         else
             supervisor_.kill(program);
         submit_events();  // The next command may reuse the ID.
-        if (command == Kind::kill_program)
+        if (command == Kind::kill_program) {
             cluster_.on_killed(program);
+            monitor_.on_end(program);
+        }
     }
 
     supervisor::Supervisor supervisor_;
@@ -188,6 +210,7 @@ private:
     SupervisedConnections connections_;
     SupervisedStreams streams_;
     QuerySchedule queries_;
+    SlowRunMonitor monitor_;
     CommandOutput command_output_;
 };
 
@@ -235,7 +258,7 @@ public:
         addresses_.configure(settings_, cluster);
         try {
             SupervisedPrograms programs(settings_, addresses_, cluster, launches, tls_);
-            programs.run();
+            programs.run(watch_);
             if (cluster.have_programs_finished())
                 inspect([&](supervisor::Launch const& launch, bool is_supervised) {
                     return is_supervised ? programs.run_command(launch, watch_)

@@ -14,7 +14,7 @@ namespace {
 std::string stable_line_prefix(std::string_view text)
 {
     static importer::Pattern const metadata(
-        R"((?i)^.*(?:\x1b\[[\d;]*m|\*{8}|\d\d:\d\d|\d{4}[-/]\d\d|\d{9})"
+        R"((?i)^.*(?:\*{8}|\d\d:\d\d|\d{4}[-/]\d\d|\d{9})"
         R"(|(?:partition|offset|epoch|pid|attempt|retr|size|thread|worker)\w*\W{0,4}\d+))");
     static importer::Pattern const number(R"(^(?:[^{(]*\d\w*)?[\s\]):,|"'-]*)");
     metadata.consume(text);

@@ -50,6 +50,7 @@ ProbedStore read_probed_topic(std::filesystem::path const& file)
     topic.name = file.stem();
     std::ifstream lines(file);
     for (std::string line; std::getline(lines, line);) {
+        end_starter_if_interrupted();
         DraftJson record = parse_shallow_json(line);
         if (!record.is_object())
             continue;
@@ -101,6 +102,7 @@ std::string json_member_query(std::string const& query, std::string const& point
 
 void add_probed_value(ProbedStore& table, std::string const& column, std::string const& value)
 {
+    end_starter_if_interrupted();
     ItemFields& item = table.items.emplace_back();
     ItemFields members;
     item[column] = value;
@@ -131,7 +133,31 @@ void read_probed_tables(std::filesystem::path const& file, std::vector<ProbedSto
         stores.push_back(std::move(table));
 }
 
+// Other programs may wait for one that runs once or has a port.
+void pause_fast_producers(kafka::Scenario const& scenario, ProgramSettings& settings,
+                          std::set<std::string>& paused)
+{
+    std::map<std::string, std::int64_t> records;
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (auto const* const program = std::get_if<kafka::ExternalWorkload>(&workload.is);
+            program != nullptr && !program->runs_once && !program->port)
+            records[workload.name] = 0;
+    settings.pauses_sender = [&scenario, &paused, records](std::string const& name,
+                                                           std::string const& request) mutable {
+        if (records.contains(name) &&
+            (records[name] += produced_record_count(request, scenario)) > fast_producer_records)
+            paused.insert(name);
+        return paused.contains(name);
+    };
+}
+
 }  // namespace
+
+void end_starter_if_interrupted()
+{
+    if (interrupted_flag())
+        throw UserError{ExitCode::interrupted, {}, "interrupted"};
+}
 
 bool Probe::has_failed_program() const
 {
@@ -142,9 +168,11 @@ bool Probe::has_failed_program() const
 ValuesByField values_by_field(std::vector<ItemFields> const& items)
 {
     ValuesByField values;
-    for (ItemFields const& item : items)
+    for (ItemFields const& item : items) {
+        end_starter_if_interrupted();
         for (auto const& [field, value] : item)
             values[field].insert(value);
+    }
     return values;
 }
 
@@ -173,8 +201,8 @@ kafka::Scenario read_draft(DraftJson const& json, std::vector<std::string> const
     return std::move(read.variants.front());
 }
 
-Probe run_probe(DraftJson const& json, ProgramArguments const& arguments, std::uint64_t seed,
-                Watch& watch)
+Probe run_probe(DraftJson const& json, ProgramArguments const& arguments,
+                ProbeOptions const& options, Watch& watch)
 {
     auto const scenario = std::make_shared<kafka::Scenario const>(read_draft(json));
     ProgramSettings settings = choose_programs(arguments, *scenario, {}).settings;
@@ -183,10 +211,12 @@ Probe run_probe(DraftJson const& json, ProgramArguments const& arguments, std::u
     settings.check = dump_command(*scenario, scratch.path());
     Probe probe;
     probe.variables = settings.request_variables;
-    probe.run = run_programs({scenario, seed}, settings, "", watch);
+    settings.on_slow_run = options.on_slow_run;
+    if (options.pauses_fast_producers)
+        pause_fast_producers(*scenario, settings, probe.paused_producers);
+    probe.run = run_programs({scenario, options.seed}, settings, "", watch);
     RunRecord const& record = probe.run.record;
-    if (interrupted_flag())
-        throw UserError{ExitCode::interrupted, {}, "interrupted"};
+    end_starter_if_interrupted();
     if (record.outcome == Outcome::broken || !record.result.external)
         throw UserError{ExitCode::internal, {}, record.error};
     if (!probe.run.recorded)

@@ -11,6 +11,7 @@
 #include "tools/cli/commands/test/starter/store_writers.h"
 #include "tools/cli/importer/application/scenario_draft.h"
 #include "tools/cli/programs/program_choice.h"
+#include "tools/cli/programs/run/slow_run_monitor.h"
 
 namespace odradek::cli {
 
@@ -23,6 +24,7 @@ using ItemFields = std::map<std::string, std::string>;
 // The header that marks the calls to observe. Its value is {id}.
 inline constexpr char const* probe_header = "x-odradek-probe";
 inline constexpr std::int64_t probe_rate = 2;  // Inputs per second.
+inline constexpr std::int64_t fast_producer_records = 1000;  // In a probe without input.
 
 struct ProbedCall {
     unsigned status{0};
@@ -43,7 +45,7 @@ struct ProbedStore {
 };
 
 struct ProbedProgram {
-    std::vector<std::string> last_lines;  // Before its first failure, if it has one.
+    std::vector<std::string> last_lines;  // Of the start that failed, or of the last one.
     std::string failure;                  // Empty unless it did not stay up.
     std::set<std::string> servers;        // The services and programs that it connected to.
     std::vector<std::string> lines;
@@ -69,6 +71,7 @@ struct Probe {
     StoreWriters writers;
     std::map<std::string, std::int32_t> requested_partitions;  // In CreateTopics, by topic.
     std::vector<sim::Instant> produce_times;
+    std::set<std::string> paused_producers;
     bool has_java_client{false};
     sim::Instant last_start;  // The latest time at which a program first used the network.
 
@@ -83,8 +86,16 @@ kafka::ReadOptions draft_read_options();
 // Throws a UserError that quotes the first error.
 kafka::Scenario read_draft(DraftJson const& json, std::vector<std::string> const& settings = {});
 
-Probe run_probe(DraftJson const& json, ProgramArguments const& arguments, std::uint64_t seed,
-                Watch& watch);
+struct ProbeOptions {
+    std::uint64_t seed{1};
+    bool pauses_fast_producers{false};
+    SlowRunListener on_slow_run{};
+};
+
+Probe run_probe(DraftJson const& json, ProgramArguments const& arguments,
+                ProbeOptions const& options, Watch& watch);
+void end_starter_if_interrupted();  // Throws a UserError.
+std::int64_t produced_record_count(std::string const& request, kafka::Scenario const& scenario);
 void read_probe_recording(Probe& probe);  // A step of run_probe().
 
 // Adds the strings and integers of a JSON text as PREFIX/POINTER. It ignores any other text.

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "model/base/protocol/topic_uuid.h"
+#include "model/base/record_bytes/batch_reader.h"
 #include "model/cluster/situation.h"
 #include "model/serving/formats/program_text.h"
 #include "model/serving/streams/http_response.h"
@@ -75,6 +76,13 @@ bool is_stack_frame(std::string_view line)
     return frame.matches(line);
 }
 
+void add_printed_line(std::string const& line, ProbedProgram& program)
+{
+    program.lines.push_back(line);
+    if (!is_stack_frame(line))
+        program.last_lines.push_back(line);
+}
+
 class ProbeRecordingReader {
 public:
     explicit ProbeRecordingReader(Probe& probe) : probe_(probe), scenario_(*probe.run.recorded)
@@ -84,7 +92,8 @@ public:
         for (auto const& client : layout.roster.plans())
             workloads_.push_back(layout.workload(client));
         stop_time_ = cluster.heal_time();
-        cluster.run_until(stop_time_);  // For the IDs of the topics.
+        while (cluster.next_event_time() <= stop_time_ && cluster.step())  // For the topics' IDs.
+            end_starter_if_interrupted();
         names_ = cluster.names();
         for (kafka::Workload const& workload : scenario_.workloads) {
             input_start_ = std::max(input_start_, sim::Instant{} + workload.start);
@@ -115,7 +124,7 @@ private:
     void add(kafka::ExternalInput const& input)
     {
         using Kind = kafka::ExternalInput::Kind;
-        constexpr std::size_t kept_lines = 15;
+        end_starter_if_interrupted();
         if ((input.kind == Kind::open || input.kind == Kind::listening) &&
             started_.emplace(input.kind, input.client).second)
             probe_.last_start = input.time;
@@ -135,12 +144,7 @@ private:
             on_failure(input);
         } else if ((input.kind == Kind::stdout_line || input.kind == Kind::stderr_line) &&
                    program(input).failure.empty()) {
-            program(input).lines.push_back(input.bytes);
-            auto& lines = program(input).last_lines;
-            if (!is_stack_frame(input.bytes))
-                lines.push_back(input.bytes);
-            if (lines.size() > kept_lines)
-                lines.erase(lines.begin());
+            add_printed_line(kafka::serving::without_ansi_sequences(input.bytes), program(input));
         }
     }
 
@@ -244,6 +248,19 @@ private:
 };
 
 }  // namespace
+
+std::int64_t produced_record_count(std::string const& request, kafka::Scenario const& scenario)
+{
+    std::any const body = kafka::serving::decode_request(request, scenario.run.kafka).body;
+    std::int64_t count = 0;
+    if (auto const* const produce = std::any_cast<kafka::serving::ProduceRequest>(&body))
+        for (auto const& topic : produce->topic_data)
+            for (auto const& partition : topic.partition_data)
+                if (partition.records)
+                    if (auto const batch = kafka::BatchReader(partition.records->data).next())
+                        count += batch->count;
+    return count;
+}
 
 void read_probe_recording(Probe& probe) { ProbeRecordingReader(probe).read(); }
 

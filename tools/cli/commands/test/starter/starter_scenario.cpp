@@ -4,6 +4,8 @@
 #include <cerrno>
 #include <cstdio>
 #include <filesystem>
+#include <iterator>
+#include <span>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -14,10 +16,12 @@
 #include "sim/storage/posix_directory.h"
 #include "sim/trace/one_line.h"
 #include "tools/cli/commands/test/starter/starter_search.h"
+#include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/importer/application/compose_application.h"
 #include "tools/cli/importer/application/host_command.h"
+#include "tools/cli/importer/input/pattern.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/programs/run/saved_secrets.h"
@@ -86,6 +90,14 @@ ScenarioDraft read_starter_system(SweepArguments const& arguments, StarterArgume
     return draft;
 }
 
+ProgramArguments with_project_tools(ProgramArguments programs, ScenarioDraft const& draft)
+{
+    if (!programs.command.empty())
+        programs.command[0] = importer::find_project_tool(programs.command[0], ".", draft.root);
+    programs.command = importer::with_project_path(programs.command, ".", draft.root);
+    return programs;
+}
+
 void apply_starter_settings(ScenarioDraft& draft, std::vector<std::string> const& settings)
 {
     if (settings.empty())
@@ -125,16 +137,17 @@ void print_starter_list(std::string const& label, Values const& values)
 }
 
 // Also copies the remarks into the scenario.
-void print_draft(ScenarioDraft& draft)
+void print_draft(ScenarioDraft& draft, ProgramArguments const& programs)
 {
     for (auto const& one : draft.json["workloads"].items())
         if (DraftJson const& program = one.value();
-            program.contains("command") && !draft.missing.contains(one.key()))
-            print_starter_row("program",
-                              fmt::format("{}:{}{}", one.key(), shell_arguments(program["command"]),
-                                          program.contains("cwd")
-                                              ? " (in " + program.value("cwd", "") + ")"
-                                              : ""));
+            program.value("type", "") == "program" && !draft.missing.contains(one.key()))
+            print_starter_row(
+                "program",
+                fmt::format("{}:{}{}", one.key(),
+                            shell_arguments(program.value("command", programs.command)),
+                            program.contains("cwd") ? " (in " + program.value("cwd", "") + ")"
+                                                    : ""));
     for (auto const& one : draft.json["services"].items())
         print_starter_row("service", one.key() + ": " + one.value().value("type", ""));
     std::vector<std::string> topics;
@@ -149,11 +162,11 @@ void print_draft(ScenarioDraft& draft)
     }
 }
 
-void require_built_programs(ScenarioDraft& draft)
+void require_built_programs(ScenarioDraft& draft, ProgramArguments const& programs)
 {
     if (draft.missing.empty() && !draft.json["workloads"].empty())
         return;
-    print_draft(draft);
+    print_draft(draft, programs);
     for (auto const& [name, step] : draft.missing)  // Not wrapped, so that commands can be copied.
         fmt::print("  {:<12}{}\n", "missing", sim::one_line(fmt::format("{}: {}", name, step)));
     std::fflush(stdout);
@@ -165,6 +178,29 @@ void require_built_programs(ScenarioDraft& draft)
                     "programs run on this machine, and Odradek does not build them",
                     "supply the missing files and repeat the command, or add --program "
                     "NAME=COMMAND or --without NAME"};
+}
+
+// An orderly shutdown can follow the error with many lines.
+void print_log_excerpt(std::span<std::string const> lines, std::size_t tail)
+{
+    static importer::Pattern const error(R"((?i)(?:error|exception|fatal|panic|failed)\b)");
+    constexpr std::size_t edge = 3;
+    tail = std::min(tail, lines.size());
+    std::vector<std::string> shown;
+    for (std::string const& line : lines.first(lines.size() - tail))
+        if (error.occurs_in(line) && std::ranges::count(shown, line) == 0) {
+            if (shown.size() == 2 * edge)  // Keeps the first and the last ones.
+                shown.erase(shown.begin() + edge);
+            shown.push_back(line);
+        }
+    fmt::print("{}\n", lines.empty()   ? ", and printed nothing."
+                       : shown.empty() ? ". Its last lines:"
+                                       : ". Its errors and last lines:");
+    if (!shown.empty())
+        shown.emplace_back("...");
+    std::ranges::copy(lines.last(tail), std::back_inserter(shown));
+    for (std::string const& line : shown)
+        fmt::print("  | {}\n", kafka::serving::printable_line(line, 300));
 }
 
 void print_findings(StarterFindings const& found, ScenarioDraft const& draft)
@@ -203,12 +239,8 @@ void print_findings(StarterFindings const& found, ScenarioDraft const& draft)
                                  draft.json["workloads"].contains(name);
         if (!found.flows.empty() || (program.failure.empty() && !may_explain))
             continue;
-        fmt::print("\n{} {}{}\n", name, may_explain ? "ran" : program.failure,
-                   program.last_lines.empty() ? ", and printed nothing." : ". Its last lines:");
-        std::size_t const count =
-            std::min<std::size_t>(program.last_lines.size(), may_explain ? 4 : SIZE_MAX);
-        for (std::string const& line : std::span{program.last_lines}.last(count))
-            fmt::print("  | {}\n", kafka::serving::printable_line(line, 300));
+        fmt::print("\n{} {}", name, may_explain ? "ran" : program.failure);
+        print_log_excerpt(program.last_lines, may_explain ? 4 : 12);
     }
 }
 
@@ -264,31 +296,34 @@ ExitCode write_starter_scenario(SweepArguments const& arguments, StarterArgument
                           "use `odradek test FILE -- COMMAND`, or omit them to write a scenario");
     StarterExample const example = read_starter_example(starter);
     ScenarioDraft draft = read_starter_system(arguments, starter);
-    require_built_programs(draft);
+    ProgramArguments const programs = with_project_tools(arguments.programs, draft);
+    require_built_programs(draft, programs);
     apply_starter_settings(draft, settings);
     if (!arguments.files.empty())  // It refuses the file's commands without --allow-programs.
-        choose_programs(arguments.programs, read_draft(draft.json), {});
+        choose_programs(programs, read_draft(draft.json), {});
     StarterFindings found;
     try {
-        found = search_flows(draft, example, arguments.programs, arguments.quiet);
+        found = search_flows(draft, example, programs, arguments.quiet);
     } catch (UserError const& error) {
         if (error.code == ExitCode::interrupted) {
             fmt::print("The starter had found this system, and wrote no scenario:\n");
-            print_draft(draft);
+            print_draft(draft, programs);
         }
         throw;
     }
     fmt::print("The starter ran this system:\n");
-    print_draft(draft);
+    print_draft(draft, programs);
     print_findings(found, draft);
 
-    ProgramArguments next = arguments.programs;
+    ProgramArguments next = programs;
     next.allow_programs = true;
     next = choose_programs(next, read_draft(draft.json), {}).arguments;
     std::string const file = create_starter_file(importer::scenario_text(draft.json));
     if (found.flows.empty() && found.probe.has_failed_program()) {
-        fmt::print("\n{}\nWrote the unfinished scenario to {}.\n",
-                   paragraph("", 0, sim::one_line(found.obstacle)), file);
+        fmt::print("\n{0}\nWrote the unfinished scenario to {1}. For the complete logs, run:\n"
+                   "  odradek test {1} --seed 1{2}\n",
+                   paragraph("", 0, sim::one_line(found.obstacle)), file,
+                   program_options_text(next));
         return ExitCode::inconclusive;
     }
     if (found.flows.empty())
@@ -298,7 +333,7 @@ ExitCode write_starter_scenario(SweepArguments const& arguments, StarterArgument
         fmt::print("\nWrote {}. Nothing was tested yet. To test these flows under faults, run:\n",
                    file);
     fmt::print("  odradek test {} --seeds 1..20{}\n", file, program_options_text(next));
-    return ExitCode::inconclusive;
+    return interrupted_flag() ? ExitCode::interrupted : ExitCode::inconclusive;
 }
 
 }  // namespace odradek::cli

@@ -28,6 +28,21 @@ std::string one_line_json(DraftJson const& json)
     return json.dump(-1, ' ', false, DraftJson::error_handler_t::replace);
 }
 
+// The progress line would cut a long example before the fields in which its variants differ.
+std::string variant_text(DraftJson const& example)
+{
+    constexpr std::size_t max_whole_bytes = 60;
+    std::string whole = one_line_json(example);
+    if (whole.size() <= max_whole_bytes || !example.is_structured())
+        return whole;
+    std::string marked;
+    DraftJson const flat = example.flatten();
+    for (auto const& field : flat.items())
+        if (importer::contains_one_of(one_line_json(field.value()), {"{id}", "{uuid}"}))
+            marked += (marked.empty() ? "a unique " : ", ") + field.key();
+    return marked.empty() ? "the unchanged example" : marked;
+}
+
 void print_probe_progress(std::future<void> const& end, Watch const& watch)
 {
     while (end.wait_for(std::chrono::seconds{30}) == std::future_status::timeout)
@@ -51,12 +66,14 @@ public:
         constexpr std::int64_t time_to_join_groups = 10;
         probe_until_complete("the programs", nullptr, 30);
         auto const producers = replace_own_producers(draft_, found_.probe, example_);
+        warn_of_fast_producers();
         remove_secrets_from_example();
         start_ = found_.probe.last_start.ns / 1'000'000'000 + time_to_join_groups;
         if (found_.probe.has_failed_program())
             found_.obstacle =
-                "A program does not stay up. Give it the missing settings with --env, "
-                "another command with --program, or omit it with --without.";
+                "A program does not stay up. Install missing packages in .venv or node_modules, "
+                "give it settings with --env or another command with --program, or omit it with "
+                "--without.";
         else if (!example_.topic.empty())
             follow_record();
         else if (!example_.requests.empty())
@@ -73,6 +90,22 @@ public:
     }
 
 private:
+    // The next probes do not pause them, so the user must not have to wait for the remarks.
+    void warn_of_fast_producers()
+    {
+        for (std::string const& name : found_.probe.paused_producers) {
+            if (!draft_.json["workloads"].contains(name))
+                continue;
+            std::string const text = fmt::format(
+                "{} produced more than {} records before the example. If runs are slow, lower "
+                "the rate with --env, or omit the source of the records with --without.",
+                name, fast_producer_records);
+            draft_.remark(text);
+            if (!is_quiet_)
+                fmt::print(stderr, "odradek: {}\n", text);
+        }
+    }
+
     void tag_unchecked_programs(std::vector<std::string> names)
     {
         for (std::string const& name : unchecked_consumers(found_.flows, found_.probe))
@@ -130,7 +163,11 @@ private:
         if (!is_quiet_)
             printer = std::async(std::launch::async, print_probe_progress, end.get_future(),
                                  std::cref(watch));
-        return run_probe(json, permitted, seed, watch);
+        return run_probe(json, permitted,
+                         {.seed = seed,
+                          .pauses_fast_producers = !json["workloads"].contains(sender_),
+                          .on_slow_run = slow_run_printer_},
+                         watch);
     }
 
     DraftJson short_draft(std::int64_t seconds) const
@@ -171,8 +208,7 @@ private:
     {
         std::string const title = request.method + " " + request.path;
         draft_.json["workloads"][sender_] = scheduled(caller_.workload(changes));
-        std::string const variant =
-            changes.empty() ? "" : " with " + one_line_json(changes.front());
+        std::string const variant = changes.empty() ? "" : " with " + variant_text(changes.front());
         changes["headers"][probe_header] = "{id}";
         probe_until_complete(title + variant, caller_.workload(changes), seconds);
         std::vector<ProbedCall> calls = found_.probe.calls;
@@ -227,7 +263,7 @@ private:
                                  {"topic", topic},
                                  {"template", {{"key", "7300{id}"}, {"value", value}}}};
         draft_.json["workloads"][sender_] = scheduled(producer);
-        probe_until_complete(fmt::format("{} in {}", one_line_json(value), topic), producer, 60);
+        probe_until_complete(fmt::format("{} in {}", variant_text(value), topic), producer, 60);
         FlowInput input{item_noun(topic), {{"topic", topic}}, {}};
         for (ProbedStore const& store : found_.probe.stores)
             if (store.service.empty() && store.name == topic && !found_.probe.has_failed_program())
@@ -313,7 +349,7 @@ private:
 
     // The high rate leaves items in flight, even if their receiver needs the database too.
     void find_dead_letters()
-    {
+    try {
         if (std::ranges::none_of(found_.probe.programs,
                                  [](auto const& one) {
                                      return one.second.fetches && !one.second.servers.empty();
@@ -330,6 +366,10 @@ private:
             {{"at", after_start(2)}, {"do", "crash"}, {"target", "services"}, {"for", "45s"}});
         Probe const outage = probe("a database outage, to find dead letters", json, 1);
         add_dead_letters(found_.flows, outage.stores.empty() ? found_.probe : outage, draft_);
+    } catch (UserError const& error) {  // The flows are verified, so they are worth saving.
+        draft_.remark(fmt::format("The search for dead-letter topics did not finish ({}). If you "
+                                  "have one, add it to the flows as \"deadLetter\".",
+                                  error.message));
     }
 
     // Empty if the run passed.
@@ -391,6 +431,7 @@ private:
     StarterExample example_;
     ProgramArguments const& arguments_;
     bool is_quiet_;
+    SlowRunListener slow_run_printer_{is_quiet_ ? nullptr : make_slow_run_printer()};
     std::string sender_;          // The name of the example's workload.
     std::int64_t start_{0};       // Of the input, in seconds.
     std::int64_t extra_wait_{0};  // For the outputs of a slow consumer, in seconds.

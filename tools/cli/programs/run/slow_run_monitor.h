@@ -1,0 +1,52 @@
+// Names the programs that use the CPU time of a slow run. It never influences the run.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+
+#include <sys/types.h>
+
+#include "tools/cli/host/supervisor/supervisor.h"
+
+namespace odradek::cli {
+
+using SlowRunListener = std::function<void(std::string const& text)>;
+
+// Prints the first text of each process to the current stderr, even in a worker that is forked
+// later.
+SlowRunListener make_slow_run_printer();
+
+class SlowRunMonitor {
+public:
+    explicit SlowRunMonitor(SlowRunListener listener);  // It may be empty.
+
+    // The thread that has started the program calls it, before it starts another one.
+    void on_start(supervisor::ProgramId program, std::string name);
+    void on_end(supervisor::ProgramId program);
+    void on_event(supervisor::Event const& event);
+    void report_if_slow(supervisor::Time now);
+    void report(supervisor::Time now);  // At most once.
+
+private:
+    struct Usage {
+        std::string name;
+        pid_t process{0};
+        std::chrono::milliseconds ended_cpu{};
+        std::int64_t starts{0};
+        std::int64_t sends{0};
+        std::int64_t lines{0};
+    };
+
+    std::chrono::milliseconds total_cpu() const;
+
+    SlowRunListener listener_;
+    std::map<supervisor::ProgramId, Usage> programs_;
+    std::chrono::milliseconds initial_cpu_;
+    std::chrono::milliseconds attributed_cpu_;  // Of the children that have ended.
+    std::chrono::steady_clock::time_point last_sample_{std::chrono::steady_clock::now()};
+};
+
+}  // namespace odradek::cli
