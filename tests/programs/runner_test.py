@@ -61,6 +61,19 @@ class VirtualTimeTest(driver_cases.DriverCases):
         self.assertEqual(self.logged(), ["b''"])
         self.assertIn("an HTTP request", " ".join(self.logged("odradek")))
 
+    def test_the_last_entry_of_a_partition_in_a_commit_applies(self):
+        self.run_snippet("""from small_client import GROUP, SmallClient
+client = SmallClient()
+client.produce("orders", 0, [(None, b"a")] * 500)
+client.fetch("orders", 0, 0)
+client.committed("g", "orders", 0)
+entries = [dict(partition_index=0, committed_offset=n + 1) for n in range(500)]
+client.call_coordinator(GROUP, "g", "OffsetCommit", 5, group_id="g",
+                        topics=[dict(name="orders", partitions=entries)])
+print(client.committed("g", "orders", 0))""",
+                         "--set", '/topics={"orders": {"partitions": 1, "replicationFactor": 3}}')
+        self.assertEqual(self.logged(), ["500"])
+
     def test_a_flood_of_output_ends_the_run_without_a_verdict(self):
         self.run_snippet(r"while True: os.write(1, b'\n' * 4096)", exit_code=2)
         self.assertIn("more than 1,000,000 lines", self.logged("odradek")[-1])

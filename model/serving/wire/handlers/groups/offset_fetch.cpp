@@ -160,13 +160,17 @@ void handle(Call& call, OffsetFetchRequest const& request)
     std::vector<GroupOffsetFetch> fetches;
     std::vector<kafka::OffsetFetchRequest> lookups;
     std::vector<std::string> group_ids;
+    constexpr std::size_t harmless_entries = 10'000;  // Each can return 4 KiB of metadata.
+    std::size_t entries = 0;
     for (GroupOffsetFetch::Requested& group : offset_fetch_groups(call, request)) {
         group_ids.push_back(group.group_id);
         if (fetches.emplace_back(call, std::move(group)).denial() != Error::none)
             continue;
         lookups.push_back(fetches.back().model_request(call.image()));
         lookups.back().require_stable = request.require_stable;
-        if (groups::repeats_too_often(call, lookups.back().partitions))
+        entries += lookups.back().partitions.size();
+        if (entries > harmless_entries &&
+            groups::repeats_too_often(call, lookups.back().partitions))
             return;
     }
     if (groups::repeats_too_often(call, std::move(group_ids)))

@@ -148,13 +148,25 @@ Error txn_offset_commit_error(Call const& call, Error error)
     }
 }
 
+// Applications commit an entry for each record of a batch, and the last one applies. Each entry
+// gets a copy of the IDs, so only a huge request is refused.
+bool has_excessive_offset_entries(Call& call, std::vector<TopicPartition> const& entries,
+                                  std::size_t id_bytes)
+{
+    constexpr std::size_t max_entries = 20'000;
+    constexpr std::size_t max_copied_bytes = 16 << 20;
+    return (entries.size() > max_entries || entries.size() * id_bytes > max_copied_bytes) &&
+           groups::repeats_too_often(call, entries);
+}
+
 template <class Commit, class Response>
 void submit_offset_commit(Call& call, Commit commit, OffsetResponseBuilder<Response> builder,
                           Error (*for_version)(Call const&, Error))
 {
     if (builder.accepted().empty())
         return builder.respond(call, Error::none);
-    if (groups::repeats_too_often(call, builder.accepted()))
+    if (has_excessive_offset_entries(call, builder.accepted(),
+                                     commit.group.size() + commit.member_id.size()))
         return;
     call.ask(std::move(commit), [pending = std::move(builder),
                                  for_version](Call& resumed, auto const& result) mutable {
@@ -220,7 +232,7 @@ void handle(Call& call, OffsetDeleteRequest const& request)
         return call.respond(OffsetDeleteResponse{Error::invalid_group_id});
     OffsetResponseBuilder<OffsetDeleteResponse> builder(call, request.topics, OffsetTopicKey::name,
                                                         [](TopicPartition, auto const&) {});
-    if (groups::repeats_too_often(call, builder.accepted()))
+    if (has_excessive_offset_entries(call, builder.accepted(), request.group_id.size()))
         return;
     call.ask(kafka::OffsetDeleteRequest{request.group_id, builder.accepted()},
              [builder](Call& resumed, kafka::OffsetDeleteResponse const& result) mutable {
