@@ -166,9 +166,13 @@ class StorageTest(FlowCase):
 
     def test_a_lost_output_is_missing_and_its_replacement_is_no_duplicate(self):
         self.lose_first_writes("invoices")
-        found = self.flow_violations("orders(1, 2); invoices(1, 2); time.sleep(50); invoices(1)")
+        script = "orders(1, 2); invoices(1, 2); time.sleep(50); invoices(1)"
+        found = self.flow_violations(script)
         self.assertEqual(list(found), ["output-missing"])
         self.assertRegex(found["output-missing"], "^order 2 .*lost by Kafka")
+        done = self.odradek("test", self.write_scenario(self.scenario), "--seed=1", "--",
+                            *fixture("flow_script", script))
+        self.assertRegex(done.stdout, "^seed 1: order 2 ")
 
     def test_kafka_is_not_blamed_for_an_output_that_it_never_acknowledged(self):
         self.lose_first_writes("invoices")

@@ -41,6 +41,11 @@ std::vector<TestProblem> test_problems(RunRecord const& run)
         if (auto const& violation = result.violations[i]; !result.expected[i])
             problems.push_back(
                 {violation.name, violation.what, violation.because, violation.parts});
+    // A flow describes the same loss with the application's own ID.
+    if (std::ranges::count(problems, "output-missing", &TestProblem::name) != 0)
+        std::stable_partition(problems.begin(), problems.end(), [](TestProblem const& one) {
+            return one.name != "inconsistent-offsets" && one.name != "lost-write";
+        });
     for (kafka::ExpectationResult const& each : result.expectations)
         if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes)
             problems.push_back({each.name, fmt::format("{}{}: {}", each.name, unmet_text(each.kind),
