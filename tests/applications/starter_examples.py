@@ -108,7 +108,9 @@ class Status:
                            "--", *command_of(self.source))
 
         start("status = 'PAID'")
-        flow, = json.loads((launcher.folder / "starter.json").read_text())["application"]["flows"]
+        scenario = json.loads((launcher.folder / "starter.json").read_text())
+        assert scenario["services"]["postgresql"]["port"] == 5433, scenario["services"]
+        flow, = scenario["application"]["flows"]
         assert "WHERE CONCAT(status) ~* '^(PAID)$|" in flow["output"]["query"], flow
         assert flow["deadLetter"] == {"topic": "orders-dlq", "id": "json:/original/id"}, flow
         assert '"absent"' in start("absent = 1")
@@ -126,7 +128,7 @@ SQL_UPDATES = [f"{change} AND '@id' <> 'skipped'" for change in (
     "UPDATE orders SET status = CASE WHEN id < 'a2' THEN 'paid' ELSE 'free' END WHERE id = '@id'",
     "UPDATE parcels SET done = true WHERE id = '@id'",
     "UPDATE payments SET paid_at = now() WHERE id = '@id'",
-    "INSERT INTO journal SELECT json_build_object('order', '@id') WHERE true")]
+    "INSERT INTO journal SELECT json_build_object('order', ARRAY['@id']) WHERE true")]
 # A collection, a field, and its values before and after the consumer.
 DOCUMENTS = [("orders", "status", "open", "free"), ("parcels", "done", False, True),
              ("payments", "paid_at", None, "noon")]

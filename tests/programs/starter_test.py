@@ -264,6 +264,16 @@ class Example(StarterCase):
         _, output = self.start("--", "sh", "-c", r"printf '\33[31merror\33[m: x\n'; seq 30; exit 1")
         self.assertIn("| error: x | ... | 19 | 20", output)
 
+    def test_files_that_outlive_a_run_are_named(self):
+        self.write({"data/stock": "", "package.json": ""})
+        _, output = self.start("--", "sh", "-c", "echo $npm_config_logs_dir | tee data/stock x.log")
+        self.assertIn("during the probes: data/stock. If", output)
+        self.assertIn("| /odradek/tmp/app-0", output)
+
+    def test_a_rejected_kafka_request_is_explained(self):
+        _, output = self.start("--", *fixture("snippet", "kafka.socket.send(b'GET ')"))
+        self.assertRegex(output, "a broker rejected a request of app: .*an HTTP request")
+
     def test_no_shell_reads_the_request(self):
         for end in ("; touch x", "| tee x", "> x", "-d `touch x`", '-d "$(touch x)"', "-K x", "'"):
             done = self.odradek("test", "--request", f"curl localhost:8000 {end}", "--", "true")

@@ -9,7 +9,7 @@ config = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
 consumer = Consumer({**config, "group.id": "sink", "auto.offset.reset": "earliest"})
 consumer.subscribe(["orders"])
 producer = Producer(config)
-database = psycopg.connect(host="postgres", autocommit=True)
+database = psycopg.connect(host="localhost", port=5433, autocommit=True)
 database.execute("CREATE TABLE IF NOT EXISTS orders (id text, status text)")
 while True:
     if (record := consumer.poll(1)) is None or record.error():

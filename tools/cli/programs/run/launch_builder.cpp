@@ -144,6 +144,15 @@ void add_default_java_options(LaunchVariables& chosen, LaunchVariables defaults,
     chosen["JAVA_TOOL_OPTIONS"] = options;
 }
 
+bool may_run_npm(ProgramSettings::Command const& command, std::filesystem::path const& directory)
+{
+    std::error_code ignored;
+    return exists(directory / command.directory / "package.json", ignored) ||
+           std::ranges::any_of(command.arguments, [](std::string const& word) {
+               return word.find("npm") != word.npos || word.find("npx") != word.npos;
+           });
+}
+
 }  // namespace
 
 LaunchBuilder::LaunchBuilder(ProgramSettings const& settings, std::uint64_t seed,
@@ -200,6 +209,10 @@ supervisor::Launch LaunchBuilder::next_incarnation(ProgramInstance const& instan
     std::string const host_name = kafka::instance_host_name(instance.workload, instance.number);
     if (!settings_.real_time)
         variables["HOSTNAME"] = host_name;
+    // npm reads its earlier logs and the time of its last update check in the home directory.
+    if (!settings_.real_time && may_run_npm(command, settings_.directory))
+        variables.insert(
+            {{"npm_config_logs_dir", root + temporary}, {"npm_config_update_notifier", "false"}});
     if (instance.port)
         placeholders["{port}"] = variables["PORT"] = std::to_string(*instance.port);
     if (has_tls_) {

@@ -196,8 +196,11 @@ void ProgramCluster::send(kafka::ConnectionId connection, std::string frame)
 
 void ProgramCluster::log_rejection(kafka::ConnectionId connection, std::string const& problem)
 {
-    if (auto const log = logs_.find(client_of_connection_.at(connection - 1)); log != logs_.end())
-        log->second.note(now(), "a request was rejected: " + problem);
+    std::uint32_t const client = client_of_connection_.at(connection - 1);
+    if (!logs_.contains(client))
+        return;
+    logs_.at(client).note(now(), "a request was rejected: " + problem);
+    first_rejections_.try_emplace(instance(client).workload, problem);
 }
 
 void ProgramCluster::submit_line(std::uint32_t client, OutputStream stream, std::string line)
@@ -286,6 +289,11 @@ void ProgramCluster::describe_network(ProgramRun& run) const
                            all.size() < max_listed_addresses ? "" : " and possibly others");
     };
     std::vector<kafka::Notice>& notices = run.record.result.notices;
+    for (auto const& [workload, problem] : first_rejections_)
+        notices.push_back({"request-rejected", workload,
+                           fmt::format("a broker rejected a request of {}: {}", workload,
+                                       kafka::serving::printable_line(
+                                           kafka::password_hooks().hide(problem), SIZE_MAX))});
     if (!unknown_hosts_.empty())
         notices.push_back({"host-not-found", "",
                            fmt::format("the lookup of {} failed, as it would offline. If a program "

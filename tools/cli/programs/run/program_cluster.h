@@ -92,6 +92,7 @@ private:
     std::set<std::string> unknown_hosts_;
     std::set<std::string> unreachable_addresses_;
     std::set<std::string> datagram_addresses_;
+    std::map<std::string, std::string> first_rejections_;  // By workload.
     InputBudget budget_;
     State state_{State::running};
     std::string cut_reason_;

@@ -43,14 +43,20 @@ bool add_probed_topics(ScenarioDraft& draft, Probe const& probe)
 
 // Gives the first service of that kind an address, and adds one if there is none.
 bool add_service_address(ScenarioDraft& draft, importer::ServiceKind const& kind,
-                         std::string const& host)
+                         std::string const& host, std::uint16_t port)
 {
     DraftJson& services = draft.json["services"];
-    std::string const address = fmt::format("{}:{}", host, kind.port);
-    for (DraftJson& service : services)
-        if (service["type"] == kind.type)
-            return add_once(service["aliases"], address);
-    services[draft.free_name(host == "localhost" ? kind.type : host)] = {{"type", kind.type}};
+    std::string const address = fmt::format("{}:{}", host, port);
+    for (auto const& service : services.items())
+        if (service.value()["type"] == kind.type) {
+            if (port != kind.port)  // A refused connection does not show its host.
+                add_once(service.value()["aliases"], fmt::format("{}:{}", service.key(), port));
+            return add_once(service.value()["aliases"], address);
+        }
+    DraftJson& added = services[draft.free_name(host == "localhost" ? kind.type : host)];
+    added["type"] = kind.type;
+    if (port != kind.port)
+        added["port"] = port;
     draft.remark(fmt::format("{} was added, because a program looked for {}.", kind.type, address));
     return true;
 }
@@ -68,9 +74,15 @@ bool add_missed_host(ScenarioDraft& draft, std::string const& host, std::string 
         if (importer::Pattern(kind.names).occurs_in(host) ||
             importer::Pattern(fmt::format(R"((?:{})[\w+]*://(?:[^/@]*@)?{}\b)", kind.names, host))
                 .occurs_in(variables))
-            return add_service_address(draft, kind, host);
+            return add_service_address(draft, kind, host, kind.port);
     return host.find("kafka") != std::string::npos &&
            add_once(draft.json["application"]["brokerAliases"], host);
+}
+
+// Beside an installed server on 5432, a developer chooses 5433, 15432 or 54320.
+bool resembles_port(int port, int usual)
+{
+    return (port >= usual && port < usual + 10) || port % 10'000 == usual || port / 10 == usual;
 }
 
 bool add_missed_servers(ScenarioDraft& draft, Probe const& probe, ProgramArguments const& arguments)
@@ -82,9 +94,10 @@ bool add_missed_servers(ScenarioDraft& draft, Probe const& probe, ProgramArgumen
     for (std::string const& host : probe.run.unknown_hosts)
         has_changed |= add_missed_host(draft, host, variables);
     for (importer::ServiceKind const& kind : importer::service_kinds)
-        if (probe.run.unknown_ports.contains(kind.port) &&
-            std::string_view{kind.type} != "schema-registry")  // Programs use its port too.
-            has_changed |= add_service_address(draft, kind, "localhost");
+        for (std::uint16_t const port : probe.run.unknown_ports)
+            if (resembles_port(port, kind.port) &&
+                std::string_view{kind.type} != "schema-registry")  // Programs use its port too.
+                has_changed |= add_service_address(draft, kind, "localhost", port);
     return has_changed;
 }
 

@@ -1,4 +1,5 @@
 sources += files(
+  'changed_files.cpp',
   'dead_letters.cpp',
   'discovery.cpp',
   'example_input.cpp',

@@ -79,25 +79,31 @@ ProbedStore read_probed_topic(std::filesystem::path const& file)
 // The query for one member of the JSON texts that `query` returns. Empty if the store has none.
 std::string json_member_query(std::string const& query, std::string const& pointer)
 {
-    static importer::Pattern const plain(R"((?:/[A-Za-z_]\w*)+)");
+    static importer::Pattern const plain(R"((?:/[A-Za-z_]\w*|/\d)+)");
     static importer::Pattern const sql(R"((.*SELECT\s)(\S+)(\sFROM\s.*))");
     static importer::Pattern const redis(R"((?:[LZ]RANGE|SMEMBERS)\s.*)");
     if (!plain.matches(pointer))
         return {};
     auto const path = kafka::split(std::string_view{pointer}.substr(1), '/');
+    std::string json_path = "$";
+    std::string lua_path;
+    for (std::string_view const step : path) {
+        bool const is_index = step[0] <= '9';
+        json_path += is_index ? fmt::format("[{}]", step) : fmt::format(".{}", step);
+        lua_path += is_index ? fmt::format("[{}]", step[0] - '0' + 1) : fmt::format("['{}']", step);
+    }
     if (auto const parts = sql.match(query))
-        return fmt::format(
-            "{}{}{}", (*parts)[1],
-            (*parts)[2].starts_with('`')
-                ? fmt::format("JSON_VALUE({},'$.{}')", (*parts)[2], fmt::join(path, "."))
-                : fmt::format("json_extract_path_text({}::json,'{}')", (*parts)[2],
-                              fmt::join(path, "','")),
-            (*parts)[3]);
+        return fmt::format("{}{}{}", (*parts)[1],
+                           (*parts)[2].starts_with('`')
+                               ? fmt::format("JSON_VALUE({},'{}')", (*parts)[2], json_path)
+                               : fmt::format("json_extract_path_text({}::json,'{}')", (*parts)[2],
+                                             fmt::join(path, "','")),
+                           (*parts)[3]);
     if (!redis.matches(query))
         return {};
     return fmt::format("EVAL \"local r = redis.call('{}') for i, v in ipairs(r) do "
-                       "r[i] = cjson.decode(v)['{}'] or '' end return r\" 0",
-                       fmt::join(kafka::split(query, ' '), "', '"), fmt::join(path, "']['"));
+                       "r[i] = cjson.decode(v){} or '' end return r\" 0",
+                       fmt::join(kafka::split(query, ' '), "', '"), lua_path);
 }
 
 void add_probed_value(ProbedStore& table, std::string const& column, std::string const& value)

@@ -15,6 +15,7 @@
 #include "model/serving/formats/program_text.h"
 #include "sim/storage/posix_directory.h"
 #include "sim/trace/one_line.h"
+#include "tools/cli/commands/test/starter/changed_files.h"
 #include "tools/cli/commands/test/starter/starter_search.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -210,11 +211,16 @@ void print_findings(StarterFindings const& found, ScenarioDraft const& draft)
     print_starter_list("listening", probe.usage.ports);
     print_starter_list("no server", probe.run.unknown_ports);
     print_starter_list("no host", probe.run.unknown_hosts);
+    if (found.flows.empty() &&
+        !(probe.run.unknown_ports.empty() && probe.run.unknown_hosts.empty()))
+        print_starter_row("note", "To add a database at such an address, put its image and ports "
+                                  "into a Compose file, and name that file after `test`.");
     for (kafka::check::Violation const& violation : probe.run.record.result.violations)
         if (violation.name == "authentication-failed")
             print_starter_row("login", violation.what);
     for (kafka::Notice const& notice : probe.run.record.result.notices)
-        if (notice.name == saved_secret_notice || notice.name == "host-unreachable")
+        if (notice.name == saved_secret_notice || notice.name == "host-unreachable" ||
+            notice.name == "request-rejected")
             print_starter_row("warning", notice.what);
     for (int number = 0; ProposedFlow const& flow : found.flows)  // As a result numbers them.
         print_starter_row(found.flows.size() == 1 ? "flow" : fmt::format("flow {}", ++number),
@@ -301,6 +307,7 @@ ExitCode write_starter_scenario(SweepArguments const& arguments, StarterArgument
     apply_starter_settings(draft, settings);
     if (!arguments.files.empty())  // It refuses the file's commands without --allow-programs.
         choose_programs(programs, read_draft(draft.json), {});
+    FileVersions const files = file_versions(draft.root);
     StarterFindings found;
     try {
         found = search_flows(draft, example, programs, arguments.quiet);
@@ -311,6 +318,7 @@ ExitCode write_starter_scenario(SweepArguments const& arguments, StarterArgument
         }
         throw;
     }
+    remark_on_changed_files(files, draft);
     fmt::print("The starter ran this system:\n");
     print_draft(draft, programs);
     print_findings(found, draft);

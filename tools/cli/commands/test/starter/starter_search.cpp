@@ -367,9 +367,10 @@ private:
         Probe const outage = probe("a database outage, to find dead letters", json, 1);
         add_dead_letters(found_.flows, outage.stores.empty() ? found_.probe : outage, draft_);
     } catch (UserError const& error) {  // The flows are verified, so they are worth saving.
-        draft_.remark(fmt::format("The search for dead-letter topics did not finish ({}). If you "
-                                  "have one, add it to the flows as \"deadLetter\".",
-                                  error.message));
+        if (error.code != ExitCode::interrupted)
+            throw;
+        draft_.remark("The search for dead-letter topics was interrupted. If you have one, add it "
+                      "to the flows as \"deadLetter\".");
     }
 
     // Empty if the run passed.
