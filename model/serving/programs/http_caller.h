@@ -10,8 +10,8 @@
 
 #include "model/serving/application/flows/http_call.h"
 #include "model/serving/application/flows/input_history.h"
+#include "model/serving/programs/http_step.h"
 #include "model/serving/programs/program_context.h"
-#include "model/serving/streams/http_step.h"
 
 namespace odradek::kafka::serving {
 

@@ -2,6 +2,7 @@ sources += files(
   'committed_records.cpp',
   'failure_excerpt.cpp',
   'http_caller.cpp',
+  'http_step.cpp',
   'program_instance.cpp',
   'program_phases.cpp',
   'readiness_probe.cpp',

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "model/serving/streams/http_step.h"
+#include "model/serving/programs/http_step.h"
 
 namespace odradek::kafka::serving {
 

@@ -23,7 +23,7 @@ using ItemFields = std::map<std::string, std::string>;
 
 // The header that marks the calls to observe. Its value is {id}.
 inline constexpr char const* probe_header = "x-odradek-probe";
-inline constexpr std::int64_t probe_rate = 2;  // Inputs per second.
+inline constexpr std::int64_t probe_rate = 2;                // Inputs per second.
 inline constexpr std::int64_t fast_producer_records = 1000;  // In a probe without input.
 
 struct ProbedCall {

@@ -1,4 +1,4 @@
-#include "model/serving/streams/http_step.h"
+#include "model/serving/programs/http_step.h"
 
 #include <algorithm>
 
