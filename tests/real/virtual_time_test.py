@@ -56,6 +56,37 @@ class RealCase(unittest.TestCase):
         return report, {(one["about"], one["name"]): one["real"] for one in report["figures"]}
 
 
+class ClientReports(RealCase):
+    def test_resumed_positions_and_the_errors_of_transactions_and_share_consumers(self):
+        topic = "share.coordinator.state.topic."
+        state = {topic + key: 1 for key in ("num.partitions", "replication.factor", "min.isr")}
+        config = {"transactional.id": "x", "request.timeout.ms": 500, "delivery.timeout.ms": 1000}
+        reader = {"topics": ["orders"], "type": "consumer-group", "group": "g", "commit": "sync"}
+        report, figures = self.run_real(
+            1,
+            run={"duration": "24s", "settle": "2s", "maxSettleExtension": "0s"},
+            cluster=ONE_BROKER | {"config": ONE_BROKER["config"] | state},
+            groups={"s": {"config": {"share.auto.offset.reset": "earliest"}}},
+            workloads={
+                "shop": SHOP | {"config": config, "transactions": {"records": 100}},
+                "late": SHOP | {"start": "22s", "stop": "23s"},
+                "first": reader | {"stop": "2s"},
+                "second": reader | {"start": "3s", "stop": "4s"},
+                "queue": {"type": "share-group", "group": "s", "topics": ["orders"]},
+            },
+            timeline=[
+                {"at": "5s", "do": "pause", "target": "broker:1", "for": "2s"},
+                {"at": "10s", "do": "crash", "target": "broker:1", "for": "1s"},
+                POWER_LOSS | {"at": "10500ms"},
+            ],
+            expect={"sometimes": [{"name": "resumes", "when": {"event": "PositionFromCommitted"}}]},
+        )
+        held = {one["name"]: one["held"] for one in report["real"]["expectations"]}
+        self.assertTrue(held["resumes"])
+        self.assertGreater(figures["client errors", "shop transaction REQUEST_TIMED_OUT"], 0)
+        self.assertGreater(figures["violated", "share-group-drains"], 0)
+
+
 class Repetition(RealCase):
     def test_a_seed_with_chaos_a_group_and_transactions_repeats_to_the_byte(self):
         every = {"dist": "uniform", "min": "3s", "max": "4s"}
