@@ -162,7 +162,8 @@ def simple_summary(path: pathlib.Path) -> str:
     return textwrap.fill(
         f"In {len(fresh)} generated scenarios on Kafka 4.4.0 that were not used to correct the "
         f"model, {agreement_text(fresh)} These scenarios are simple: three KRaft brokers, with "
-        "either safe settings and one fault at a time, or one of six known unsafe designs.", 120)
+        "either safe settings and one fault at a time, or one of six known unsafe designs. "
+        "Their counts were compared with the range of the seeds, not with a single seed.", 120)
 
 
 def hard_summary(path: pathlib.Path) -> str:
