@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "model/analysis/guided/admission.h"
 #include "model/analysis/guided/data_loss_limit.h"
 #include "model/analysis/guided/sequences.h"
 #include "model/scenario/reader.h"
@@ -191,16 +192,21 @@ TEST_CASE("a share consumer's connections are not reset, unless the budget permi
 
 TEST_CASE("records are not deleted while a broker is down, unless the budget permits it")
 {
-    auto const deletions = [](std::vector<std::string> set) {
-        set.emplace_back(R"(/timeline=[{"at":"4s","do":"crash","target":"broker:3","for":"1m"}])");
-        int count = 0;
-        for (Trial const& trial : trials_of(small_scenario(set), 400))
-            for (Step const& step : trial.steps)
-                count += step.action.verb == Verb::delete_records && begin_of(step) > 15_s;
-        return count;
+    auto const admits_deletion = [](std::vector<std::string> const& set) {
+        Scenario const searched = small_scenario(set);
+        Cluster cluster(std::make_shared<Scenario>(guided::scenario_of(searched, seed, {})), seed);
+        cluster.run_until(sim::Instant{} + 25_s);
+        guided::Random random(seed);
+        guided::MoveRequest const request{
+            guided::index_of(guided::MoveKind::delete_records), cluster.now(), {}, {}};
+        guided::Move const move = guided::draw_move(request, cluster.situation(), random).value();
+        return guided::is_admitted(move, {}, cluster, searched, {});
     };
-    CHECK(deletions({}) == 0);
-    CHECK(deletions({"/chaos/budget/keepInSync=0"}) > 0);
+    std::string const crash =
+        R"(/timeline=[{"at":"4s","do":"crash","target":"broker:3","for":"1m"}])";
+    CHECK(admits_deletion({}));
+    CHECK(!admits_deletion({crash}));
+    CHECK(admits_deletion({crash, "/chaos/budget/keepInSync=0"}));
 }
 
 TEST_CASE("some faults begin just before a step of the scenario")
