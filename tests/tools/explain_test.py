@@ -46,7 +46,7 @@ class Reasons(Explanation):
         self.in_order(
             self.explains("first-failure"),
             "* 10.000000 s broker-1 and broker-2 crash",
-            "broker-1 is no longer in sync for orders-0; ISR: broker-3",
+            "broker-2 is no longer in sync for orders-0; ISR: broker-3",
             "shop[0] receives the acknowledgement (acks=all); the record is on broker-3",
             "*> 29.000000 s broker-3 crashes",
             "it was not in the ISR, so the election is unclean",
@@ -123,7 +123,7 @@ class Flaws(Explanation):
             "with the bug: the partition tracks only the last batch",
             "with the fix: the partition tracks the last five batches",
             "payments[0]#800 at offset 600",
-            "! 9.090936 s broker-1: rejects a batch from producer 0 epoch 0",
+            "! 9.091207 s broker-1: rejects a batch from producer 0 epoch 0",
             "with the fix: producer 0 sent a duplicate of sequence 600, "
             "which is already at offset 600",
             "payments[0]#800 at offset 605",

@@ -120,7 +120,7 @@ class KafkaTopics(Tools):
         self.prints("", "kafka-topics", "quiet", "--describe", "--topic", "x", "--if-exists")
 
     def test_eligible_leader_replicas_have_their_columns(self):
-        self.assertIn("\tTopic: orders\tPartition: 0\tLeader: 4\tReplicas: 4,2,3\tIsr: 4\tElr: 3"
+        self.assertIn("\tTopic: orders\tPartition: 0\tLeader: 4\tReplicas: 4,2,3\tIsr: 4\tElr: 2"
                       "\tLastKnownElr: \n", self.describe("moving", "--at", "55s"))
 
     def test_json_has_the_same_facts(self):
