@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/protocol/share_state.h"
 #include "model/client/share_consumer.h"
 #include "model/cluster/delays/reasons/inspector.h"
 #include "model/cluster/process.h"

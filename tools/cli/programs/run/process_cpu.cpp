@@ -46,7 +46,7 @@ std::optional<ProcessCpuSample> sample_process_cpu(std::filesystem::path const& 
 
 }  // namespace
 
-std::optional<std::chrono::milliseconds> process_tree_cpu(pid_t root)
+std::optional<std::chrono::milliseconds> process_tree_cpu(int root)
 {
     std::optional<ProcessCpuSample> const self =
         sample_process_cpu("/proc/" + std::to_string(root));

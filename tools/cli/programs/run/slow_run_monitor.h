@@ -7,8 +7,6 @@
 #include <map>
 #include <string>
 
-#include <sys/types.h>
-
 #include "tools/cli/host/supervisor/supervisor.h"
 
 namespace odradek::cli {
@@ -33,7 +31,7 @@ public:
 private:
     struct Usage {
         std::string name;
-        pid_t process{0};
+        int process{0};
         std::chrono::milliseconds ended_cpu{};
         std::int64_t starts{0};
         std::int64_t sends{0};
