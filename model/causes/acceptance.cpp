@@ -10,7 +10,7 @@
 #include "model/causes/detection.h"
 #include "model/cluster/outcome/expectations.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 namespace {
 
@@ -220,4 +220,4 @@ std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
     return attributions;
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

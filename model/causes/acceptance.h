@@ -8,7 +8,7 @@
 #include "model/causes/attribution.h"
 #include "model/cluster/result.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 // False if the run has no violation whose cause needs to be reported or counted.
 bool needs_causes(Expect const& expect, RunResult const& result);
@@ -21,10 +21,4 @@ std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
                                                 RunResult& result,
                                                 std::function<bool()> const& interrupted);
 
-}  // namespace odradek::kafka::causes
-
-// For the files in .ci/not-linted, which use this namespace.
-namespace odradek::kafka::explain {
-using causes::find_and_accept_causes;
-using causes::needs_causes;
 }  // namespace odradek::kafka::explain

@@ -12,7 +12,7 @@
 #include "model/causes/detection.h"
 #include "model/causes/suspects.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 namespace {
 
@@ -265,4 +265,4 @@ std::vector<Attribution> attribute_violations(FailedRun const& run,
     return Attributor(run, interrupted).attribute(of_kafka);
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

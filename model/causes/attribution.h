@@ -12,7 +12,7 @@
 #include "model/check/history.h"
 #include "model/scenario/scenario.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 struct FailedRun {
     std::shared_ptr<Scenario const> scenario;
@@ -32,10 +32,4 @@ std::vector<Attribution> attribute_violations(FailedRun const& run,
                                               std::vector<std::string> const& invariants,
                                               std::function<bool()> const& interrupted);
 
-}  // namespace odradek::kafka::causes
-
-// For the files in .ci/not-linted, which use this namespace.
-namespace odradek::kafka::explain {
-using causes::FailedRun;
-using causes::partition_name;
 }  // namespace odradek::kafka::explain

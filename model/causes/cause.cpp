@@ -5,7 +5,7 @@
 #include "model/base/switches/table.h"
 #include "sim/ensure.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 namespace {
 
@@ -64,4 +64,4 @@ Cause named_cause(std::string_view name)
     return cause_in_table(*row);
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -16,7 +16,7 @@ namespace odradek::kafka {
 struct Switch;
 }
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 struct Cause {
     using Kind = CauseCategory;
@@ -71,10 +71,4 @@ struct Attribution {
     }
 };
 
-}  // namespace odradek::kafka::causes
-
-// For the files in .ci/not-linted, which use this namespace.
-namespace odradek::kafka::explain {
-using causes::Attribution;
-using causes::Cause;
 }  // namespace odradek::kafka::explain

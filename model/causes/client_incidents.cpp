@@ -7,7 +7,7 @@
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/observations/groups.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 namespace {
 
@@ -164,4 +164,4 @@ void ClientIncidents::finish(check::ClusterEnd const& end, Scenario const& scena
     }
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -6,7 +6,7 @@
 
 #include "model/base/observations/replica_moves.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 void DeletionIncidents::Replica::set_start(Offset offset)
 {
@@ -140,4 +140,4 @@ void DeletionIncidents::on_append(sim::Instant time, RecordsAppended const& appe
          .client = batch.client});
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

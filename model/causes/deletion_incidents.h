@@ -8,7 +8,7 @@
 #include "model/causes/incidents.h"
 #include "model/check/replication/ledger.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 class DeletionIncidents {
 public:
@@ -56,4 +56,4 @@ private:
     std::map<BrokerId, sim::Instant> last_fenced_;
 };
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

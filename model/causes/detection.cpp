@@ -18,7 +18,7 @@
 #include "model/cluster/cluster.h"
 #include "model/scenario/extensions.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 namespace {
 
@@ -269,4 +269,4 @@ Detection detect_incidents(FailedRun const& run, std::function<bool()> const& in
     return detection;
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

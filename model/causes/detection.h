@@ -9,7 +9,7 @@
 #include "model/check/verdicts.h"
 #include "model/cluster/result.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 // A violation. A failed final state, bound or recovery has the same form.
 struct LocatedViolation {
@@ -45,4 +45,4 @@ std::vector<std::string> unreached_states(RunResult const& result);
 Detection detect_violations(FailedRun const& run, std::function<bool()> const& interrupted);
 Detection detect_incidents(FailedRun const& run, std::function<bool()> const& interrupted);
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -6,7 +6,7 @@
 
 #include "model/check/verdicts.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 void DivergenceIncidents::see(check::Fact const& fact)
 {
@@ -111,4 +111,4 @@ std::optional<Incident> DivergenceIncidents::divergent_tail(sim::Instant time, T
     return std::nullopt;
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -7,7 +7,7 @@
 
 #include "model/causes/incidents.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 class DivergenceIncidents {
 public:
@@ -44,4 +44,4 @@ private:
     std::map<TopicPartition, Partition> partitions_;
 };
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -6,7 +6,7 @@
 
 #include "model/base/catalog/causes/invariant_sets.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 void GroupIncidents::see(check::Fact const& fact)
 {
@@ -110,4 +110,4 @@ void GroupIncidents::finish()
     }
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

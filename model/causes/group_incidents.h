@@ -11,7 +11,7 @@
 #include "model/causes/incidents.h"
 #include "model/causes/setting_incidents.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 class GroupIncidents {
 public:
@@ -52,4 +52,4 @@ private:
     std::map<std::string, Incident> fatal_errors_;
 };
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

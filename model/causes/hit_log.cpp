@@ -7,7 +7,7 @@
 #include "model/base/observations/controller.h"
 #include "model/base/observations/groups.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 void HitLog::see(check::Fact const& fact)
 {
@@ -85,4 +85,4 @@ LocatedHit const* HitLog::find(std::string_view bug, check::Violation const& one
     return found != known->second.rend() ? &*found : nullptr;
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

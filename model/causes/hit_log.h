@@ -11,7 +11,7 @@
 #include "model/base/switches/hits.h"
 #include "model/check/history.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 struct LocatedHit : Hit {
     sim::Instant time;
@@ -45,4 +45,4 @@ private:
     std::set<TopicId> internal_topics_;
 };
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -16,7 +16,7 @@
 #include "model/check/history.h"
 #include "model/scenario/scenario.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 struct Incident {
     // Nothing: the incident explains the violations, but no pattern explains the incident.
@@ -173,4 +173,4 @@ private:
     std::set<TopicId> deleted_;
 };
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

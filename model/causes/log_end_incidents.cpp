@@ -7,7 +7,7 @@
 #include "model/base/protocol/transaction_state.h"
 #include "model/causes/incidents.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 Incident const* Evidence::first_loss(std::string const& topic) const
 {
@@ -184,4 +184,4 @@ void LogIncidents::finish(check::ClusterEnd const& end)
     }
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -12,7 +12,7 @@
 #include "model/base/protocol/transaction_state.h"
 #include "model/check/verdicts.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 namespace {
 
@@ -436,4 +436,4 @@ std::string LogIncidents::describe(TopicPartition id, BrokerId broker, DiskLoss 
                        names_.partition(id));
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -8,7 +8,7 @@
 #include "model/base/observations/quorum.h"
 #include "model/base/observations/zookeeper.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 void ServerStateIncidents::see(check::Fact const& fact)
 {
@@ -158,4 +158,4 @@ void ServerStateIncidents::finish(check::ClusterEnd const& end,
         }
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -7,7 +7,7 @@
 
 #include "model/causes/incidents.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 class ServerStateIncidents {
 public:
@@ -38,4 +38,4 @@ private:
     std::vector<Incident> voter_losses_;
 };
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

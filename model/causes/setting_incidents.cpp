@@ -6,7 +6,7 @@
 #include "model/base/observations/groups.h"
 #include "model/check/verdicts.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 void SettingIncidents::see(check::Fact const& fact)
 {
@@ -134,4 +134,4 @@ void SettingIncidents::finish()
     explain_shared_ids();
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

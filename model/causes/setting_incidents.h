@@ -12,7 +12,7 @@
 #include "model/causes/incidents.h"
 #include "model/check/groups/group_progress.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 class SettingIncidents {
 public:
@@ -38,4 +38,4 @@ private:
     std::vector<std::pair<sim::Instant, std::string>> fencings_;
 };
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

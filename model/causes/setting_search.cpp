@@ -12,7 +12,7 @@
 #include "model/causes/user_settings.h"
 #include "model/cluster/cluster.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 namespace {
 
@@ -314,4 +314,4 @@ std::vector<Cause> settings_behind(std::function<bool(RunResult const&)> const& 
     return SettingSearch(run, result, interrupted, has_effect).causes_of("", false);
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -9,7 +9,7 @@
 #include "model/causes/attribution.h"
 #include "model/cluster/result.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 // Adds to `attributions`, and never changes the verdict. `partitions` has the partition_name() of
 // each violation.
@@ -22,4 +22,4 @@ std::vector<Cause> settings_behind(std::function<bool(RunResult const&)> const& 
                                    FailedRun const& run, RunResult const& result,
                                    std::function<bool()> const& interrupted);
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

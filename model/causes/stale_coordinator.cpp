@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 void StaleCoordinatorIncidents::see(check::Fact const& fact)
 {
@@ -73,4 +73,4 @@ void StaleCoordinatorIncidents::resolve(Transaction& transaction)
     transaction.if_committed.reset();
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

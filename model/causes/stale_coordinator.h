@@ -10,7 +10,7 @@
 #include "model/base/observations/transactions.h"
 #include "model/causes/incidents.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 class StaleCoordinatorIncidents {
 public:
@@ -33,4 +33,4 @@ private:
     std::map<std::uint32_t, std::string> id_of_client_;
 };
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -7,7 +7,7 @@
 
 #include "model/base/catalog/causes/invariant_sets.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 namespace {
 
@@ -129,4 +129,4 @@ std::vector<Suspect> suspects_of(Scenario const& scenario)
     return suspects;
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -8,7 +8,7 @@
 #include "model/causes/cause.h"
 #include "model/scenario/scenario.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 struct Suspect {
     Cause cause;
@@ -23,4 +23,4 @@ struct Suspect {
 
 std::vector<Suspect> suspects_of(Scenario const& scenario);
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -8,7 +8,7 @@
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/config/keys.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 namespace {
 
@@ -142,4 +142,4 @@ void revert(UserSetting const& setting, Scenario& scenario)
     SettingVisitor(scenario, std::bind_front(is_same_setting, setting)).visit_all();
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -6,7 +6,7 @@
 
 #include "model/scenario/scenario.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 // Equal values of one key are one setting, in however many topics or workloads they are.
 struct UserSetting {
@@ -21,4 +21,4 @@ struct UserSetting {
 std::vector<UserSetting> user_settings(Scenario scenario);
 void revert(UserSetting const& setting, Scenario& scenario);
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -3,7 +3,7 @@
 
 #include "model/causes/share/detector.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 void ShareDetector::on_consumer(ShareConsumerEvent const& event)
 {
@@ -54,4 +54,4 @@ void ShareDetector::explain_pending(std::uint32_t client, Consumer const& consum
     }
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

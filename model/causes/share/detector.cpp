@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 void ShareDetector::see(check::Fact const& fact)
 {
@@ -201,4 +201,4 @@ void ShareDetector::on_election(BecameLeader const& leader)
     }
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

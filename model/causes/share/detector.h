@@ -13,7 +13,7 @@
 #include "model/base/observations/share_coordinator.h"
 #include "model/causes/incidents.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 class ShareDetector {
 public:
@@ -75,4 +75,4 @@ private:
     std::map<BrokerId, sim::Instant> unfenced_at_;
 };
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

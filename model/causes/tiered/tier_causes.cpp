@@ -9,7 +9,7 @@
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/protocol/remote_log_metadata.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 namespace {
 
@@ -142,4 +142,4 @@ void TierDetector::attribute(check::Violation const& violation)
     evidence_.incidents.push_back(std::move(incident));
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

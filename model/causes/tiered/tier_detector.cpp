@@ -9,7 +9,7 @@
 #include "model/base/switches/proposed.h"
 #include "model/check/verdicts.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 std::string TierDetector::remote_range(RemoteSegment const& segment)
 {
@@ -329,4 +329,4 @@ void TierDetector::on_size_retention(RemoteSegmentChanged const& change)
     }
 }
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

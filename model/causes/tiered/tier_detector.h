@@ -11,7 +11,7 @@
 #include "model/base/observations/tiered.h"
 #include "model/causes/incidents.h"
 
-namespace odradek::kafka::causes {
+namespace odradek::kafka::explain {
 
 class TierDetector {
 public:
@@ -93,4 +93,4 @@ private:
     std::map<TopicPartition, Partition> partitions_;
 };
 
-}  // namespace odradek::kafka::causes
+}  // namespace odradek::kafka::explain

@@ -19,9 +19,9 @@ struct CausesArguments : OutputArguments {
 };
 
 // With the kind of evidence that the cause needs.
-kafka::causes::Cause documented_cause(std::string_view name)
+kafka::explain::Cause documented_cause(std::string_view name)
 {
-    kafka::causes::Cause cause = kafka::causes::named_cause(name);
+    kafka::explain::Cause cause = kafka::explain::named_cause(name);
     kafka::CauseRow const* const row = kafka::find_cause_row(name);
     if (row != nullptr && !row->pattern.empty())
         cause.evidence = row->pattern;
@@ -32,9 +32,9 @@ kafka::causes::Cause documented_cause(std::string_view name)
     return cause;
 }
 
-std::vector<kafka::causes::Cause> selected_causes(std::string const& name)
+std::vector<kafka::explain::Cause> selected_causes(std::string const& name)
 {
-    std::vector<kafka::causes::Cause> causes;
+    std::vector<kafka::explain::Cause> causes;
     std::vector<std::string_view> names;
     for (kafka::CauseRow const& row : kafka::cause_table()) {
         names.push_back(row.name);
@@ -54,7 +54,7 @@ std::vector<kafka::causes::Cause> selected_causes(std::string const& name)
             : hint);
 }
 
-std::string cause_list(std::vector<kafka::causes::Cause> const& causes)
+std::string cause_list(std::vector<kafka::explain::Cause> const& causes)
 {
     using enum kafka::CauseCategory;
     constexpr std::size_t margin = 40;
@@ -63,7 +63,7 @@ std::string cause_list(std::vector<kafka::causes::Cause> const& causes)
                                             {design, "Kafka's design"},
                                             {known_bug, "Known Kafka bugs"}}) {
         std::string rows;
-        for (kafka::causes::Cause const& cause : causes)
+        for (kafka::explain::Cause const& cause : causes)
             if (cause.kind == category)
                 rows += paragraph(fmt::format("  {} ", cause.name), margin,
                                   cause.title + (cause.workaround.empty() ? "" : " (avoidable)"));
@@ -75,16 +75,16 @@ std::string cause_list(std::vector<kafka::causes::Cause> const& causes)
 
 ExitCode print_causes(CausesArguments const& arguments)
 {
-    std::vector<kafka::causes::Cause> const causes = selected_causes(arguments.name);
+    std::vector<kafka::explain::Cause> const causes = selected_causes(arguments.name);
     if (is_json(arguments.format)) {
         nlohmann::ordered_json json{{"schema", "odradek/causes/1"}};
-        for (kafka::causes::Cause const& cause : causes)
+        for (kafka::explain::Cause const& cause : causes)
             json["causes"].emplace_back(cause_json(cause)).erase("accepted");
         fmt::print("{}", dump(json));
     } else if (causes.size() > 1) {
         fmt::print("{}", cause_list(causes));
     } else {
-        kafka::causes::Cause const& cause = causes.front();
+        kafka::explain::Cause const& cause = causes.front();
         fmt::print("{}{}{}\nTo accept it, add to expect.allow:\n  {}\n",
                    paragraph("", 0, cause_title(cause)),
                    paragraph("  ", 2, cause_description(cause)),

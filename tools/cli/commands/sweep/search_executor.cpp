@@ -122,7 +122,7 @@ private:
     bool needs_confirmation(kafka::guided::Trial const& trial) const
     {
         return !trial.failures.empty() ||
-               kafka::causes::needs_causes(scenario_.expect, trial.result);
+               kafka::explain::needs_causes(scenario_.expect, trial.result);
     }
 
     bool improves(FailureKind const& kind, std::size_t steps) const

@@ -41,7 +41,7 @@ RunRecord run_with_causes(RunRequest request, std::optional<std::int64_t> limit_
 {
     // The reruns that find causes must not count against the limit of the run itself.
     constexpr std::int64_t max_reruns = 50;
-    kafka::causes::FailedRun const run{request.scenario, request.seed};
+    kafka::explain::FailedRun const run{request.scenario, request.seed};
     if (!run.scenario->expect.allow_causes.empty()) {
         auto undecided = std::make_shared<kafka::Scenario>(*run.scenario);
         undecided->expect.allow_causes.clear();

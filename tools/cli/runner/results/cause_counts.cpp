@@ -17,16 +17,16 @@ namespace {
 std::vector<CauseCount> causes_in_run(RunRecord const& run)
 {
     std::vector<CauseCount> counts;
-    auto const add = [&](std::optional<kafka::causes::Cause> const& cause,
+    auto const add = [&](std::optional<kafka::explain::Cause> const& cause,
                          std::string const& failure) {
         add_cause_counts(counts, {{cause, cause && cause->allowed, {failure}, 1, run.seed}});
     };
-    for (kafka::causes::Attribution const& found : run.causes.value_or(Attributions{})) {
+    for (kafka::explain::Attribution const& found : run.causes.value_or(Attributions{})) {
         // A notice does not fail a run.
         bool const fails = found.violation ? !run.result.expected[*found.violation]
                                            : std::ranges::count(run.result.notices, found.invariant,
                                                                 &kafka::Notice::name) == 0;
-        for (kafka::causes::Cause const& cause : found.causes())
+        for (kafka::explain::Cause const& cause : found.causes())
             if (cause.allowed || fails)
                 add(cause, found.invariant);
     }
@@ -73,7 +73,7 @@ std::vector<std::string> accepted_cause_lines(std::vector<RunRecord const*> cons
     for (CauseCount const& each : count_causes(runs))
         if (each.accepted)
             lines.push_back(fmt::format("accepted in {}: {}", counted(each.runs, "run"),
-                                        each.cause->kind == kafka::causes::Cause::Kind::known_bug
+                                        each.cause->kind == kafka::explain::Cause::Kind::known_bug
                                             ? "known Kafka bug " + each.name()
                                             : cause_title(*each.cause)));
     return lines;

@@ -13,7 +13,7 @@
 namespace odradek::cli {
 
 struct CauseCount {
-    std::optional<kafka::causes::Cause> cause;  // Without one, failures are grouped by name.
+    std::optional<kafka::explain::Cause> cause;  // Without one, failures are grouped by name.
     bool accepted{false};
     std::vector<std::string> failures;  // As in FailureKind.
     std::uint64_t runs{0};

@@ -18,11 +18,11 @@ namespace odradek::cli {
 
 namespace {
 
-std::string brief_cause_lines(kafka::causes::Attribution const* found, std::string const& name,
+std::string brief_cause_lines(kafka::explain::Attribution const* found, std::string const& name,
                               bool in_detail)
 {
     if (found != nullptr)
-        for (kafka::causes::Cause const& cause : found->causes())
+        for (kafka::explain::Cause const& cause : found->causes())
             if (cause.name == name)
                 return screen_lines(4, "cause: " + cause_title(cause)) +
                        (in_detail || !cause.workaround.empty()

@@ -20,7 +20,7 @@ struct SearchFinding {
     std::string digest;
     std::string scenario;  // The contents of the file.
     std::string file{};    // Empty until it is saved. Not stored, because folders can move.
-    std::optional<kafka::causes::Cause> cause{};
+    std::optional<kafka::explain::Cause> cause{};
 
     std::string cause_name() const { return cause ? cause->name : ""; }
 };

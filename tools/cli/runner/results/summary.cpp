@@ -386,7 +386,7 @@ ScreenSection cause_section(Report const& report, bool in_detail, Paint const& p
             if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes) {
                 add_unmet(prefix + each.name + unmet_text(each.kind) + ": " + each.detail);
                 if (auto const* const found = find_cause(*run, each))
-                    for (kafka::causes::Cause const& cause : found->causes())
+                    for (kafka::explain::Cause const& cause : found->causes())
                         section.entries.back().text +=
                             screen_lines(4, "cause: " + cause_title(cause));
             }

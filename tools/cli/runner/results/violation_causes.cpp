@@ -15,12 +15,12 @@
 
 namespace odradek::cli {
 
-using kafka::causes::Attribution;
+using kafka::explain::Attribution;
 
 namespace {
 
 // An entry for `expect.allow`, or null if none applies.
-nlohmann::ordered_json allow_entry(kafka::causes::Cause const& cause)
+nlohmann::ordered_json allow_entry(kafka::explain::Cause const& cause)
 {
     if (cause.reverted_for && cause.reverted_for->empty())
         return nullptr;
@@ -30,7 +30,7 @@ nlohmann::ordered_json allow_entry(kafka::causes::Cause const& cause)
             {"because", cause.ticket.empty() ? "accepted risk" : cause.ticket}};
 }
 
-std::vector<std::string> cause_settings(kafka::causes::Cause const& cause)
+std::vector<std::string> cause_settings(kafka::explain::Cause const& cause)
 {
     std::istringstream keys(cause.settings);
     return {std::istream_iterator<std::string>(keys), {}};
@@ -40,16 +40,16 @@ std::vector<std::string> cause_settings(kafka::causes::Cause const& cause)
 
 bool is_known_bug(Attribution const& found)
 {
-    return found.cause.kind == kafka::causes::Cause::Kind::known_bug;
+    return found.cause.kind == kafka::explain::Cause::Kind::known_bug;
 }
 
 std::string cause_title(Attribution const& found) { return cause_title(found.cause); }
 
-std::string cause_title(kafka::causes::Cause const& cause)
+std::string cause_title(kafka::explain::Cause const& cause)
 {
-    if (cause.kind == kafka::causes::Cause::Kind::setting)
+    if (cause.kind == kafka::explain::Cause::Kind::setting)
         return fmt::format("{}, a result of your settings", cause.name);
-    if (cause.kind == kafka::causes::Cause::Kind::design)
+    if (cause.kind == kafka::explain::Cause::Kind::design)
         return fmt::format("{}, by Kafka's design", cause.name);
     return fmt::format("known Kafka bug {} ({}; {})", cause.name,
                        cause.ticket.empty() ? "no ticket found" : cause.ticket,
@@ -60,25 +60,25 @@ std::string cause_title(kafka::causes::Cause const& cause)
            (cause.title.empty() ? "" : ": " + cause.title);
 }
 
-std::string cause_description(kafka::causes::Cause const& cause)
+std::string cause_description(kafka::explain::Cause const& cause)
 {
     return cause.workaround.empty()
                ? cause.summary
                : fmt::format("{} To avoid it, {}.", cause.summary, cause.workaround);
 }
 
-bool can_be_allowed(kafka::causes::Cause const& cause)
+bool can_be_allowed(kafka::explain::Cause const& cause)
 {
     return !cause.allowed && !allow_entry(cause).is_null();
 }
 
 std::string allow_text(Attribution const& found) { return allow_text(found.cause); }
-std::string allow_text(kafka::causes::Cause const& cause) { return allow_entry(cause).dump(); }
+std::string allow_text(kafka::explain::Cause const& cause) { return allow_entry(cause).dump(); }
 
 std::string other_causes_text(Attribution const& found)
 {
     std::string text;
-    for (kafka::causes::Cause const& cause : found.other_causes)
+    for (kafka::explain::Cause const& cause : found.other_causes)
         text += "; " + cause_title(cause) + (cause.allowed ? " (accepted)" : "");
     if (found.partly_unexplained)
         text += "; an unknown cause, which cannot be accepted";
@@ -156,12 +156,12 @@ std::string cause_sentences(Attribution const& found, bool expected)
     return text;
 }
 
-nlohmann::ordered_json cause_json(kafka::causes::Cause const& cause)
+nlohmann::ordered_json cause_json(kafka::explain::Cause const& cause)
 {
     auto const or_null = [](std::string const& text) {
         return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
     };
-    return {{"kind", cause.kind == kafka::causes::Cause::Kind::known_bug ? "known-bug" : "design"},
+    return {{"kind", cause.kind == kafka::explain::Cause::Kind::known_bug ? "known-bug" : "design"},
             {"category", category_name(cause)},
             {"name", cause.name},
             {"summary", cause.summary},
@@ -180,16 +180,16 @@ nlohmann::ordered_json cause_json(Attribution const& found)
     nlohmann::ordered_json json = cause_json(found.cause);
     if (std::ranges::count(kafka::laws, found.invariant, &kafka::Law::name) != 0)
         json["allow"]["violation"] = found.invariant;
-    for (kafka::causes::Cause const& other : found.other_causes)
+    for (kafka::explain::Cause const& other : found.other_causes)
         json["otherCauses"].push_back(cause_json(other));
     if (found.partly_unexplained)
         json["partlyUnexplained"] = true;
     return json;
 }
 
-static kafka::causes::Cause read_single_cause(nlohmann::ordered_json const& json)
+static kafka::explain::Cause read_single_cause(nlohmann::ordered_json const& json)
 {
-    using Kind = kafka::causes::Cause::Kind;
+    using Kind = kafka::explain::Cause::Kind;
     auto const text = [&](char const* key) {
         return !json.contains(key) || json.at(key).is_null() ? std::string{}
                                                              : json.at(key).get<std::string>();

@@ -11,36 +11,36 @@
 namespace odradek::cli {
 
 // Null: no cause was found.
-kafka::causes::Attribution const* find_cause(Attributions const& all, std::string const& invariant,
-                                             std::string const& partition);
-kafka::causes::Attribution const* find_cause(RunRecord const& record, std::size_t violation);
-kafka::causes::Attribution const* find_cause(RunRecord const& record,
-                                             kafka::ExpectationResult const& final_state);
+kafka::explain::Attribution const* find_cause(Attributions const& all, std::string const& invariant,
+                                              std::string const& partition);
+kafka::explain::Attribution const* find_cause(RunRecord const& record, std::size_t violation);
+kafka::explain::Attribution const* find_cause(RunRecord const& record,
+                                              kafka::ExpectationResult const& final_state);
 void add_cause(RunRecord& record,
-               kafka::causes::Attribution const* found);  // Explains the record's last failure.
+               kafka::explain::Attribution const* found);  // Explains the record's last failure.
 
-bool is_known_bug(kafka::causes::Attribution const& found);
+bool is_known_bug(kafka::explain::Attribution const& found);
 // The name of the cause, with the ticket and the fixed version of a bug.
-std::string cause_title(kafka::causes::Attribution const& found);
-std::string cause_title(kafka::causes::Cause const& cause);
-std::string cause_description(kafka::causes::Cause const& cause);  // With its workaround.
-bool can_be_allowed(kafka::causes::Cause const& cause);
+std::string cause_title(kafka::explain::Attribution const& found);
+std::string cause_title(kafka::explain::Cause const& cause);
+std::string cause_description(kafka::explain::Cause const& cause);  // With its workaround.
+bool can_be_allowed(kafka::explain::Cause const& cause);
 // The entry for `expect.allow`, as JSON.
-std::string allow_text(kafka::causes::Attribution const& found);
-std::string allow_text(kafka::causes::Cause const& cause);
+std::string allow_text(kafka::explain::Attribution const& found);
+std::string allow_text(kafka::explain::Cause const& cause);
 // Names the further causes of a violation; empty if it has only one.
-std::string other_causes_text(kafka::causes::Attribution const& found);
+std::string other_causes_text(kafka::explain::Attribution const& found);
 // "cause: ..." for each cause that fails the run, separated by semicolons.
 std::string failing_causes_text(RunRecord const& record);
 
 // Indented lines below a violation. `repeated`: the cause was described above, so its name will do.
-std::string cause_lines(kafka::causes::Attribution const& found, bool expected,
+std::string cause_lines(kafka::explain::Attribution const& found, bool expected,
                         bool repeated = false);
 // The same in sentences, for the report.
-std::string cause_sentences(kafka::causes::Attribution const& found, bool expected);
-nlohmann::ordered_json cause_json(kafka::causes::Attribution const& found);
-nlohmann::ordered_json cause_json(kafka::causes::Cause const& cause);
+std::string cause_sentences(kafka::explain::Attribution const& found, bool expected);
+nlohmann::ordered_json cause_json(kafka::explain::Attribution const& found);
+nlohmann::ordered_json cause_json(kafka::explain::Cause const& cause);
 // The inverse of cause_json(). It leaves the fields that identify the violation empty.
-kafka::causes::Attribution read_cause(nlohmann::ordered_json const& json);
+kafka::explain::Attribution read_cause(nlohmann::ordered_json const& json);
 
 }  // namespace odradek::cli

@@ -27,22 +27,22 @@ Attributions warn_if_search_fails(std::uint64_t seed, std::function<Attributions
 
 }  // namespace
 
-Attributions causes_of(kafka::causes::FailedRun const& run,
+Attributions causes_of(kafka::explain::FailedRun const& run,
                        std::vector<std::string> const& invariants)
 {
     return warn_if_search_fails(run.seed, [&] {
-        return kafka::causes::attribute_violations(run, invariants, is_cause_search_interrupted);
+        return kafka::explain::attribute_violations(run, invariants, is_cause_search_interrupted);
     });
 }
 
-void accept_causes(RunRecord& record, kafka::causes::FailedRun const& run,
+void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run,
                    std::function<bool()> const& must_stop)
 {
-    if (record.causes || !kafka::causes::is_repeatable(*run.scenario) ||
-        !kafka::causes::needs_causes(run.scenario->expect, record.result))
+    if (record.causes || !kafka::explain::is_repeatable(*run.scenario) ||
+        !kafka::explain::needs_causes(run.scenario->expect, record.result))
         return;
     record.causes = warn_if_search_fails(run.seed, [&] {
-        return kafka::causes::find_and_accept_causes(
+        return kafka::explain::find_and_accept_causes(
             run, record.violation_partitions, record.result,
             [&] { return is_cause_search_interrupted() || (must_stop && must_stop()); });
     });
@@ -53,14 +53,14 @@ void accept_causes(RunRecord& record, kafka::causes::FailedRun const& run,
         record.outcome = Outcome::expected;
 }
 
-void name_causes(RunRecord& record, kafka::causes::FailedRun const& run,
+void name_causes(RunRecord& record, kafka::explain::FailedRun const& run,
                  std::function<bool()> const& must_stop)
 {
     accept_causes(record, run, must_stop);
     if ((record.outcome != Outcome::violated && record.outcome != Outcome::inconclusive) ||
         run.scenario->external || std::exchange(record.has_searched_settings, true))
         return;
-    kafka::causes::find_setting_causes(
+    kafka::explain::find_setting_causes(
         run, record.violation_partitions, record.result,
         record.causes ? *record.causes : record.causes.emplace(),
         [&] { return is_cause_search_interrupted() || (must_stop && must_stop()); });

@@ -6,19 +6,19 @@
 
 namespace odradek::cli {
 
-using Attributions = std::vector<kafka::causes::Attribution>;
+using Attributions = std::vector<kafka::explain::Attribution>;
 
 // Fills in `record.causes` if the run has an unexpected violation, and accepts the causes that the
 // scenario allows. If a rerun fails, the verdict stands without causes.
 // The search ends early after Ctrl-C, or when `must_stop` returns true.
-void accept_causes(RunRecord& record, kafka::causes::FailedRun const& run,
+void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run,
                    std::function<bool()> const& must_stop = {});
 // Then also searches the settings, for the failures that have no cause. That changes no verdict.
-void name_causes(RunRecord& record, kafka::causes::FailedRun const& run,
+void name_causes(RunRecord& record, kafka::explain::FailedRun const& run,
                  std::function<bool()> const& must_stop = {});
 
 // The causes of the violations of these invariants, expected or not. Accepts nothing.
-Attributions causes_of(kafka::causes::FailedRun const& run,
+Attributions causes_of(kafka::explain::FailedRun const& run,
                        std::vector<std::string> const& invariants);
 
 }  // namespace odradek::cli

@@ -57,7 +57,7 @@ std::string reduced_run_gap(RunRecord const& run, kafka::Expect const& expect)
             if (allow.max.value_or(0) > 0 && failure.cause &&
                 (allow.cause == name ||
                  (allow.cause == kafka::all_known_bugs &&
-                  failure.cause->kind == kafka::causes::Cause::Kind::known_bug)))
+                  failure.cause->kind == kafka::explain::Cause::Kind::known_bug)))
                 return name +
                        " occurs, and its allowed maximum cannot be verified with reduced traffic";
     return inconclusive_reason(run);

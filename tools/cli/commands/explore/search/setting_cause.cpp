@@ -21,14 +21,14 @@ static bool name_settings_behind(Finding& finding, sim::Duration extension, Cont
     auto const scenario = std::make_shared<kafka::Scenario>(finding.full.scenario);
     scenario->run.max_settle_extension = extension;
     RunRecord const& run = finding.full.run;
-    auto causes = kafka::causes::settings_behind(has_symptom, {scenario, run.seed}, run.result,
-                                                 context.stop_condition());
+    auto causes = kafka::explain::settings_behind(has_symptom, {scenario, run.seed}, run.result,
+                                                  context.stop_condition());
     context.check_budget();
     if (causes.empty())
         return false;
-    for (kafka::causes::Cause& cause : causes)
+    for (kafka::explain::Cause& cause : causes)
         cause.reverted_for = symptom.occurs_in != nullptr ? "" : symptom.name;
-    symptom.cause = kafka::causes::Attribution{
+    symptom.cause = kafka::explain::Attribution{
         symptom.name, {}, causes.front(), {causes.begin() + 1, causes.end()}};
     return true;
 }

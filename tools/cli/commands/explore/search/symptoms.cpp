@@ -176,8 +176,8 @@ AcceptedFailures accepted_in(RunRecord const& run)
         if (auto const* const found = find_cause(run, i);
             run.result.expected[i] && (found == nullptr || !found->accepted))
             accepted[run.result.violations[i].name] = {{}, {run.result.violations[i].name}, 1};
-    for (kafka::causes::Attribution const& found : run.causes.value_or(Attributions{}))
-        for (kafka::causes::Cause const& cause : found.causes())
+    for (kafka::explain::Attribution const& found : run.causes.value_or(Attributions{}))
+        for (kafka::explain::Cause const& cause : found.causes())
             if (found.accepted) {
                 AcceptedFailure& failure = accepted[cause.name];
                 failure.cause = cause;

@@ -53,7 +53,7 @@ struct Symptom {
     bool fails{true};    // The gate.
     std::string name{};  // Of the invariant or bound, in those two categories.
     std::string detail{};
-    std::optional<kafka::causes::Attribution> cause{};
+    std::optional<kafka::explain::Attribution> cause{};
     std::set<std::string> partitions{};  // Those with a violation.
     std::string internal_topic{};        // Set if that topic failed.
     // Set if the symptom is no failure of the run itself. Recognizes it in a rerun.
@@ -75,7 +75,7 @@ struct Symptom {
 
 // Failures that `expect.allow` accepts, by the name of their cause, or else of their invariant.
 struct AcceptedFailure {
-    std::optional<kafka::causes::Cause> cause;
+    std::optional<kafka::explain::Cause> cause;
     std::set<std::string> violations;
     std::uint64_t runs{0};
 };
