@@ -8,44 +8,45 @@
 
 namespace odradek::kafka::words {
 
-sim::Note words_of(AdminAsksAgain const& is, sim::Who const& /*who*/)
+sim::Note words_of(AdminAsksAgain const& event, sim::Who const& /*node_names*/)
 {
-    char const* how = "";
-    switch (is.how) {
+    char const* action = "";
+    switch (event.retry) {
     case AdminAsksAgain::How::all_of_it:
-        how = "retrying";
+        action = "retrying";
         break;
     case AdminAsksAgain::How::same_broker:
-        how = "retrying on the same broker";
+        action = "retrying on the same broker";
         break;
     case AdminAsksAgain::How::look_up_broker:
-        how = "looking up the broker again";
+        action = "looking up the broker again";
         break;
     case AdminAsksAgain::How::look_up_coordinator:
-        how = "looking up the coordinator again";
+        action = "looking up the coordinator again";
         break;
     }
-    return {fmt::format("{}: {}, {} in {}", is.what, to_string(is.error), how, brief(is.in))};
+    return {fmt::format("{}: {}, {} in {}", event.operation, to_string(event.error), action,
+                        brief(event.backoff))};
 }
 
-sim::Note words_of(AdminAnswered const& is, sim::Who const& /*who*/)
+sim::Note words_of(AdminAnswered const& event, sim::Who const& /*node_names*/)
 {
-    std::string const text = fmt::format("{}: {}", is.what, to_string(is.error));
-    return {is.message.empty() ? text : fmt::format("{} ({})", text, is.message)};
+    std::string const text = fmt::format("{}: {}", event.operation, to_string(event.error));
+    return {event.message.empty() ? text : fmt::format("{} ({})", text, event.message)};
 }
 
-sim::Note words_of(ReassignmentListed const& is, sim::Who const& /*who*/)
+sim::Note words_of(ReassignmentListed const& event, sim::Who const& /*node_names*/)
 {
     return {fmt::format("partition {} of topic {}: replicas {}, adding {}, removing {}",
-                        is.partition.partition, is.partition.topic.value, ids(is.replicas),
-                        ids(is.adding), ids(is.removing))};
+                        event.partition.partition, event.partition.topic.value, ids(event.replicas),
+                        ids(event.adding), ids(event.removing))};
 }
 
-sim::Note words_of(OffsetTold const& is, sim::Who const& /*who*/)
+sim::Note words_of(OffsetTold const& event, sim::Who const& /*node_names*/)
 {
-    return {fmt::format("{}: {}", name(is.partition),
-                        is.error == Error::none ? fmt::format("offset {}", is.offset.value)
-                                                : to_string(is.error))};
+    return {fmt::format("{}: {}", name(event.partition),
+                        event.error == Error::none ? fmt::format("offset {}", event.offset.value)
+                                                   : to_string(event.error))};
 }
 
 }  // namespace odradek::kafka::words

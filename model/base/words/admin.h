@@ -13,21 +13,23 @@
 
 namespace odradek::kafka::words {
 
+// The admin client retries an operation.
 struct AdminAsksAgain {
     enum class How : std::uint8_t { all_of_it, same_broker, look_up_broker, look_up_coordinator };
-    std::string_view what;  // "create topic orders"
-    How how{};
+    std::string_view operation;  // "create topic orders"
+    How retry{};
     Error error{Error::none};
-    sim::Duration in;
+    sim::Duration backoff;
 };
-sim::Note words_of(AdminAsksAgain const& is, sim::Who const& who);
+sim::Note words_of(AdminAsksAgain const& event, sim::Who const& node_names);
 
+// An operation has completed, with or without an error.
 struct AdminAnswered {
-    std::string_view what;
+    std::string_view operation;
     Error error{Error::none};
     std::string_view message;
 };
-sim::Note words_of(AdminAnswered const& is, sim::Who const& who);
+sim::Note words_of(AdminAnswered const& event, sim::Who const& node_names);
 
 struct ReassignmentListed {
     TopicPartition partition;
@@ -35,13 +37,14 @@ struct ReassignmentListed {
     std::vector<BrokerId> const& adding;
     std::vector<BrokerId> const& removing;
 };
-sim::Note words_of(ReassignmentListed const& is, sim::Who const& who);
+sim::Note words_of(ReassignmentListed const& event, sim::Who const& node_names);
 
+// The result of ListOffsets for one partition.
 struct OffsetTold {
     Partition partition;
     Error error{Error::none};
     Offset offset;
 };
-sim::Note words_of(OffsetTold const& is, sim::Who const& who);
+sim::Note words_of(OffsetTold const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

@@ -12,7 +12,7 @@ namespace odradek::kafka::words {
 
 namespace {
 
-sim::Note said(std::string line, std::string plain)
+sim::Note explained_broker_note(std::string line, std::string plain)
 {
     sim::Note note = std::move(line);
     note.plain = std::move(plain);
@@ -21,186 +21,192 @@ sim::Note said(std::string line, std::string plain)
 
 }  // namespace
 
-sim::Note words_of(BrokerStep is, sim::Who const& /*who*/)
+sim::Note words_of(BrokerStep step, sim::Who const& /*node_names*/)
 {
-    auto const said = [is](std::string line, std::string plain) {
-        return in_sense(is, words::said(std::move(line), std::move(plain)));
+    auto const step_note = [step](std::string line, std::string plain) {
+        return in_sense(step, words::explained_broker_note(std::move(line), std::move(plain)));
     };
-    switch (is) {
+    switch (step) {
     case BrokerStep::registers:
-        return said("STARTING: registers with the controller",
-                    "starts and registers with the controller");
+        return step_note("STARTING: registers with the controller",
+                         "starts and registers with the controller");
     case BrokerStep::caught_up:
-        return said("caught up with the metadata log: STARTING -> RECOVERY",
-                    "has registered and caught up with the metadata log");
+        return step_note("caught up with the metadata log: STARTING -> RECOVERY",
+                         "has registered and caught up with the metadata log");
     case BrokerStep::recovers_unregistered:
-        return said(
+        return step_note(
             "not registered yet, but has the latest metadata: recovers its logs, port closed",
             "starts log recovery and replication while it waits to register");
     case BrokerStep::unfenced_first:
-        return said("unfenced: RECOVERY -> RUNNING", "is unfenced and joins the cluster");
+        return step_note("unfenced: RECOVERY -> RUNNING", "is unfenced and joins the cluster");
     case BrokerStep::fenced:
-        return said("the controller has fenced this broker",
-                    "learns that the controller has fenced it");
+        return step_note("the controller has fenced this broker",
+                         "learns that the controller has fenced it");
     case BrokerStep::unfenced:
-        return said("the controller has unfenced this broker",
-                    "learns that the controller has unfenced it");
+        return step_note("the controller has unfenced this broker",
+                         "learns that the controller has unfenced it");
     case BrokerStep::asks_to_stop:
-        return said("requests a controlled shutdown",
-                    "requests a controlled shutdown, so that the controller first moves its "
-                    "partition leaderships");
+        return step_note("requests a controlled shutdown",
+                         "requests a controlled shutdown, so that the controller first moves its "
+                         "partition leaderships");
     case BrokerStep::may_stop:
-        return said("controlled shutdown approved: PENDING_CONTROLLED_SHUTDOWN -> SHUTTING_DOWN",
-                    "stops: the controller has approved its shutdown");
+        return step_note(
+            "controlled shutdown approved: PENDING_CONTROLLED_SHUTDOWN -> SHUTTING_DOWN",
+            "stops: the controller has approved its shutdown");
     case BrokerStep::stops_unasked:
-        return said("not RUNNING: stops without a controlled shutdown",
-                    "stops immediately because it has not joined the cluster yet");
+        return step_note("not RUNNING: stops without a controlled shutdown",
+                         "stops immediately because it has not joined the cluster yet");
     case BrokerStep::shutdown_timed_out:
-        return said(
+        return step_note(
             "stops: timed out waiting for the controller to approve the controlled shutdown",
             "stops: no controller approved its shutdown within 5 minutes");
     case BrokerStep::registers_again:
-        return said("another process has registered with this broker id: registers again as a new "
-                    "incarnation",
-                    "registers again because another process has registered with its broker id");
+        return step_note(
+            "another process has registered with this broker id: registers again as a new "
+            "incarnation",
+            "registers again because another process has registered with its broker id");
     case BrokerStep::logs_closed:
-        return said("all logs are flushed and closed", "has flushed and closed all its logs");
+        return step_note("all logs are flushed and closed", "has flushed and closed all its logs");
     case BrokerStep::metadata_directory_unreadable:
-        return said("halts: the metadata log directory cannot be read",
-                    "halts: it cannot read its metadata log directory");
+        return step_note("halts: the metadata log directory cannot be read",
+                         "halts: it cannot read its metadata log directory");
     case BrokerStep::no_directory_readable:
-        return said("halts: no log directory can be read",
-                    "halts: it cannot read any of its log directories");
+        return step_note("halts: no log directory can be read",
+                         "halts: it cannot read any of its log directories");
     case BrokerStep::metadata_directory_failed:
-        return said("halts: the failed directory contains the metadata log",
-                    "halts: the failed directory contains its metadata log");
+        return step_note("halts: the failed directory contains the metadata log",
+                         "halts: the failed directory contains its metadata log");
     case BrokerStep::no_directory_left:
-        return said("halts: all log directories have failed",
-                    "halts: its last log directory has failed");
+        return step_note("halts: all log directories have failed",
+                         "halts: its last log directory has failed");
     case BrokerStep::error_while_loading:
-        return said("shuts down: the disk failed during log loading",
-                    "shuts down: its disk failed while it was loading its logs");
+        return step_note("shuts down: the disk failed during log loading",
+                         "shuts down: its disk failed while it was loading its logs");
     case BrokerStep::reconfigured:
-        return said("the broker's dynamic configuration has changed",
-                    "applies a dynamic configuration change");
+        return step_note("the broker's dynamic configuration has changed",
+                         "applies a dynamic configuration change");
     case BrokerStep::needs_producer_ids:
-        return said("has no producer ids left and requests a block from the controller", "");
+        return step_note("has no producer ids left and requests a block from the controller", "");
     }
     return {};
 }
 
-sim::Note words_of(NotReconfigured const& is, sim::Who const& /*who*/)
+sim::Note words_of(NotReconfigured const& event, sim::Who const& /*node_names*/)
 {
-    sim::Note note = fmt::format("dynamic configurations could not be applied: {}", is.why);
+    sim::Note note = fmt::format("dynamic configurations could not be applied: {}", event.reason);
     note.plain = "ignores all dynamic configuration and uses server.properties: one change can at "
                  "most double or halve a thread pool";
     return note;
 }
 
-sim::Note words_of(OutOfMemory const& is, sim::Who const& /*who*/)
+sim::Note words_of(OutOfMemory const& event, sim::Who const& /*node_names*/)
 {
-    if (is.exits)
-        return said("java.lang.OutOfMemoryError: Java heap space: exit",
-                    "exits: it ran out of heap while reading a request");
-    return said("java.lang.OutOfMemoryError: Java heap space",
-                "runs out of heap while reading a request. The affected network thread stops "
-                "responding and garbage collection runs continuously, but the process stays alive "
-                "and keeps its leaderships. With -XX:+ExitOnOutOfMemoryError it would exit");
+    if (event.exits)
+        return explained_broker_note("java.lang.OutOfMemoryError: Java heap space: exit",
+                                     "exits: it ran out of heap while reading a request");
+    return explained_broker_note(
+        "java.lang.OutOfMemoryError: Java heap space",
+        "runs out of heap while reading a request. The affected network thread stops "
+        "responding and garbage collection runs continuously, but the process stays alive "
+        "and keeps its leaderships. With -XX:+ExitOnOutOfMemoryError it would exit");
 }
 
-sim::Note words_of(RegistrationDone const& is, sim::Who const& /*who*/)
+sim::Note words_of(RegistrationDone const& event, sim::Who const& /*node_names*/)
 {
-    return said(
-        fmt::format("registered with broker epoch {}", is.epoch.value),
-        fmt::format("is registered with the controller in broker epoch {}", is.epoch.value));
+    return explained_broker_note(
+        fmt::format("registered with broker epoch {}", event.epoch.value),
+        fmt::format("is registered with the controller in broker epoch {}", event.epoch.value));
 }
 
-sim::Note words_of(RegistrationRefused const& is, sim::Who const& /*who*/)
+sim::Note words_of(RegistrationRefused const& event, sim::Who const& /*node_names*/)
 {
-    std::string const why = to_string(is.error);
-    return said("registration rejected: " + why, "fails to register: " + why);
+    std::string const error = to_string(event.error);
+    return explained_broker_note("registration rejected: " + error, "fails to register: " + error);
 }
 
-sim::Note words_of(NotRegistered const& is, sim::Who const& /*who*/)
+sim::Note words_of(NotRegistered const& event, sim::Who const& /*node_names*/)
 {
-    std::string const within = brief(is.within);
-    return said(fmt::format("exits: not registered within {}", within),
-                fmt::format("exits: it could not register within {}", within));
+    std::string const timeout = brief(event.timeout);
+    return explained_broker_note(fmt::format("exits: not registered within {}", timeout),
+                                 fmt::format("exits: it could not register within {}", timeout));
 }
 
-sim::Note words_of(HeartbeatRefused const& is, sim::Who const& /*who*/)
+sim::Note words_of(HeartbeatRefused const& event, sim::Who const& /*node_names*/)
 {
-    std::string const error = to_string(is.error);
-    return said(fmt::format("heartbeat in broker epoch {} rejected: {}", is.epoch.value, error),
-                "the controller rejects its heartbeat: " + error);
+    std::string const error = to_string(event.error);
+    return explained_broker_note(
+        fmt::format("heartbeat in broker epoch {} rejected: {}", event.epoch.value, error),
+        "the controller rejects its heartbeat: " + error);
 }
 
-sim::Note words_of(ControllerSilent const& is, sim::Who const& /*who*/)
+sim::Note words_of(ControllerSilent const& event, sim::Who const& /*node_names*/)
 {
     return fmt::format("the controller has not responded to {} within {}",
-                       is.registered ? "a heartbeat" : "the registration", brief(is.within));
+                       event.registered ? "a heartbeat" : "the registration", brief(event.timeout));
 }
 
-sim::Note words_of(DiskFailed const& is, sim::Who const& /*who*/)
+sim::Note words_of(DiskFailed const& event, sim::Who const& /*node_names*/)
 {
-    return fmt::format("{}: {}", is.path, is.error);
+    return fmt::format("{}: {}", event.path, event.error);
 }
 
-sim::Note words_of(DirectoryFailureUntold const& is, sim::Who const& /*who*/)
+sim::Note words_of(DirectoryFailureUntold const& event, sim::Who const& /*node_names*/)
 {
-    std::string const within = brief(is.within);
-    return said(
+    std::string const timeout = brief(event.timeout);
+    return explained_broker_note(
         fmt::format(
             "shuts down: could not report the failed log directory to the controller within {}",
-            within),
+            timeout),
         fmt::format("starts to shut down: it could not report a failed log directory to the "
                     "controller within {}",
-                    within));
+                    timeout));
 }
 
-sim::Note words_of(DirectoriesTold const& is, sim::Who const& /*who*/)
+sim::Note words_of(DirectoriesTold const& event, sim::Who const& /*node_names*/)
 {
-    return fmt::format("reports the log directories of {} replicas to the controller", is.replicas);
+    return fmt::format("reports the log directories of {} replicas to the controller",
+                       event.replicas);
 }
 
-sim::Note words_of(DirectoriesNotTaken const& is, sim::Who const& /*who*/)
+sim::Note words_of(DirectoriesNotTaken const& event, sim::Who const& /*node_names*/)
 {
     return fmt::format(
         "the controller did not accept the directory assignments ({}); retrying in {}",
-        is.error ? to_string(*is.error) : "no response", brief(is.again));
+        event.error ? to_string(*event.error) : "no response", brief(event.backoff));
 }
 
-sim::Note words_of(TopicMissing const& is, sim::Who const& /*who*/)
+sim::Note words_of(TopicMissing const& event, sim::Who const& /*node_names*/)
 {
-    return fmt::format("{} does not exist: asks the controller to create it with {} partitions",
-                       is.topic,
-                       is.partitions < 0 ? "the default number of" : std::to_string(is.partitions));
+    return fmt::format(
+        "{} does not exist: asks the controller to create it with {} partitions", event.topic,
+        event.partitions < 0 ? "the default number of" : std::to_string(event.partitions));
 }
 
-sim::Note words_of(TopicNotCreated const& is, sim::Who const& /*who*/)
+sim::Note words_of(TopicNotCreated const& event, sim::Who const& /*node_names*/)
 {
-    return fmt::format("could not create {}: {}", is.topic, to_string(is.error));
+    return fmt::format("could not create {}: {}", event.topic, to_string(event.error));
 }
 
-sim::Note words_of(ProducerIdGiven const& is, sim::Who const& who)
+sim::Note words_of(ProducerIdGiven const& event, sim::Who const& node_names)
 {
-    return fmt::format("assigns producer id {} to {}", is.id.value, name(is.client, who));
+    return fmt::format("assigns producer id {} to {}", event.id.value,
+                       name(event.client, node_names));
 }
 
-sim::Note words_of(ClientOverQuota const& is, sim::Who const& who)
+sim::Note words_of(ClientOverQuota const& event, sim::Who const& node_names)
 {
-    std::string const client = name(is.client, who);
-    std::string const time = sim::to_string(is.throttle);
+    std::string const client = name(event.client, node_names);
+    std::string const time = sim::to_string(event.throttle);
     sim::Note note = fmt::format("{} exceeds the {}: mutes the connection for throttle_time_ms={}",
-                                 client, is.quota, is.throttle.ns / 1'000'000);
+                                 client, event.quota, event.throttle.ns / 1'000'000);
     note.plain =
-        fmt::format("throttles {} for {} because it exceeds the {}", client, time, is.quota);
+        fmt::format("throttles {} for {} because it exceeds the {}", client, time, event.quota);
     return note;
 }
 
-sim::Note words_of(NoProducerIds const& is, sim::Who const& /*who*/)
+sim::Note words_of(NoProducerIds const& event, sim::Who const& /*node_names*/)
 {
-    return fmt::format("could not get a block of producer ids: {}", to_string(is.error));
+    return fmt::format("could not get a block of producer ids: {}", to_string(event.error));
 }
 
 }  // namespace odradek::kafka::words

@@ -4,11 +4,11 @@
 
 namespace odradek::kafka::words {
 
-sim::Note words_of(StartsOver const& is, sim::Who const& /*who*/)
+sim::Note words_of(StartsOver const& event, sim::Who const& /*node_names*/)
 {
-    return {(is.without_metadata == sim::Duration{}
+    return {(event.without_metadata == sim::Duration{}
                  ? "no known broker can be reached"
-                 : "no metadata for " + brief(is.without_metadata)) +
+                 : "no metadata for " + brief(event.without_metadata)) +
             "; reconnects to the bootstrap servers"};
 }
 

@@ -11,6 +11,6 @@ namespace odradek::kafka::words {
 struct StartsOver {
     sim::Duration without_metadata{};  // 0 if the cause is that no broker is reachable.
 };
-sim::Note words_of(StartsOver const& is, sim::Who const& who);
+sim::Note words_of(StartsOver const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

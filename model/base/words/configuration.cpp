@@ -12,7 +12,7 @@ namespace odradek::kafka::words {
 
 namespace {
 
-std::string resource_name(std::string_view resource, sim::Who const& who)
+std::string resource_name(std::string_view resource, sim::Who const& node_names)
 {
     constexpr std::string_view of_broker = "broker ";
     if (resource == of_broker)
@@ -23,30 +23,32 @@ std::string resource_name(std::string_view resource, sim::Who const& who)
                         id.value)
                 .ec != std::errc{})
         return std::string(resource);
-    return name(id, who);
+    return name(id, node_names);
 }
 
 }  // namespace
 
-sim::Note words_of(ConfigDecided const& is, sim::Who const& who)
+sim::Note words_of(ConfigDecided const& event, sim::Who const& node_names)
 {
-    std::string const resource = resource_name(is.resource, who);
-    sim::Note note = fmt::format("configuration of {}: {} {}", resource, is.key,
-                                 is.value ? "is " + *is.value : "is removed");
-    note.plain = is.value ? fmt::format("{} of {} is set to {}", is.key, resource, *is.value)
-                          : fmt::format("{} of {} reverts to its default", is.key, resource);
-    return in_sense(is.value.has_value(), note);
+    std::string const resource = resource_name(event.resource, node_names);
+    sim::Note note = fmt::format("configuration of {}: {} {}", resource, event.key,
+                                 event.value ? "is " + *event.value : "is removed");
+    note.plain = event.value
+                     ? fmt::format("{} of {} is set to {}", event.key, resource, *event.value)
+                     : fmt::format("{} of {} reverts to its default", event.key, resource);
+    return in_sense(event.value.has_value(), note);
 }
 
-sim::Note words_of(ConfigRefused const& is, sim::Who const& who)
+sim::Note words_of(ConfigRefused const& event, sim::Who const& node_names)
 {
     return fmt::format("rejects a configuration change for {}: {} ({})",
-                       resource_name(is.resource, who), to_string(is.error), is.message);
+                       resource_name(event.resource, node_names), to_string(event.error),
+                       event.message);
 }
 
-sim::Note words_of(EligibleForgotten const& is, sim::Who const& /*who*/)
+sim::Note words_of(EligibleForgotten const& event, sim::Who const& /*node_names*/)
 {
-    std::string_view const topics = is.topic.empty() ? "every topic" : is.topic;
+    std::string_view const topics = event.topic.empty() ? "every topic" : event.topic;
     sim::Note note = fmt::format(
         "min.insync.replicas changed: clears the eligible leader replicas of {}", topics);
     note.plain = fmt::format("clears the eligible leader replicas of {}, because they were based "
@@ -55,36 +57,36 @@ sim::Note words_of(EligibleForgotten const& is, sim::Who const& /*who*/)
     return note;
 }
 
-sim::Note words_of(MinimumForAll const& is, sim::Who const& /*who*/)
+sim::Note words_of(MinimumForAll const& event, sim::Who const& /*node_names*/)
 {
     return fmt::format("sets the cluster-wide min.insync.replicas to {}: eligible leader replicas "
                        "require a cluster-wide value",
-                       is.value);
+                       event.value);
 }
 
-sim::Note words_of(OwnMinimumEnds const& is, sim::Who const& who)
+sim::Note words_of(OwnMinimumEnds const& event, sim::Who const& node_names)
 {
     return fmt::format(
         "removes the broker-level min.insync.replicas of {}, which is no longer allowed",
-        name(is.broker, who));
+        name(event.broker, node_names));
 }
 
-sim::Note words_of(FeatureDecided const& is, sim::Who const& /*who*/)
+sim::Note words_of(FeatureDecided const& event, sim::Who const& /*node_names*/)
 {
-    std::string const level = is.feature == metadata_version_feature
-                                  ? to_string(MetadataVersion{is.level})
-                                  : std::to_string(is.level);
-    sim::Note note = is.is_new_cluster
-                         ? fmt::format("new cluster: sets {} to {}", is.feature, level)
-                         : fmt::format("finalizes {} at {}", is.feature, level);
-    if (!is.is_new_cluster)
-        note.plain = fmt::format("{} is set to {} for the whole cluster", is.feature, level);
-    return in_sense(is.is_new_cluster, note);
+    std::string const level = event.feature == metadata_version_feature
+                                  ? to_string(MetadataVersion{event.level})
+                                  : std::to_string(event.level);
+    sim::Note note = event.is_new_cluster
+                         ? fmt::format("new cluster: sets {} to {}", event.feature, level)
+                         : fmt::format("finalizes {} at {}", event.feature, level);
+    if (!event.is_new_cluster)
+        note.plain = fmt::format("{} is set to {} for the whole cluster", event.feature, level);
+    return in_sense(event.is_new_cluster, note);
 }
 
-sim::Note words_of(FeaturesRefused const& is, sim::Who const& /*who*/)
+sim::Note words_of(FeaturesRefused const& event, sim::Who const& /*node_names*/)
 {
-    return fmt::format("rejects the feature update: {}", is.message);
+    return fmt::format("rejects the feature update: {}", event.message);
 }
 
 }  // namespace odradek::kafka::words

@@ -20,18 +20,18 @@ namespace odradek::kafka::words {
 struct ControllerActive {
     Epoch epoch;
     std::size_t brokers{0};
-    sim::Duration session;
+    sim::Duration session_timeout;
 };
-sim::Note words_of(ControllerActive const& is, sim::Who const& who);
+sim::Note words_of(ControllerActive const& event, sim::Who const& node_names);
 
 struct ControllerResigned {
     Epoch epoch;
     // Metadata log offsets. The records between them are uncommitted, and are discarded.
     Offset committed;
-    Offset decided;
-    std::size_t waiting{0};  // The requests that were waiting for those records.
+    Offset written;
+    std::size_t pending_requests{0};  // The requests that were waiting for those records.
 };
-sim::Note words_of(ControllerResigned const& is, sim::Who const& who);
+sim::Note words_of(ControllerResigned const& event, sim::Who const& node_names);
 
 struct FeatureTooNew {
     std::string_view feature;
@@ -39,17 +39,18 @@ struct FeatureTooNew {
     int min{0};
     int max{0};
 };
-sim::Note words_of(FeatureTooNew const& is, sim::Who const& who);
+sim::Note words_of(FeatureTooNew const& event, sim::Who const& node_names);
 
 // A standby controller received a request.
 struct NotActive {
     sim::NodeId client;
     char const* request;
 };
-sim::Note words_of(NotActive const& is, sim::Who const& who);
+sim::Note words_of(NotActive const& event, sim::Who const& node_names);
 
 // -- Registration and sessions
 
+// The controller registers a new incarnation of a broker.
 struct BrokerAccepted {
     BrokerId broker;
     BrokerEpoch before;  // The previous incarnation's epoch, or -1.
@@ -58,104 +59,111 @@ struct BrokerAccepted {
     std::string_view rack;
     bool was_clean{false};  // The previous shutdown was clean.
 };
-sim::Note words_of(BrokerAccepted const& is, sim::Who const& who);
+sim::Note words_of(BrokerAccepted const& event, sim::Who const& node_names);
 
+// The same incarnation repeats its registration.
 struct BrokerAcceptedAgain {
     BrokerId broker;
     BrokerEpoch before;
     BrokerEpoch epoch;
 };
-sim::Note words_of(BrokerAcceptedAgain const& is, sim::Who const& who);
+sim::Note words_of(BrokerAcceptedAgain const& event, sim::Who const& node_names);
 
 struct BrokerRefused {
     BrokerId broker;
     Error error;
     std::string_view message;
 };
-sim::Note words_of(BrokerRefused const& is, sim::Who const& who);
+sim::Note words_of(BrokerRefused const& event, sim::Who const& node_names);
 
+// A registration is rejected, because another incarnation still has a session.
 struct OtherLifeInSession {
     BrokerId broker;
-    BrokerEpoch epoch;  // The epoch of the incarnation that holds the session.
-    sim::Duration silent;
-    sim::Duration session;
+    BrokerEpoch epoch;      // The epoch of the incarnation that holds the session.
+    sim::Duration silent;   // The time since its last heartbeat.
+    sim::Duration session;  // The session timeout.
 };
-sim::Note words_of(OtherLifeInSession const& is, sim::Who const& who);
+sim::Note words_of(OtherLifeInSession const& event, sim::Who const& node_names);
 
 struct HeartbeatStale {
     BrokerId broker;
     BrokerEpoch epoch;
-    BrokerEpoch registered;  // -1 if the broker is not registered.
+    BrokerEpoch registered_epoch;  // -1 if the broker is not registered.
 };
-sim::Note words_of(HeartbeatStale const& is, sim::Who const& who);
+sim::Note words_of(HeartbeatStale const& event, sim::Who const& node_names);
 
+// A broker's session has expired.
 struct SessionOver {
     BrokerId broker;
     bool was_fenced{false};
-    sim::Duration silent;
-    sim::Duration session;
+    sim::Duration silent;   // The time since its last heartbeat.
+    sim::Duration session;  // The session timeout.
 };
-sim::Note words_of(SessionOver const& is, sim::Who const& who);
+sim::Note words_of(SessionOver const& event, sim::Who const& node_names);
 
+// A broker is fenced at its own request.
 struct FencingGranted {
     BrokerId broker;
 };
-sim::Note words_of(FencingGranted const& is, sim::Who const& who);
+sim::Note words_of(FencingGranted const& event, sim::Who const& node_names);
 
+// A broker is unfenced, because it has caught up with the metadata log.
 struct CaughtUp {
     BrokerId broker;
-    Offset read;           // The broker's position in the metadata log.
-    Offset registered_at;  // The offset of its registration record.
+    Offset metadata_offset;      // The broker's position in the metadata log.
+    Offset registration_offset;  // The offset of its registration record.
 };
-sim::Note words_of(CaughtUp const& is, sim::Who const& who);
+sim::Note words_of(CaughtUp const& event, sim::Who const& node_names);
 
 struct ShutdownBegins {
     BrokerId broker;
 };
-sim::Note words_of(ShutdownBegins const& is, sim::Who const& who);
+sim::Note words_of(ShutdownBegins const& event, sim::Who const& node_names);
 
 struct ShutdownGranted {
     enum class Because : std::uint8_t { fenced, led_nothing, replaced };
     BrokerId broker;
-    Because because;
+    Because reason;
 };
-sim::Note words_of(ShutdownGranted const& is, sim::Who const& who);
+sim::Note words_of(ShutdownGranted const& event, sim::Who const& node_names);
 
+// An admin request unregisters a broker.
 struct BrokerForgotten {
     BrokerId broker;
     BrokerEpoch epoch;  // -1 if the broker is not registered.
 };
-sim::Note words_of(BrokerForgotten const& is, sim::Who const& who);
+sim::Note words_of(BrokerForgotten const& event, sim::Who const& node_names);
 
 struct ProducerIdsGiven {
     BrokerId broker;
     ProducerId first;
     ProducerId last;
 };
-sim::Note words_of(ProducerIdsGiven const& is, sim::Who const& who);
+sim::Note words_of(ProducerIdsGiven const& event, sim::Who const& node_names);
 
 // -- Log directories
 
 struct DirectoriesLost {
     BrokerId broker;
     std::vector<DirectoryId> const& lost;
-    std::vector<DirectoryId> const& left;
+    std::vector<DirectoryId> const& remaining;
     std::size_t partitions{0};  // The broker's in-sync replicas in the lost directories.
 };
-sim::Note words_of(DirectoriesLost const& is, sim::Who const& who);
+sim::Note words_of(DirectoriesLost const& event, sim::Who const& node_names);
 
+// A broker has reported the log directory of a replica.
 struct ReplicaPlaced {
     Partition partition;
     BrokerId broker;
     DirectoryId directory;
     Error error;
 };
-sim::Note words_of(ReplicaPlaced const& is, sim::Who const& who);
+sim::Note words_of(ReplicaPlaced const& event, sim::Who const& node_names);
 
 struct ReplicasOffline {
     BrokerId broker;
     std::size_t partitions{0};
 };
-sim::Note words_of(ReplicasOffline const& is, sim::Who const& who);
+sim::Note words_of(ReplicasOffline const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

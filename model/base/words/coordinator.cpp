@@ -6,14 +6,14 @@
 
 namespace odradek::kafka::words {
 
-sim::Note words_of(CoordinatorReady const& is, sim::Who const& /*who*/)
+sim::Note words_of(CoordinatorReady const& event, sim::Who const& /*node_names*/)
 {
-    return note_on(Matter::Kind::coordinator, fmt::format("{}-{}", is.topic, is.partition),
-                   fmt::format("the coordinator in epoch {} has loaded {} {}", is.epoch.value,
-                               is.entries, is.what));
+    return note_on(Matter::Kind::coordinator, fmt::format("{}-{}", event.topic, event.partition),
+                   fmt::format("the coordinator in epoch {} has loaded {} {}", event.epoch.value,
+                               event.entries, event.what));
 }
 
-std::string reason_of(Error error)
+std::string error_explanation(Error error)
 {
     switch (error) {
     case Error::unknown_member_id:
@@ -44,10 +44,10 @@ std::string reason_of(Error error)
     }
 }
 
-sim::Note words_of(DecisionsNotWritten const& is, sim::Who const& /*who*/)
+sim::Note words_of(DecisionsNotWritten const& event, sim::Who const& /*node_names*/)
 {
-    return note_on(Matter::Kind::coordinator, fmt::format("{}-{}", is.topic, is.partition),
-                   "the coordinator could not write its records: " + to_string(is.error));
+    return note_on(Matter::Kind::coordinator, fmt::format("{}-{}", event.topic, event.partition),
+                   "the coordinator could not write its records: " + to_string(event.error));
 }
 
 }  // namespace odradek::kafka::words

@@ -25,58 +25,59 @@ sim::Note note_on_group(std::string_view group, std::string_view text, std::stri
     return note_on(Matter::Kind::group, std::string(group), text, plain);
 }
 
-std::string counted(std::size_t count, std::string_view what)
+std::string counted(std::size_t count, std::string_view noun)
 {
-    return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
+    return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
-std::string how_many_move(GroupStateIs::Shared const& is)
+std::string moved_partitions_text(GroupStateIs::Shared const& assignment)
 {
-    return is.moved == 0 ? ""
-                         : fmt::format("; {} of {} partitions {}", is.moved, is.partitions,
-                                       is.moved == 1 ? "moves" : "move");
+    return assignment.moved == 0
+               ? ""
+               : fmt::format("; {} of {} partitions {}", assignment.moved, assignment.partitions,
+                             assignment.moved == 1 ? "moves" : "move");
 }
 
-std::string epoch_begins(GroupStateIs const& is)
+std::string epoch_start_text(GroupStateIs const& event)
 {
     std::string text =
-        fmt::format("epoch {} begins with {}", is.generation, counted(is.members, "member"));
-    if (is.shared && is.shared->moved == 0)
-        text += fmt::format(" and {} partitions", is.shared->partitions);
-    else if (is.shared)
-        text += how_many_move(*is.shared);
+        fmt::format("epoch {} begins with {}", event.generation, counted(event.members, "member"));
+    if (event.shared && event.shared->moved == 0)
+        text += fmt::format(" and {} partitions", event.shared->partitions);
+    else if (event.shared)
+        text += moved_partitions_text(*event.shared);
     return text;
 }
 
 // Empty if the previous state's note already covers the change.
-std::string group_state_explanation(GroupStateIs const& is)
+std::string group_state_explanation(GroupStateIs const& event)
 {
     // "billing[0] joins, and "
-    std::string const because = is.reason.empty() || is.reason.starts_with("it ")
-                                    ? std::string{}
-                                    : group_reason_text(is.reason) + ", and ";
-    switch (is.to) {
+    std::string const cause = event.reason.empty() || event.reason.starts_with("it ")
+                                  ? std::string{}
+                                  : group_reason_text(event.reason) + ", and ";
+    switch (event.to) {
     case GroupState::preparing_rebalance:
-        return because + "a rebalance begins: " +
-               (is.from == GroupState::empty ? "other members can still join"
-                                             : "all members must rejoin");
+        return cause + "a rebalance begins: " +
+               (event.from == GroupState::empty ? "other members can still join"
+                                                : "all members must rejoin");
     case GroupState::completing_rebalance:
-        return fmt::format("generation {} begins with {}: {}", is.generation,
-                           counted(is.members, "member"), group_reason_text(is.reason));
+        return fmt::format("generation {} begins with {}: {}", event.generation,
+                           counted(event.members, "member"), group_reason_text(event.reason));
     case GroupState::assigning:
-        return because + epoch_begins(is);
+        return cause + epoch_start_text(event);
     case GroupState::reconciling:
-        return is.from == GroupState::assigning
+        return event.from == GroupState::assigning
                    ? ""
                    : fmt::format(
-                         "{}some members have not yet reached their assignment for epoch {}",
-                         because, is.generation);
+                         "{}some members have not yet reached their assignment for epoch {}", cause,
+                         event.generation);
     case GroupState::stable:
-        if (is.from == GroupState::completing_rebalance)
+        if (event.from == GroupState::completing_rebalance)
             return fmt::format("every member receives its assignment for generation {}",
-                               is.generation);
+                               event.generation);
         // A downgrade to the classic protocol has its own note.
-        return is.from == GroupState::reconciling && is.counts_epochs
+        return event.from == GroupState::reconciling && event.counts_epochs
                    ? "every member now owns its assigned partitions"
                    : "";
     case GroupState::empty:
@@ -87,43 +88,43 @@ std::string group_state_explanation(GroupStateIs const& is)
     return {};
 }
 
-std::string group_state_explanation(MemberReconciled const& is)
+std::string group_state_explanation(MemberReconciled const& event)
 {
-    if (is.revoking != 0)
-        return fmt::format("{} must revoke {} before the handover to other members", is.member,
-                           counted(is.revoking, "partition"));
-    if (is.waits)
-        return fmt::format("{} waits for other members to revoke partitions", is.member);
-    return fmt::format("{} has reached its assignment for epoch {}: {}", is.member, is.epoch,
-                       counted(is.partitions, "partition"));
+    if (event.revoking != 0)
+        return fmt::format("{} must revoke {} before the handover to other members", event.member,
+                           counted(event.revoking, "partition"));
+    if (event.waits)
+        return fmt::format("{} waits for other members to revoke partitions", event.member);
+    return fmt::format("{} has reached its assignment for epoch {}: {}", event.member, event.epoch,
+                       counted(event.partitions, "partition"));
 }
 
-sim::Note step_of(MemberSteps const& is)
+sim::Note member_step_note(MemberSteps const& event)
 {
-    switch (is.step) {
+    switch (event.step) {
     case MemberStep::named:
-        return note_on_group(is.group,
-                             fmt::format("{} receives a member id to join with", is.member));
+        return note_on_group(event.group,
+                             fmt::format("{} receives a member id to join with", event.member));
     case MemberStep::never_came:
-        return note_on_group(is.group,
-                             fmt::format("{} received a member id but never joined", is.member));
+        return note_on_group(event.group,
+                             fmt::format("{} received a member id but never joined", event.member));
     case MemberStep::away:
         return note_on_group(
-            is.group, fmt::format("{} leaves temporarily; static member {} keeps its assignment",
-                                  is.member, is.instance));
+            event.group, fmt::format("{} leaves temporarily; static member {} keeps its assignment",
+                                     event.member, event.instance));
     case MemberStep::back:
         return note_on_group(
-            is.group,
+            event.group,
             fmt::format("static member {} rejoins as {}: the previous instance is fenced",
-                        is.instance, is.member),
+                        event.instance, event.member),
             fmt::format("{} takes over as static member {}, and the previous instance is fenced",
-                        is.member, is.instance));
+                        event.member, event.instance));
     case MemberStep::not_back:
         return note_on_group(
-            is.group,
+            event.group,
             fmt::format(
                 "could not write the rejoin of static member {}: the previous instance is restored",
-                is.instance));
+                event.instance));
     }
     return {};
 }
@@ -165,211 +166,215 @@ std::string group_reason_text(std::string_view reason)
     return text;
 }
 
-sim::Note words_of(GroupStateIs const& is, sim::Who const& /*who*/)
+sim::Note words_of(GroupStateIs const& event, sim::Who const& /*node_names*/)
 {
     return in_sense(
-        is.to,
-        note_on_group(
-            is.group,
-            fmt::format("{} -> {}, {} {}, {}: {}{}", name_of(is.from), name_of(is.to),
-                        is.counts_epochs ? "epoch" : "generation", is.generation,
-                        counted(is.members, "member"), group_reason_text(is.reason),
-                        is.from == GroupState::empty && is.to == GroupState::preparing_rebalance
-                            ? "; waits group.initial.rebalance.delay.ms for more members"
-                            : ""),
-            group_state_explanation(is)));
+        event.to,
+        note_on_group(event.group,
+                      fmt::format("{} -> {}, {} {}, {}: {}{}", name_of(event.from),
+                                  name_of(event.to), event.counts_epochs ? "epoch" : "generation",
+                                  event.generation, counted(event.members, "member"),
+                                  group_reason_text(event.reason),
+                                  event.from == GroupState::empty &&
+                                          event.to == GroupState::preparing_rebalance
+                                      ? "; waits group.initial.rebalance.delay.ms for more members"
+                                      : ""),
+                      group_state_explanation(event)));
 }
 
-sim::Note words_of(PartitionsShared const& is, sim::Who const& /*who*/)
+sim::Note words_of(PartitionsShared const& event, sim::Who const& /*node_names*/)
 {
     return note_on_group(
-        is.group,
+        event.group,
         fmt::format("epoch {}: the {} assignor assigns {} partitions to {} and moves {} of them",
-                    is.epoch, is.assignor, is.shared.partitions, counted(is.members, "member"),
-                    is.shared.moved),
-        is.begins_epoch
-            ? ""
-            : fmt::format("{} partitions are assigned to {} in epoch {}{}", is.shared.partitions,
-                          counted(is.members, "member"), is.epoch, how_many_move(is.shared)));
+                    event.epoch, event.assignor, event.shared.partitions,
+                    counted(event.members, "member"), event.shared.moved),
+        event.begins_epoch ? ""
+                           : fmt::format("{} partitions are assigned to {} in epoch {}{}",
+                                         event.shared.partitions, counted(event.members, "member"),
+                                         event.epoch, moved_partitions_text(event.shared)));
 }
 
-sim::Note words_of(PartitionsSharedByLeader const& is, sim::Who const& /*who*/)
+sim::Note words_of(PartitionsSharedByLeader const& event, sim::Who const& /*node_names*/)
 {
     sim::Note note = note_on_group(
-        is.group, fmt::format("{} has assigned {} partitions to {} in generation {}", is.member,
-                              is.partitions, counted(is.members, "member"), is.generation));
-    note.decides = decided(Matter::Kind::group, std::string(is.group));
+        event.group,
+        fmt::format("{} has assigned {} partitions to {} in generation {}", event.member,
+                    event.partitions, counted(event.members, "member"), event.generation));
+    note.decides = decided(Matter::Kind::group, std::string(event.group));
     return note;
 }
 
-sim::Note words_of(AssignmentWaits const& is, sim::Who const& /*who*/)
+sim::Note words_of(AssignmentWaits const& event, sim::Who const& /*node_names*/)
 {
-    std::string const ago = brief(is.since_last);
+    std::string const ago = brief(event.since_last);
     return note_on_group(
-        is.group,
+        event.group,
         fmt::format("the assignment for epoch {} is deferred: the last one was computed {} ago",
-                    is.epoch, ago),
+                    event.epoch, ago),
         fmt::format("the next assignment is deferred: the last one was computed only {} ago", ago));
 }
 
-sim::Note words_of(ProtocolChanges const& is, sim::Who const& /*who*/)
+sim::Note words_of(ProtocolChanges const& event, sim::Who const& /*node_names*/)
 {
     return in_sense(
-        is.to_consumer,
+        event.to_consumer,
         note_on_group(
-            is.group,
+            event.group,
             fmt::format("converts from {}, with {}",
-                        is.to_consumer ? "the classic protocol to KIP-848"
-                                       : "KIP-848 back to the classic protocol",
-                        counted(is.members, "member")),
-            is.to_consumer
+                        event.to_consumer ? "the classic protocol to KIP-848"
+                                          : "KIP-848 back to the classic protocol",
+                        counted(event.members, "member")),
+            event.to_consumer
                 ? "the coordinator now assigns the partitions, instead of the group leader"
                 : "the group leader assigns the partitions again, instead of the coordinator"));
 }
 
-sim::Note words_of(ExpressionMeans const& is, sim::Who const& /*who*/)
+sim::Note words_of(ExpressionMeans const& event, sim::Who const& /*node_names*/)
 {
-    return note_on_group(
-        is.group,
-        is.problem.empty()
-            ? fmt::format("{} matches {}", is.expression, counted(is.topics, "topic"))
-            : fmt::format("{} is not a valid regular expression: {}", is.expression, is.problem));
+    return note_on_group(event.group, event.problem.empty()
+                                          ? fmt::format("{} matches {}", event.expression,
+                                                        counted(event.topics, "topic"))
+                                          : fmt::format("{} is not a valid regular expression: {}",
+                                                        event.expression, event.problem));
 }
 
 // -- Members ------------------------------------------------------------------------------------
-sim::Note words_of(JoinRefused const& is, sim::Who const& /*who*/)
+sim::Note words_of(JoinRefused const& event, sim::Who const& /*node_names*/)
 {
-    std::string why;
-    if (!is.reason.empty())
-        why = is.reason;
-    else if (is.error == Error::group_max_size_reached)
-        why = fmt::format("the group has reached its maximum size of {}",
-                          counted(is.members, "member"));
-    else if (is.error == Error::inconsistent_group_protocol)
-        why = "the members have no assignor in common";
-    else if (is.error == Error::unreleased_instance_id)
-        why = fmt::format("group.instance.id {} is already in use", is.instance);
-    if (!why.empty())
-        return note_on_group(is.group, fmt::format("{} cannot join: {}", is.member, why));
-    return note_on_group(is.group,
-                         fmt::format("{} cannot join: {}", is.member, to_string(is.error)),
-                         fmt::format("{} cannot join: {}", is.member, reason_of(is.error)));
+    std::string reason;
+    if (!event.reason.empty())
+        reason = event.reason;
+    else if (event.error == Error::group_max_size_reached)
+        reason = fmt::format("the group has reached its maximum size of {}",
+                             counted(event.members, "member"));
+    else if (event.error == Error::inconsistent_group_protocol)
+        reason = "the members have no assignor in common";
+    else if (event.error == Error::unreleased_instance_id)
+        reason = fmt::format("group.instance.id {} is already in use", event.instance);
+    if (!reason.empty())
+        return note_on_group(event.group, fmt::format("{} cannot join: {}", event.member, reason));
+    return note_on_group(
+        event.group, fmt::format("{} cannot join: {}", event.member, to_string(event.error)),
+        fmt::format("{} cannot join: {}", event.member, error_explanation(event.error)));
 }
 
-sim::Note words_of(SessionTimeoutRefused const& is, sim::Who const& /*who*/)
+sim::Note words_of(SessionTimeoutRefused const& event, sim::Who const& /*node_names*/)
 {
     return note_on_group(
-        is.group, fmt::format("{} cannot join: its session timeout of {} is not between {} and {}",
-                              is.member, brief(is.asked), brief(is.least), brief(is.most)));
+        event.group,
+        fmt::format("{} cannot join: its session timeout of {} is not between {} and {}",
+                    event.member, brief(event.asked), brief(event.least), brief(event.most)));
 }
 
-sim::Note words_of(MemberSteps const& is, sim::Who const& /*who*/)
+sim::Note words_of(MemberSteps const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(is.step, step_of(is));
+    return in_sense(event.step, member_step_note(event));
 }
 
-sim::Note words_of(MembersGone const& is, sim::Who const& /*who*/)
+sim::Note words_of(MembersGone const& event, sim::Who const& /*node_names*/)
 {
-    return note_on_group(is.group,
-                         fmt::format("{} {} from the group: {}", listed(is.members),
-                                     is.members.size() == 1 ? "is removed" : "are removed",
-                                     group_reason_text(is.reason)));
+    return note_on_group(event.group,
+                         fmt::format("{} {} from the group: {}", listed(event.members),
+                                     event.members.size() == 1 ? "is removed" : "are removed",
+                                     group_reason_text(event.reason)));
 }
 
-sim::Note words_of(MemberFenced const& is, sim::Who const& /*who*/)
+sim::Note words_of(MemberFenced const& event, sim::Who const& /*node_names*/)
 {
     return note_on_group(
-        is.group,
+        event.group,
         fmt::format(
             "{} sent member epoch {} instead of {}: it must drop all its partitions and rejoin",
-            is.member, is.comes_with, is.epoch),
+            event.member, event.comes_with, event.epoch),
         fmt::format("{} is fenced because {}: it must drop all its partitions and rejoin",
-                    is.member, reason_of(Error::fenced_member_epoch)));
+                    event.member, error_explanation(Error::fenced_member_epoch)));
 }
 
-sim::Note words_of(MemberReconciled const& is, sim::Who const& /*who*/)
+sim::Note words_of(MemberReconciled const& event, sim::Who const& /*node_names*/)
 {
-    std::string text = fmt::format("{} in epoch {} owns {}", is.member, is.epoch,
-                                   counted(is.partitions, "partition"));
-    if (is.revoking != 0)
-        text += fmt::format(", must revoke {}", is.revoking);
-    if (is.waits)
+    std::string text = fmt::format("{} in epoch {} owns {}", event.member, event.epoch,
+                                   counted(event.partitions, "partition"));
+    if (event.revoking != 0)
+        text += fmt::format(", must revoke {}", event.revoking);
+    if (event.waits)
         text += ", waits for other members to revoke partitions";
-    return in_sense(is.revoking != 0 ? 2 : is.waits,
-                    note_on_group(is.group, text, group_state_explanation(is)));
+    return in_sense(event.revoking != 0 ? 2 : event.waits,
+                    note_on_group(event.group, text, group_state_explanation(event)));
 }
 
 // -- Offsets ------------------------------------------------------------------------------------
-sim::Note words_of(CommitRefused const& is, sim::Who const& who)
+sim::Note words_of(CommitRefused const& event, sim::Who const& node_names)
 {
-    std::string text = name(is.who, who);
-    if (is.generation >= 0)
-        text += fmt::format(" in {} {}", is.counts_epochs ? "epoch" : "generation", is.generation);
+    std::string text = name(event.who, node_names);
+    if (event.generation >= 0)
+        text += fmt::format(" in {} {}", event.counts_epochs ? "epoch" : "generation",
+                            event.generation);
     text += " cannot commit offsets";
-    if (!is.transactional_id.empty())
-        text += fmt::format(" in transaction {}", is.transactional_id);
-    return note_on_group(is.group, fmt::format("{}: {}", text, to_string(is.error)),
-                         fmt::format("{}: {}", text, reason_of(is.error)));
+    if (!event.transactional_id.empty())
+        text += fmt::format(" in transaction {}", event.transactional_id);
+    return note_on_group(event.group, fmt::format("{}: {}", text, to_string(event.error)),
+                         fmt::format("{}: {}", text, error_explanation(event.error)));
 }
 
-sim::Note words_of(OffsetCounts const& is, sim::Who const& /*who*/)
+sim::Note words_of(OffsetCounts const& event, sim::Who const& /*node_names*/)
 {
     using How = OffsetCounts::How;
-    std::string text =
-        fmt::format("{}-{} is committed up to offset {}", is.topic, is.partition, is.offset.value);
-    if (is.producer != no_producer)
-        text += fmt::format(" by the transaction of producer {}", is.producer.value);
+    std::string text = fmt::format("{}-{} is committed up to offset {}", event.topic,
+                                   event.partition, event.offset.value);
+    if (event.producer != no_producer)
+        text += fmt::format(" by the transaction of producer {}", event.producer.value);
     std::string plain = text;
-    if (is.how != How::at_once) {
-        text += is.how == How::overtaken ? ", superseded by a later commit"
-                                         : ", pending until the transaction commits";
-        plain += is.how == How::overtaken
+    if (event.how != How::at_once) {
+        text += event.how == How::overtaken ? ", superseded by a later commit"
+                                            : ", pending until the transaction commits";
+        plain += event.how == How::overtaken
                      ? ", but a later commit supersedes this one"
                      : "; the offset takes effect when that transaction commits";
     }
-    return in_sense(is.how, note_on_group(is.group, text, plain));
+    return in_sense(event.how, note_on_group(event.group, text, plain));
 }
 
-sim::Note words_of(OffsetsForgotten const& is, sim::Who const& /*who*/)
+sim::Note words_of(OffsetsForgotten const& event, sim::Who const& /*node_names*/)
 {
-    std::string const what =
-        is.topic.empty() ? "the group and its committed offsets"
-                         : fmt::format("the committed offset of {}-{}", is.topic, is.partition);
-    return note_on_group(is.group, "deletes " + what, "an operator deletes " + what);
+    std::string const deleted = event.topic.empty() ? "the group and its committed offsets"
+                                                    : fmt::format("the committed offset of {}-{}",
+                                                                  event.topic, event.partition);
+    return note_on_group(event.group, "deletes " + deleted, "an operator deletes " + deleted);
 }
 
-sim::Note words_of(OffsetsExpired const& is, sim::Who const& /*who*/)
+sim::Note words_of(OffsetsExpired const& event, sim::Who const& /*node_names*/)
 {
-    return note_on_group(
-        is.group, fmt::format("{} expired, {} retained", counted(is.expired, "offset"), is.kept));
+    return note_on_group(event.group, fmt::format("{} expired, {} retained",
+                                                  counted(event.expired, "offset"), event.kept));
 }
 
 // -- Notes that need a global view of the run ---------------------------------------------------
-sim::Note words_of(StillOwned const& is, sim::Who const& /*who*/)
+sim::Note words_of(StillOwned const& event, sim::Who const& /*node_names*/)
 {
-    constexpr std::size_t most_named = 6;
+    constexpr std::size_t max_listed = 6;
     sim::Note note;
-    for (StillOwned::Owner const& owner : is.owners)
+    for (StillOwned::Owner const& owner : event.owners)
         note.line += fmt::format("{}{} still owns {}", note.line.empty() ? "" : "; ", owner.client,
-                                 listed(owner.partitions, most_named));
-    note.about.push_back(subject(Matter::Kind::group, std::string(is.group)));
+                                 listed(owner.partitions, max_listed));
+    note.about.push_back(subject(Matter::Kind::group, std::string(event.group)));
     return note;
 }
 
-sim::Note words_of(CommitMoves const& is, sim::Who const& /*who*/)
+sim::Note words_of(CommitMoves const& event, sim::Who const& /*node_names*/)
 {
-    auto const by = [](Commit const& commit) {
-        return commit.by.empty() ? std::string("a client") : commit.by;
+    auto const committer_of = [](Commit const& commit) {
+        return commit.committer.empty() ? std::string("a client") : commit.committer;
     };
-    std::string text = by(is.now);
-    if (is.now.generation >= 0)
-        text += fmt::format(" in {} {}", is.now.counts_epochs ? "epoch" : "generation",
-                            is.now.generation);
-    text += fmt::format(" commits offset {}", is.now.offset.value);
-    if (is.before != nullptr)
-        text += fmt::format("; the previous commit was {}, by {}", is.before->offset.value,
-                            by(*is.before));
-    return note_on(Matter::Kind::partition, std::string(is.partition), text);
+    std::string text = committer_of(event.current);
+    if (event.current.generation >= 0)
+        text += fmt::format(" in {} {}", event.current.counts_epochs ? "epoch" : "generation",
+                            event.current.generation);
+    text += fmt::format(" commits offset {}", event.current.offset.value);
+    if (event.previous != nullptr)
+        text += fmt::format("; the previous commit was {}, by {}", event.previous->offset.value,
+                            committer_of(*event.previous));
+    return note_on(Matter::Kind::partition, std::string(event.partition), text);
 }
 
 }  // namespace odradek::kafka::words

@@ -1,5 +1,5 @@
 // Trace events of the group coordinator: groups, members and offsets. `member` is the name of a
-// member's client, and `who` is the sender of a request.
+// member's client.
 #pragma once
 
 #include <cstddef>
@@ -23,8 +23,8 @@ namespace odradek::kafka::words {
 // on it, and it is part of the outcome digest.
 std::string group_reason_text(std::string_view reason);
 
-// `reason` names a member ("billing[0] joins"), or starts with "it" if the previous note named the
-// member.
+// A group changes its state. `reason` names a member ("billing[0] joins"), or starts with "it" if
+// the previous note named the member.
 struct GroupStateIs {
     std::string_view group;
     GroupState from;
@@ -40,8 +40,9 @@ struct GroupStateIs {
     };
     std::optional<Shared> shared{};
 };
-sim::Note words_of(GroupStateIs const& is, sim::Who const& who);
+sim::Note words_of(GroupStateIs const& event, sim::Who const& node_names);
 
+// The coordinator has computed the target assignment of a KIP-848 group.
 struct PartitionsShared {
     std::string_view group;
     std::int32_t epoch{0};
@@ -50,7 +51,7 @@ struct PartitionsShared {
     GroupStateIs::Shared shared;
     bool begins_epoch{false};  // Another note reports the new epoch.
 };
-sim::Note words_of(PartitionsShared const& is, sim::Who const& who);
+sim::Note words_of(PartitionsShared const& event, sim::Who const& node_names);
 
 // The leader of a classic group has computed an assignment.
 struct PartitionsSharedByLeader {
@@ -60,21 +61,22 @@ struct PartitionsSharedByLeader {
     std::size_t members{0};
     std::int32_t generation{0};
 };
-sim::Note words_of(PartitionsSharedByLeader const& is, sim::Who const& who);
+sim::Note words_of(PartitionsSharedByLeader const& event, sim::Who const& node_names);
 
+// The assignment is deferred, because the last one is too recent (KIP-1263).
 struct AssignmentWaits {
     std::string_view group;
     std::int32_t epoch{0};
     sim::Duration since_last;
 };
-sim::Note words_of(AssignmentWaits const& is, sim::Who const& who);
+sim::Note words_of(AssignmentWaits const& event, sim::Who const& node_names);
 
 struct ProtocolChanges {
     std::string_view group;
     bool to_consumer{false};  // From classic to KIP-848; false for the reverse.
     std::size_t members{0};
 };
-sim::Note words_of(ProtocolChanges const& is, sim::Who const& who);
+sim::Note words_of(ProtocolChanges const& event, sim::Who const& node_names);
 
 // The coordinator has resolved a subscription pattern.
 struct ExpressionMeans {
@@ -83,7 +85,7 @@ struct ExpressionMeans {
     std::size_t topics{0};
     std::string_view problem{};  // Set if the pattern is invalid.
 };
-sim::Note words_of(ExpressionMeans const& is, sim::Who const& who);
+sim::Note words_of(ExpressionMeans const& event, sim::Who const& node_names);
 
 // -- Members
 
@@ -95,16 +97,16 @@ struct JoinRefused {
     std::string_view instance{};  // The group.instance.id, if it is already in use.
     std::string_view reason{};    // If set, it is shown instead of the error.
 };
-sim::Note words_of(JoinRefused const& is, sim::Who const& who);
+sim::Note words_of(JoinRefused const& event, sim::Who const& node_names);
 
 struct SessionTimeoutRefused {
     std::string_view group;
     std::string_view member;
-    sim::Duration asked;
-    sim::Duration least;
-    sim::Duration most;
+    sim::Duration asked;  // The member's session timeout.
+    sim::Duration least;  // group.min.session.timeout.ms
+    sim::Duration most;   // group.max.session.timeout.ms
 };
-sim::Note words_of(SessionTimeoutRefused const& is, sim::Who const& who);
+sim::Note words_of(SessionTimeoutRefused const& event, sim::Who const& node_names);
 
 enum class MemberStep : std::uint8_t {
     named,       // Receives a member id to join with (KIP-394).
@@ -119,22 +121,23 @@ struct MemberSteps {
     MemberStep step;
     std::string_view instance{};
 };
-sim::Note words_of(MemberSteps const& is, sim::Who const& who);
+sim::Note words_of(MemberSteps const& event, sim::Who const& node_names);
 
+// The coordinator removes members from the group.
 struct MembersGone {
     std::string_view group;
     std::vector<std::string> const& members;
     std::string_view reason;
 };
-sim::Note words_of(MembersGone const& is, sim::Who const& who);
+sim::Note words_of(MembersGone const& event, sim::Who const& node_names);
 
 struct MemberFenced {
     std::string_view group;
     std::string_view member;
-    std::int32_t epoch{0};
-    std::int32_t comes_with{0};
+    std::int32_t epoch{0};       // The member epoch that the coordinator expects.
+    std::int32_t comes_with{0};  // The member epoch in the request.
 };
-sim::Note words_of(MemberFenced const& is, sim::Who const& who);
+sim::Note words_of(MemberFenced const& event, sim::Who const& node_names);
 
 // A KIP-848 member moves towards its target assignment.
 struct MemberReconciled {
@@ -145,19 +148,19 @@ struct MemberReconciled {
     std::size_t revoking{0};
     bool waits{false};  // Other members have yet to revoke some of its partitions.
 };
-sim::Note words_of(MemberReconciled const& is, sim::Who const& who);
+sim::Note words_of(MemberReconciled const& event, sim::Who const& node_names);
 
 // -- Offsets
 
 struct CommitRefused {
     std::string_view group;
-    sim::NodeId who;
+    sim::NodeId who;              // The sender of the request.
     std::int32_t generation{-1};  // -1 if the request has none.
     bool counts_epochs{false};    // `generation` is a member epoch.
     std::string_view transactional_id{};
     Error error;
 };
-sim::Note words_of(CommitRefused const& is, sim::Who const& who);
+sim::Note words_of(CommitRefused const& event, sim::Who const& node_names);
 
 // An offset commit is replicated. It takes effect now, or when its transaction commits.
 struct OffsetCounts {
@@ -168,7 +171,7 @@ struct OffsetCounts {
     ProducerId producer{no_producer};  // Set for a transactional commit.
     enum class How : std::uint8_t { at_once, with_transaction, overtaken } how{How::at_once};
 };
-sim::Note words_of(OffsetCounts const& is, sim::Who const& who);
+sim::Note words_of(OffsetCounts const& event, sim::Who const& node_names);
 
 // An admin request has deleted offsets.
 struct OffsetsForgotten {
@@ -176,14 +179,14 @@ struct OffsetsForgotten {
     std::string_view topic{};  // Empty if the whole group is deleted.
     std::int32_t partition{0};
 };
-sim::Note words_of(OffsetsForgotten const& is, sim::Who const& who);
+sim::Note words_of(OffsetsForgotten const& event, sim::Who const& node_names);
 
 struct OffsetsExpired {
     std::string_view group;
     std::size_t expired{0};
     std::size_t kept{0};
 };
-sim::Note words_of(OffsetsExpired const& is, sim::Who const& who);
+sim::Note words_of(OffsetsExpired const& event, sim::Who const& node_names);
 
 // -- Notes that need a global view of the run ---------------------------------------------------
 
@@ -196,19 +199,20 @@ struct StillOwned {
     std::string_view group;
     std::vector<Owner> owners;
 };
-sim::Note words_of(StillOwned const& is, sim::Who const& who);
+sim::Note words_of(StillOwned const& event, sim::Who const& node_names);
 
 struct Commit {
-    std::string by;  // A client, "a transaction", or empty if unknown.
+    std::string committer;  // A client, "a transaction", or empty if unknown.
     std::int32_t generation{-1};
     Offset offset;
     bool counts_epochs{false};  // `generation` is a member epoch.
 };
+// A partition's committed offset changes.
 struct CommitMoves {
     std::string_view partition;
-    Commit const& now;
-    Commit const* before{nullptr};
+    Commit const& current;
+    Commit const* previous{nullptr};
 };
-sim::Note words_of(CommitMoves const& is, sim::Who const& who);
+sim::Note words_of(CommitMoves const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

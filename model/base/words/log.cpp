@@ -10,11 +10,11 @@ namespace odradek::kafka::words {
 
 namespace {
 
-sim::Note on_log(std::string const& partition, std::string_view text)
+sim::Note log_note(std::string const& partition, std::string_view text)
 {
     return note_on(Matter::Kind::partition, partition, text);
 }
-sim::Note on_log(std::string const& partition, std::string_view text, std::string_view plain)
+sim::Note log_note(std::string const& partition, std::string_view text, std::string_view plain)
 {
     return note_on(Matter::Kind::partition, partition, text, plain);
 }
@@ -40,10 +40,10 @@ char const* text_of(TailDropped::Found found)
     return "?";
 }
 
-char const* text_of(Truncates::Why why)
+char const* text_of(Truncates::Why reason)
 {
     using Why = Truncates::Why;
-    switch (why) {
+    switch (reason) {
     case Why::leader_may_differ:
         return "the leader may have different records above that offset";
     case Why::no_epoch_known:
@@ -70,10 +70,10 @@ char const* text_of(Truncates::Why why)
 }
 
 // The reason for a truncation, worded for non-experts.
-char const* plain_text_of(Truncates::Why why)
+char const* plain_text_of(Truncates::Why reason)
 {
     using Why = Truncates::Why;
-    switch (why) {
+    switch (reason) {
     case Why::leader_may_differ:
     case Why::no_epoch_known:
     case Why::leader_knows_no_epoch:
@@ -97,12 +97,12 @@ char const* plain_text_of(Truncates::Why why)
     return "?";
 }
 
-char const* text_of(DirectoryFailed const& is)
+char const* text_of(DirectoryFailed const& event)
 {
     using Why = DirectoryFailed::Why;
-    switch (is.why) {
+    switch (event.why) {
     case Why::disk_error:
-        return to_string(is.error);
+        return to_string(event.error);
     case Why::append_failed:
         return "an append has failed";
     case Why::log_unreadable:
@@ -117,31 +117,31 @@ char const* text_of(DirectoryFailed const& is)
     return "?";
 }
 
-std::string log_finding_text(LogFinding const& is)
+std::string log_finding_text(LogFinding const& event)
 {
     using What = LogFinding::What;
-    switch (is.what) {
+    switch (event.kind) {
     case What::append_refused:
         return fmt::format("the write at offset {} failed; the log continues from that offset",
-                           is.at.value);
+                           event.at.value);
     case What::compaction_interrupted:
         return "completes an interrupted compaction: the fully written new segments replace the "
                "original ones";
     case What::gap:
         return fmt::format(
             "the segment at offset {} does not follow the previous segment, which ends at {}",
-            is.at.value, is.log_end.value);
+            event.at.value, event.log_end.value);
     case What::behind_gap:
         return fmt::format("deletes the segment at offset {} because it follows discarded data",
-                           is.at.value);
+                           event.at.value);
     case What::indexes_missing:
         return fmt::format("rebuilds the missing or corrupt indexes of the segment at offset {}",
-                           is.at.value);
+                           event.at.value);
     case What::ends_before_start:
         return fmt::format("deletes the whole log: log end offset {} is below log start offset {}",
-                           is.log_end.value, is.at.value);
+                           event.log_end.value, event.at.value);
     case What::producers_torn:
-        return fmt::format("deletes the incomplete producer snapshot at offset {}", is.at.value);
+        return fmt::format("deletes the incomplete producer snapshot at offset {}", event.at.value);
     case What::epochs_malformed:
         return "its leader-epoch-checkpoint is malformed";
     case What::aborted_not_in_index:
@@ -157,152 +157,161 @@ std::string log_finding_text(LogFinding const& is)
 
 }  // namespace
 
-sim::Note words_of(LogReadBack const& is, sim::Who const& /*who*/)
+sim::Note words_of(LogReadBack const& event, sim::Who const& /*node_names*/)
 {
-    std::string const known =
-        is.checkpointed ? fmt::format("checkpointed {}", is.checkpointed->value) : "no checkpoint";
+    std::string const checkpoint = event.checkpointed
+                                       ? fmt::format("checkpointed {}", event.checkpointed->value)
+                                       : "no checkpoint";
     std::string const recovered =
-        is.clean_shutdown ? std::string("no recovery needed")
-                          : fmt::format("{} of {} segments recovered from recovery point {}",
-                                        is.recovered, is.segments, is.recovery_point.value);
+        event.clean_shutdown
+            ? std::string("no recovery needed")
+            : fmt::format("{} of {} segments recovered from recovery point {}", event.recovered,
+                          event.segments, event.recovery_point.value);
     std::string plain =
-        fmt::format("loads its log from disk: the log end offset is {}", is.log_end.value);
-    if (is.recovery_point > is.log_end)
-        plain += fmt::format(", although its recovery point is {}", is.recovery_point.value);
-    sim::Note note = on_log(
-        is.partition,
+        fmt::format("loads its log from disk: the log end offset is {}", event.log_end.value);
+    if (event.recovery_point > event.log_end)
+        plain += fmt::format(", although its recovery point is {}", event.recovery_point.value);
+    sim::Note note = log_note(
+        event.partition,
         fmt::format("loads {} batches after {} shutdown: log end {}, high watermark {} ({}); {}",
-                    is.batches, is.clean_shutdown ? "a clean" : "an unclean", is.log_end.value,
-                    is.high_watermark.value, known, recovered),
+                    event.batches, event.clean_shutdown ? "a clean" : "an unclean",
+                    event.log_end.value, event.high_watermark.value, checkpoint, recovered),
         plain);
-    note.decides = decided(Matter::Kind::log, is.partition);
+    note.decides = decided(Matter::Kind::log, event.partition);
     return note;
 }
 
-sim::Note words_of(TailDropped const& is, sim::Who const& /*who*/)
+sim::Note words_of(TailDropped const& event, sim::Who const& /*node_names*/)
 {
-    return on_log(is.partition,
-                  fmt::format("finds {} and truncates the log there, discarding {} bytes",
-                              text_of(is.found), is.bytes));
+    return log_note(event.partition,
+                    fmt::format("finds {} and truncates the log there, discarding {} bytes",
+                                text_of(event.found), event.bytes));
 }
 
-sim::Note words_of(Truncates const& is, sim::Who const& /*who*/)
+sim::Note words_of(Truncates const& event, sim::Who const& /*node_names*/)
 {
     using Why = Truncates::Why;
-    bool const at_watermark = is.why == Why::leader_may_differ || is.why == Why::no_epoch_known ||
-                              is.why == Why::leader_knows_no_epoch;
+    bool const at_watermark = event.why == Why::leader_may_differ ||
+                              event.why == Why::no_epoch_known ||
+                              event.why == Why::leader_knows_no_epoch;
     std::string plain =
-        is.to > is.from
+        event.to > event.from
             ? fmt::format("discards its whole log, which ends at offset {}, and restarts at {}, {}",
-                          is.from.value, is.to.value, plain_text_of(is.why))
-            : fmt::format("truncates its log from offset {} to {}, {}", is.from.value, is.to.value,
-                          plain_text_of(is.why));
-    if (is.to <= is.from && !at_watermark)
-        plain += fmt::format("; its high watermark was {}", is.high_watermark.value);
-    sim::Note note =
-        on_log(is.partition,
-               fmt::format("truncates from {} to {}: {}; the high watermark was {}", is.from.value,
-                           is.to.value, text_of(is.why), is.high_watermark.value),
-               plain);
-    note.decides = decided(Matter::Kind::log, is.partition);
+                          event.from.value, event.to.value, plain_text_of(event.why))
+            : fmt::format("truncates its log from offset {} to {}, {}", event.from.value,
+                          event.to.value, plain_text_of(event.why));
+    if (event.to <= event.from && !at_watermark)
+        plain += fmt::format("; its high watermark was {}", event.high_watermark.value);
+    sim::Note note = log_note(event.partition,
+                              fmt::format("truncates from {} to {}: {}; the high watermark was {}",
+                                          event.from.value, event.to.value, text_of(event.why),
+                                          event.high_watermark.value),
+                              plain);
+    note.decides = decided(Matter::Kind::log, event.partition);
     return note;
 }
 
-sim::Note words_of(LogFinding const& is, sim::Who const& /*who*/)
+sim::Note words_of(LogFinding const& event, sim::Who const& /*node_names*/)
 {
-    sim::Note note = on_log(is.partition, log_finding_text(is));
-    if (is.what == LogFinding::What::append_refused)
-        note.decides = decided(Matter::Kind::log, is.partition);
-    return in_sense(is.what, note);
+    sim::Note note = log_note(event.partition, log_finding_text(event));
+    if (event.kind == LogFinding::What::append_refused)
+        note.decides = decided(Matter::Kind::log, event.partition);
+    return in_sense(event.kind, note);
 }
 
-sim::Note words_of(SegmentRolled const& is, sim::Who const& /*who*/)
+sim::Note words_of(SegmentRolled const& event, sim::Who const& /*node_names*/)
 {
-    return on_log(is.partition, fmt::format("rolls a new segment at offset {} because of {}; the "
-                                            "previous one starts at {} and has {} bytes",
-                                            is.to.value, is.why, is.from.value, is.bytes));
+    return log_note(event.partition,
+                    fmt::format("rolls a new segment at offset {} because of {}; the "
+                                "previous one starts at {} and has {} bytes",
+                                event.to.value, event.why, event.from.value, event.bytes));
 }
 
-sim::Note words_of(SegmentDropped const& is, sim::Who const& /*who*/)
+sim::Note words_of(SegmentDropped const& event, sim::Who const& /*node_names*/)
 {
-    sim::Note note = on_log(
-        is.partition, fmt::format("deletes the segment from offset {} to {} ({} bytes); reason: {}",
-                                  is.from.value, is.to.value, is.bytes, is.why));
-    note.decides = decided(Matter::Kind::log, is.partition);
+    sim::Note note =
+        log_note(event.partition,
+                 fmt::format("deletes the segment from offset {} to {} ({} bytes); reason: {}",
+                             event.from.value, event.to.value, event.bytes, event.why));
+    note.decides = decided(Matter::Kind::log, event.partition);
     return note;
 }
 
 // -- Compaction
 
-sim::Note words_of(Cleans const& is, sim::Who const& /*who*/)
+sim::Note words_of(Cleans const& event, sim::Who const& /*node_names*/)
 {
-    std::string const overdue = is.overdue > sim::Duration{}
-                                    ? ", and the oldest are overdue by " + brief(is.overdue)
+    std::string const overdue = event.overdue > sim::Duration{}
+                                    ? ", and the oldest are overdue by " + brief(event.overdue)
                                     : std::string{};
-    return on_log(
-        is.partition,
-        fmt::format("compacts offsets {} to {}: {} of {} bytes are dirty{}", is.from.value,
-                    is.to.value, is.dirty_bytes, is.bytes, overdue),
+    return log_note(
+        event.partition,
+        fmt::format("compacts offsets {} to {}: {} of {} bytes are dirty{}", event.from.value,
+                    event.to.value, event.dirty_bytes, event.bytes, overdue),
         fmt::format(
             "compacts its log from offset {} to {}: {} of {} bytes have not been compacted yet{}",
-            is.from.value, is.to.value, is.dirty_bytes, is.bytes, overdue));
+            event.from.value, event.to.value, event.dirty_bytes, event.bytes, overdue));
 }
 
-sim::Note words_of(SegmentsWrittenAnew const& is, sim::Who const& /*who*/)
+sim::Note words_of(SegmentsWrittenAnew const& event, sim::Who const& /*node_names*/)
 {
-    std::string const which =
-        is.segments == 1 ? "the segment" : fmt::format("{} segments", is.segments);
+    std::string const segments =
+        event.segments == 1 ? "the segment" : fmt::format("{} segments", event.segments);
     sim::Note note =
-        on_log(is.partition,
-               fmt::format("{} from offset {} to {} {} rewritten: {} batches and {} bytes remain",
-                           which, is.from.value, is.to.value, is.segments == 1 ? "is" : "are",
-                           is.batches, is.bytes));
-    note.decides = decided(Matter::Kind::log, is.partition);
+        log_note(event.partition,
+                 fmt::format("{} from offset {} to {} {} rewritten: {} batches and {} bytes remain",
+                             segments, event.from.value, event.to.value,
+                             event.segments == 1 ? "is" : "are", event.batches, event.bytes));
+    note.decides = decided(Matter::Kind::log, event.partition);
     return note;
 }
 
-sim::Note words_of(Cleaned const& is, sim::Who const& /*who*/)
+sim::Note words_of(Cleaned const& event, sim::Who const& /*node_names*/)
 {
-    std::string text =
-        fmt::format("compacted offsets {} to {}{}: retained {} of {} records, {} of {} bytes",
-                    is.from.value, is.to.value, is.map_full ? " (the offset map was full)" : "",
-                    is.records_left, is.records_read, is.bytes_left, is.bytes_read);
-    if (is.without_key != 0)
-        text += fmt::format("; {} had no key", is.without_key);
-    return on_log(is.partition, text);
+    std::string text = fmt::format(
+        "compacted offsets {} to {}{}: retained {} of {} records, {} of {} bytes", event.from.value,
+        event.to.value, event.map_full ? " (the offset map was full)" : "", event.records_left,
+        event.records_read, event.bytes_left, event.bytes_read);
+    if (event.without_key != 0)
+        text += fmt::format("; {} had no key", event.without_key);
+    return log_note(event.partition, text);
 }
 
-sim::Note words_of(DirtyAgain const& is, sim::Who const& /*who*/)
+sim::Note words_of(DirtyAgain const& event, sim::Who const& /*node_names*/)
 {
-    return on_log(is.partition, fmt::format("cleaner checkpoint {} is outside the log (offsets {} "
-                                            "to {}): the whole log is dirty again",
-                                            is.cleaned_to.value, is.start.value, is.log_end.value));
+    return log_note(event.partition,
+                    fmt::format("cleaner checkpoint {} is outside the log (offsets {} "
+                                "to {}): the whole log is dirty again",
+                                event.cleaned_to.value, event.start.value, event.log_end.value));
 }
 
 // -- Directories
 
-sim::Note words_of(DirectoryFailed const& is, sim::Who const& /*who*/)
+sim::Note words_of(DirectoryFailed const& event, sim::Who const& /*node_names*/)
 {
-    sim::Note note = fmt::format("{} has failed ({}) and goes offline with {} replicas",
-                                 directory_name(is.path), text_of(is), is.partitions.size());
-    note.plain = fmt::format(
-        "{} has failed ({}): until this broker restarts, it cannot read or write {}",
-        directory_name(is.path), text_of(is),
-        is.partitions.empty() ? "anything in it" : "its replicas of " + listed(is.partitions, 5));
-    for (std::string const& partition : is.partitions)
+    sim::Note note =
+        fmt::format("{} has failed ({}) and goes offline with {} replicas",
+                    directory_name(event.path), text_of(event), event.partitions.size());
+    note.plain =
+        fmt::format("{} has failed ({}): until this broker restarts, it cannot read or write {}",
+                    directory_name(event.path), text_of(event),
+                    event.partitions.empty() ? "anything in it"
+                                             : "its replicas of " + listed(event.partitions, 5));
+    for (std::string const& partition : event.partitions)
         note.about.push_back(subject(Matter::Kind::partition, partition));
     return note;
 }
 
-sim::Note words_of(DirectoryFinding const& is, sim::Who const& /*who*/)
+sim::Note words_of(DirectoryFinding const& event, sim::Who const& /*node_names*/)
 {
     using What = DirectoryFinding::What;
-    return directory_name(is.path) +
-           (is.what == What::unreadable    ? " cannot be read and goes offline"
-            : is.what == What::not_flushed ? ": the clean shutdown marker is not written, because "
-                                             "some logs could not be flushed"
-                                           : ": the clean shutdown marker is not written, because "
-                                             "the logs have not been loaded since startup");
+    return directory_name(event.path) +
+           (event.kind == What::unreadable ? " cannot be read and goes offline"
+            : event.kind == What::not_flushed
+                ? ": the clean shutdown marker is not written, because "
+                  "some logs could not be flushed"
+                : ": the clean shutdown marker is not written, because "
+                  "the logs have not been loaded since startup");
 }
 
 }  // namespace odradek::kafka::words

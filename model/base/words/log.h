@@ -16,6 +16,7 @@ namespace odradek::kafka::words {
 
 // In all events, `partition` is a name such as "orders-0", and end offsets are exclusive.
 
+// A log is loaded from disk at startup.
 struct LogReadBack {
     std::string const& partition;
     std::size_t batches{0};
@@ -27,6 +28,7 @@ struct LogReadBack {
     std::size_t segments{0};
     Offset recovery_point;
 };
+// Recovery truncates the log at invalid data.
 struct TailDropped {
     enum class Found : std::uint8_t { nothing, torn_batch, offset_back, gap };
     std::string const& partition;
@@ -40,7 +42,7 @@ struct Truncates {
         no_epoch_known,
         leader_knows_no_epoch,
         // Truncation based on the leader's response:
-        logs_part,
+        logs_part,   // The logs diverge at that offset.
         epoch_ends,  // The last epoch that may be common ends there; another request follows.
         leader_ends,
         leader_starts,
@@ -62,16 +64,16 @@ struct LogFinding {
         append_refused,
         compaction_interrupted,
         gap,
-        behind_gap,
+        behind_gap,  // The segment follows discarded data, and is deleted.
         indexes_missing,
         ends_before_start,
-        producers_torn,
+        producers_torn,  // A producer snapshot is incomplete.
         epochs_malformed,
         aborted_not_in_index,
-        cut_while_cleaned,
-        no_batch,
+        cut_while_cleaned,  // The log was truncated during compaction.
+        no_batch,           // The cleaner has found a corrupt batch.
     };
-    What what;
+    What kind;
     std::string const& partition;
     Offset at{};
     Offset log_end{};
@@ -93,6 +95,8 @@ struct SegmentDropped {
 };
 
 // -- Compaction
+
+// The cleaner starts to compact a log.
 struct Cleans {
     std::string const& partition;
     Offset from;
@@ -101,6 +105,7 @@ struct Cleans {
     std::uint64_t bytes{0};
     sim::Duration overdue;  // How long the oldest records are overdue.
 };
+// The cleaner has rewritten a group of segments.
 struct SegmentsWrittenAnew {
     std::string const& partition;
     std::size_t segments{0};
@@ -109,6 +114,7 @@ struct SegmentsWrittenAnew {
     std::size_t batches{0};  // The retained batches.
     std::uint64_t bytes{0};
 };
+// The cleaner has finished. The `_left` fields count the retained data.
 struct Cleaned {
     std::string const& partition;
     Offset from;
@@ -120,6 +126,7 @@ struct Cleaned {
     std::uint64_t bytes_left{0};
     std::int64_t without_key{0};
 };
+// The cleaner checkpoint, `cleaned_to`, is outside the log, so the whole log is dirty again.
 struct DirtyAgain {
     std::string const& partition;
     Offset cleaned_to;
@@ -144,21 +151,21 @@ struct DirectoryFailed {
 };
 struct DirectoryFinding {
     enum class What : std::uint8_t { unreadable, not_flushed, never_loaded };
-    What what;
+    What kind;
     std::string const& path;
 };
 
-sim::Note words_of(LogReadBack const& is, sim::Who const& who);
-sim::Note words_of(TailDropped const& is, sim::Who const& who);
-sim::Note words_of(Truncates const& is, sim::Who const& who);
-sim::Note words_of(LogFinding const& is, sim::Who const& who);
-sim::Note words_of(SegmentRolled const& is, sim::Who const& who);
-sim::Note words_of(SegmentDropped const& is, sim::Who const& who);
-sim::Note words_of(Cleans const& is, sim::Who const& who);
-sim::Note words_of(SegmentsWrittenAnew const& is, sim::Who const& who);
-sim::Note words_of(Cleaned const& is, sim::Who const& who);
-sim::Note words_of(DirtyAgain const& is, sim::Who const& who);
-sim::Note words_of(DirectoryFailed const& is, sim::Who const& who);
-sim::Note words_of(DirectoryFinding const& is, sim::Who const& who);
+sim::Note words_of(LogReadBack const& event, sim::Who const& node_names);
+sim::Note words_of(TailDropped const& event, sim::Who const& node_names);
+sim::Note words_of(Truncates const& event, sim::Who const& node_names);
+sim::Note words_of(LogFinding const& event, sim::Who const& node_names);
+sim::Note words_of(SegmentRolled const& event, sim::Who const& node_names);
+sim::Note words_of(SegmentDropped const& event, sim::Who const& node_names);
+sim::Note words_of(Cleans const& event, sim::Who const& node_names);
+sim::Note words_of(SegmentsWrittenAnew const& event, sim::Who const& node_names);
+sim::Note words_of(Cleaned const& event, sim::Who const& node_names);
+sim::Note words_of(DirtyAgain const& event, sim::Who const& node_names);
+sim::Note words_of(DirectoryFailed const& event, sim::Who const& node_names);
+sim::Note words_of(DirectoryFinding const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

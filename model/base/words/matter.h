@@ -65,11 +65,11 @@ inline sim::Note note_on(Matter::Kind kind, std::string name, std::string_view t
     return note;
 }
 
-// Tags a note with its variant, for events that have several meanings.
-template <class Sense>
-sim::Note in_sense(Sense sense, sim::Note note)
+// Tags a note with its variant (sim::Gist::sense), for events that have several meanings.
+template <class Variant>
+sim::Note in_sense(Variant variant, sim::Note note)
 {
-    note.gist.sense = static_cast<std::uint8_t>(sense);
+    note.gist.sense = static_cast<std::uint8_t>(variant);
     return note;
 }
 

@@ -30,7 +30,7 @@ namespace odradek::kafka::words {
 
 namespace {
 
-sim::Note in_both(std::string line, std::string plain)
+sim::Note migration_note(std::string line, std::string plain)
 {
     sim::Note note = std::move(line);
     note.plain = std::move(plain);
@@ -38,7 +38,7 @@ sim::Note in_both(std::string line, std::string plain)
 }
 
 // Describes a driver state for non-experts.
-char const* meaning_of(MigrationDriverState state)
+char const* driver_state_explanation(MigrationDriverState state)
 {
     switch (state) {
     case MigrationDriverState::uninitialized:
@@ -64,90 +64,96 @@ char const* meaning_of(MigrationDriverState state)
 
 }  // namespace
 
-sim::Note words_of(MigrationEnters const& is, sim::Who const& /*who*/)
+sim::Note words_of(MigrationEnters const& event, sim::Who const& /*node_names*/)
 {
-    return in_both(fmt::format("migration: from {} to {}", to_string(is.before), to_string(is.now)),
-                   meaning_of(is.now));
+    return migration_note(
+        fmt::format("migration: from {} to {}", to_string(event.from), to_string(event.to)),
+        driver_state_explanation(event.to));
 }
 
-sim::Note words_of(MigrationWaitsForBrokers const& is, sim::Who const& who)
+sim::Note words_of(MigrationWaitsForBrokers const& event, sim::Who const& node_names)
 {
-    if (is.brokers.empty())
-        return in_both("migration: no brokers are known to KRaft, waiting",
-                       "waits for the first broker to register");
+    if (event.brokers.empty())
+        return migration_note("migration: no brokers are known to KRaft, waiting",
+                              "waits for the first broker to register");
     std::string names;
-    for (BrokerId const broker : is.brokers)
-        names += (names.empty() ? "" : ", ") + name(broker, who);
-    return in_both(fmt::format("migration: still waiting for {} to register with KRaft", names),
-                   fmt::format("is still waiting for {} to register with KRaft", names));
+    for (BrokerId const broker : event.brokers)
+        names += (names.empty() ? "" : ", ") + name(broker, node_names);
+    return migration_note(
+        fmt::format("migration: still waiting for {} to register with KRaft", names),
+        fmt::format("is still waiting for {} to register with KRaft", names));
 }
 
-sim::Note words_of(ZkControllerReplaced const& is, sim::Who const& /*who*/)
+sim::Note words_of(ZkControllerReplaced const& event, sim::Who const& /*node_names*/)
 {
-    return in_both(fmt::format("claims /controller as a persistent znode: controller epoch {}",
-                               is.epoch.value),
-                   fmt::format("has replaced the ZooKeeper controller in controller epoch {}; "
-                               "brokers can no longer be elected controller",
-                               is.epoch.value));
+    return migration_note(
+        fmt::format("claims /controller as a persistent znode: controller epoch {}",
+                    event.epoch.value),
+        fmt::format("has replaced the ZooKeeper controller in controller epoch {}; "
+                    "brokers can no longer be elected controller",
+                    event.epoch.value));
 }
 
-sim::Note words_of(ZkControllerKept const& is, sim::Who const& who)
+sim::Note words_of(ZkControllerKept const& event, sim::Who const& node_names)
 {
-    return in_both(
+    return migration_note(
         fmt::format("unable to claim /controller: {} owns it with the same or a newer KRaft epoch",
-                    name(is.controller, who)),
+                    name(event.controller, node_names)),
         "");
 }
 
-sim::Note words_of(MetadataCopied const& is, sim::Who const& /*who*/)
+sim::Note words_of(MetadataCopied const& event, sim::Who const& /*node_names*/)
 {
-    std::string const what = fmt::format("{} topics with {} partitions, {} records", is.topics,
-                                         is.partitions, is.records);
-    return in_both("metadata read from ZooKeeper: " + what,
-                   "has read the metadata from ZooKeeper: " + what);
+    std::string const summary = fmt::format("{} topics with {} partitions, {} records",
+                                            event.topics, event.partitions, event.records);
+    return migration_note("metadata read from ZooKeeper: " + summary,
+                          "has read the metadata from ZooKeeper: " + summary);
 }
 
-sim::Note words_of(ZkReconciled const& is, sim::Who const& /*who*/)
+sim::Note words_of(ZkReconciled const& event, sim::Who const& /*node_names*/)
 {
-    if (is.writes == 0)
-        return in_both("ZooKeeper matches the metadata log", "");
-    return in_both(
-        fmt::format("synchronized ZooKeeper with the metadata log in {} writes", is.writes),
-        fmt::format("has brought ZooKeeper up to date in {} writes", is.writes));
+    if (event.writes == 0)
+        return migration_note("ZooKeeper matches the metadata log", "");
+    return migration_note(
+        fmt::format("synchronized ZooKeeper with the metadata log in {} writes", event.writes),
+        fmt::format("has brought ZooKeeper up to date in {} writes", event.writes));
 }
 
-sim::Note words_of(MigrationInterrupted const& is, sim::Who const& /*who*/)
+sim::Note words_of(MigrationInterrupted const& event, sim::Who const& /*node_names*/)
 {
     constexpr std::array reasons{"ZooKeeper rejected the write", "the ZooKeeper session expired",
                                  "another controller became the quorum leader"};
-    std::string const why = reasons[static_cast<std::size_t>(is.why)];
-    switch (is.then) {
+    std::string const reason = reasons[static_cast<std::size_t>(event.reason)];
+    switch (event.reaction) {
     case MigrationInterrupted::Then::halts:
-        return in_both("aborting the ZK migration: " + why,
-                       why + " during the metadata copy: this controller halts, and the next one "
-                             "starts from scratch");
+        return migration_note(
+            "aborting the ZK migration: " + reason,
+            reason + " during the metadata copy: this controller halts, and the next one "
+                     "starts from scratch");
     case MigrationInterrupted::Then::begins_anew:
-        return in_both("migration: restarts because " + why, "");
+        return migration_note("migration: restarts because " + reason, "");
     case MigrationInterrupted::Then::tries_again:
-        return in_both("migration: will retry because " + why, "");
+        return migration_note("migration: will retry because " + reason, "");
     case MigrationInterrupted::Then::forgets:
-        return in_both("migration: drops the operation in progress because " + why,
-                       why + ": its pending ZooKeeper writes and broker updates are dropped");
+        return migration_note("migration: drops the operation in progress because " + reason,
+                              reason +
+                                  ": its pending ZooKeeper writes and broker updates are dropped");
     }
     return {};
 }
 
-sim::Note words_of(CopyAborted const& /*is*/, sim::Who const& /*who*/)
+sim::Note words_of(CopyAborted const& /*event*/, sim::Who const& /*node_names*/)
 {
-    return in_both("aborting in-progress metadata transaction: controller failover",
-                   "rolls back the previous controller's incomplete metadata copy");
+    return migration_note("aborting in-progress metadata transaction: controller failover",
+                          "rolls back the previous controller's incomplete metadata copy");
 }
 
-sim::Note words_of(MigrationCompleted const& /*is*/, sim::Who const& /*who*/)
+sim::Note words_of(MigrationCompleted const& /*event*/, sim::Who const& /*node_names*/)
 {
-    return in_both("completing the ZK migration since zookeeper.metadata.migration.enable is false",
-                   "finalizes the migration: the metadata log is now the only source of truth, and "
-                   "rollback is no longer possible");
+    return migration_note(
+        "completing the ZK migration since zookeeper.metadata.migration.enable is false",
+        "finalizes the migration: the metadata log is now the only source of truth, and "
+        "rollback is no longer possible");
 }
 
 }  // namespace odradek::kafka::words

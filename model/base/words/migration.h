@@ -29,55 +29,55 @@ char const* to_string(MigrationDriverState state);  // The name in Kafka's log.
 namespace odradek::kafka::words {
 
 struct MigrationEnters {
-    MigrationDriverState before{};
-    MigrationDriverState now{};
+    MigrationDriverState from{};
+    MigrationDriverState to{};
 };
-sim::Note words_of(MigrationEnters const& is, sim::Who const& who);
+sim::Note words_of(MigrationEnters const& event, sim::Who const& node_names);
 
 // The migration cannot start until these brokers have registered with the quorum.
 struct MigrationWaitsForBrokers {
     std::vector<BrokerId> brokers;  // Empty if no broker is known yet.
 };
-sim::Note words_of(MigrationWaitsForBrokers const& is, sim::Who const& who);
+sim::Note words_of(MigrationWaitsForBrokers const& event, sim::Who const& node_names);
 
 struct ZkControllerReplaced {
     Epoch epoch;  // The controller epoch in ZooKeeper.
 };
-sim::Note words_of(ZkControllerReplaced const& is, sim::Who const& who);
+sim::Note words_of(ZkControllerReplaced const& event, sim::Who const& node_names);
 
 // Another KRaft controller owns /controller.
 struct ZkControllerKept {
     BrokerId controller;
 };
-sim::Note words_of(ZkControllerKept const& is, sim::Who const& who);
+sim::Note words_of(ZkControllerKept const& event, sim::Who const& node_names);
 
 struct MetadataCopied {
     std::size_t topics{0};
     std::size_t partitions{0};
     std::size_t records{0};
 };
-sim::Note words_of(MetadataCopied const& is, sim::Who const& who);
+sim::Note words_of(MetadataCopied const& event, sim::Who const& node_names);
 
 // The driver has corrected ZooKeeper where it differed from the metadata log.
 struct ZkReconciled {
     std::size_t writes{0};
 };
-sim::Note words_of(ZkReconciled const& is, sim::Who const& who);
+sim::Note words_of(ZkReconciled const& event, sim::Who const& node_names);
 
 // The driver's current operation has failed.
 struct MigrationInterrupted {
     enum class Why : std::uint8_t { refused, session_over, deposed };
     enum class Then : std::uint8_t { halts, begins_anew, tries_again, forgets };
-    Why why{};
-    Then then{};
+    Why reason{};
+    Then reaction{};
 };
-sim::Note words_of(MigrationInterrupted const& is, sim::Who const& who);
+sim::Note words_of(MigrationInterrupted const& event, sim::Who const& node_names);
 
 // A previous controller's incomplete metadata copy is aborted.
 struct CopyAborted {};
-sim::Note words_of(CopyAborted const& is, sim::Who const& who);
+sim::Note words_of(CopyAborted const& event, sim::Who const& node_names);
 
 struct MigrationCompleted {};
-sim::Note words_of(MigrationCompleted const& is, sim::Who const& who);
+sim::Note words_of(MigrationCompleted const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

@@ -6,17 +6,18 @@
 
 namespace odradek::kafka::words {
 
-std::string name(BrokerId id, sim::Who const& who)
+std::string name(BrokerId id, sim::Who const& node_names)
 {
-    return id == no_broker ? "no server" : who.member(id.value);
+    return id == no_broker ? "no server" : node_names.member(id.value);
 }
-std::string name(sim::NodeId node, sim::Who const& who) { return who.process(node); }
+std::string name(sim::NodeId node, sim::Who const& node_names) { return node_names.process(node); }
 
-std::string names(std::vector<BrokerId> const& ids, sim::Who const& who, std::string_view last)
+std::string names(std::vector<BrokerId> const& ids, sim::Who const& node_names,
+                  std::string_view last)
 {
     std::vector<std::string> list;
     for (BrokerId const id : ids)
-        list.push_back(name(id, who));
+        list.push_back(name(id, node_names));
     return listed(list, list.size(), last);
 }
 

@@ -12,11 +12,11 @@
 namespace odradek::kafka::words {
 
 // "broker-2", "controller-0". Without a cluster, as in unit tests, every node is named as a broker.
-std::string name(BrokerId id, sim::Who const& who);
-std::string name(sim::NodeId node, sim::Who const& who);
+std::string name(BrokerId id, sim::Who const& node_names);
+std::string name(sim::NodeId node, sim::Who const& node_names);
 
 // "broker-1", "broker-1 and broker-2", "broker-1, broker-2 and broker-3"; `last` may be " or ".
-std::string names(std::vector<BrokerId> const& ids, sim::Who const& who,
+std::string names(std::vector<BrokerId> const& ids, sim::Who const& node_names,
                   std::string_view last = " and ");
 
 // "[3, 1]", as Kafka lists replicas.

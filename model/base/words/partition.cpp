@@ -15,9 +15,9 @@ namespace {
 
 using Brokers = std::vector<BrokerId>;
 
-std::string leader_name(BrokerId leader, sim::Who const& who)
+std::string leader_name(BrokerId leader, sim::Who const& node_names)
 {
-    return leader == no_broker ? "none" : name(leader, who);
+    return leader == no_broker ? "none" : name(leader, node_names);
 }
 
 // Links the note to the observation that follows when the partition change is committed.
@@ -45,32 +45,35 @@ std::string elr_change(Registered const& before, Registered const& after)
                : fmt::format(", ELR {} -> {}", ids(before.elr), ids(after.elr));
 }
 
-// "only broker-2 can lead orders-0 again". `what` is the partition, or "it" where it was named.
-std::string successors(std::string_view what, Registered const& after, sim::Who const& who)
+// "only broker-2 can lead orders-0 again". `partition` is the partition, or "it" where it was
+// named.
+std::string successors_text(std::string_view partition, Registered const& after,
+                            sim::Who const& node_names)
 {
-    Brokers some = without(after.isr, {after.leader});
-    some.insert(some.end(), after.elr.begin(), after.elr.end());
+    Brokers eligible = without(after.isr, {after.leader});
+    eligible.insert(eligible.end(), after.elr.begin(), after.elr.end());
     std::string const when =
-        after.leader == no_broker ? "again" : "after " + name(after.leader, who);
-    return some.empty()
-               ? fmt::format("no replica can lead {} {} without data loss", what, when)
-               : fmt::format("only {} can lead {} {}", names(some, who, " or "), what, when);
+        after.leader == no_broker ? "again" : "after " + name(after.leader, node_names);
+    return eligible.empty()
+               ? fmt::format("no replica can lead {} {} without data loss", partition, when)
+               : fmt::format("only {} can lead {} {}", names(eligible, node_names, " or "),
+                             partition, when);
 }
 
 // "broker-2 is no longer in sync for orders-0; ISR: broker-1 and broker-3".
-std::string in_sync(Partition const& partition, Registered const& before, Registered const& after,
-                    sim::Who const& who)
+std::string isr_change_text(Partition const& partition, Registered const& before,
+                            Registered const& after, sim::Who const& node_names)
 {
-    Brokers const gone = without(before.isr, after.isr);
-    Brokers const back = without(after.isr, before.isr);
+    Brokers const removed = without(before.isr, after.isr);
+    Brokers const added = without(after.isr, before.isr);
     std::string text;
-    for (auto const& [list, become] :
-         {std::pair{&gone, "no longer in sync"}, {&back, "in sync again"}})
+    for (auto const& [list, state] :
+         {std::pair{&removed, "no longer in sync"}, {&added, "in sync again"}})
         if (!list->empty())
-            text += fmt::format("{}{} {} {}", text.empty() ? "" : ", ", names(*list, who),
-                                list->size() == 1 ? "is" : "are", become);
+            text += fmt::format("{}{} {} {}", text.empty() ? "" : ", ", names(*list, node_names),
+                                list->size() == 1 ? "is" : "are", state);
     return fmt::format("{} for {}; ISR: {}", text, name(partition),
-                       after.isr.empty() ? "empty" : names(after.isr, who));
+                       after.isr.empty() ? "empty" : names(after.isr, node_names));
 }
 
 // The direction of an ISR change.
@@ -85,10 +88,10 @@ IsrChangeDirection isr_change_direction(Registered const& before, Registered con
                             : IsrChangeDirection::same;
 }
 
-char const* text_of(Candidate::Because because)
+char const* text_of(Candidate::Because reason)
 {
     using Because = Candidate::Because;
-    switch (because) {
+    switch (reason) {
     case Because::not_registered:
         return "is not registered";
     case Because::shutting_down:
@@ -123,14 +126,15 @@ char const* text_of(Candidate::Because because)
     return "?";
 }
 
-std::string text_of(Objection const& is, sim::Who const& who)
+std::string text_of(Objection const& objection, sim::Who const& node_names)
 {
     using Because = Objection::Because;
-    auto const epochs = [&](char const* which) {
-        return fmt::format("its {} epoch {} is {} the controller's, {}", which, is.theirs,
-                           is.theirs > is.ours ? "ahead of" : "behind", is.ours);
+    auto const epochs = [&](char const* kind) {
+        return fmt::format("its {} epoch {} is {} the controller's, {}", kind, objection.theirs,
+                           objection.theirs > objection.ours ? "ahead of" : "behind",
+                           objection.ours);
     };
-    switch (is.because) {
+    switch (objection.because) {
     case Because::none:
         return "the request is valid";
     case Because::no_partition:
@@ -140,9 +144,9 @@ std::string text_of(Objection const& is, sim::Who const& who)
     case Because::partition_epoch:
         return epochs("partition");
     case Because::other_leads:
-        return leader_name(is.broker, who) + " leads";
+        return leader_name(objection.broker, node_names) + " leads";
     case Because::no_replica:
-        return name(is.broker, who) + " is not a replica";
+        return name(objection.broker, node_names) + " is not a replica";
     case Because::empty_or_repeated:
         return "the ISR is empty or contains a duplicate";
     case Because::lacks_leader:
@@ -152,14 +156,14 @@ std::string text_of(Objection const& is, sim::Who const& who)
     case Because::recovering_again:
         return "a recovered leader cannot return to the recovering state";
     case Because::not_registered:
-        return name(is.broker, who) + " is not registered";
+        return name(objection.broker, node_names) + " is not registered";
     case Because::shutting_down:
-        return name(is.broker, who) + " is shutting down";
+        return name(objection.broker, node_names) + " is shutting down";
     case Because::fenced:
-        return name(is.broker, who) + " is fenced";
+        return name(objection.broker, node_names) + " is fenced";
     case Because::other_life:
         return fmt::format("the leader saw an earlier incarnation of {} (broker epoch {}, now {})",
-                           name(is.broker, who), is.theirs, is.ours);
+                           name(objection.broker, node_names), objection.theirs, objection.ours);
     }
     return "?";
 }
@@ -173,11 +177,11 @@ std::string name(Partition const& partition)
                : fmt::format("{}-{}", partition.topic, partition.index);
 }
 
-std::string told(Contest const& contest, BrokerId leader, sim::Who const& who)
+std::string told(Contest const& contest, BrokerId leader, sim::Who const& node_names)
 {
     std::string text;
     for (Candidate const& candidate : contest.candidates)
-        text += fmt::format("{}{} {}", text.empty() ? "" : "; ", name(candidate.broker, who),
+        text += fmt::format("{}{} {}", text.empty() ? "" : "; ", name(candidate.broker, node_names),
                             text_of(candidate.because));
     if (leader == no_broker)
         text += contest.may_be_unclean ? ": no replica is alive, so there is no leader"
@@ -186,169 +190,171 @@ std::string told(Contest const& contest, BrokerId leader, sim::Who const& who)
     return text;
 }
 
-sim::Note words_of(LeaderChosen const& is, sim::Who const& who)
+sim::Note words_of(LeaderChosen const& event, sim::Who const& node_names)
 {
-    enum class Sense : std::uint8_t { clean, unclean, stays_offline, goes_offline };
-    std::string const partition = name(is.partition);
-    std::string const why = told(is.contest, is.after.leader, who);
-    std::string const elr = elr_change(is.before, is.after);
-    if (is.before.leader == is.after.leader)
-        return in_sense(Sense::stays_offline,
-                        partition_remark(is.partition,
-                                         fmt::format("{} stays offline: {}", partition, why),
-                                         fmt::format("{} still has no leader; {}", partition,
-                                                     successors("it", is.after, who))));
-    if (is.after.leader == no_broker)
+    enum class Variant : std::uint8_t { clean, unclean, stays_offline, goes_offline };
+    std::string const partition = name(event.partition);
+    std::string const reason = told(event.contest, event.after.leader, node_names);
+    std::string const elr = elr_change(event.before, event.after);
+    if (event.before.leader == event.after.leader)
+        return in_sense(Variant::stays_offline,
+                        partition_remark(
+                            event.partition, fmt::format("{} stays offline: {}", partition, reason),
+                            fmt::format("{} still has no leader; {}", partition,
+                                        successors_text("it", event.after, node_names))));
+    if (event.after.leader == no_broker)
         return in_sense(
-            Sense::goes_offline,
-            partition_decision(is.partition,
-                               fmt::format("{} goes offline: {}, ISR {} -> {}{}", partition, why,
-                                           ids(is.before.isr), ids(is.after.isr), elr),
+            Variant::goes_offline,
+            partition_decision(event.partition,
+                               fmt::format("{} goes offline: {}, ISR {} -> {}{}", partition, reason,
+                                           ids(event.before.isr), ids(event.after.isr), elr),
                                fmt::format("{} no longer has a leader; {}", partition,
-                                           successors("it", is.after, who))));
-    std::string const leader = name(is.after.leader, who);
-    std::string const before = leader_name(is.before.leader, who);
-    bool const had_none = is.before.leader == no_broker;
+                                           successors_text("it", event.after, node_names))));
+    std::string const leader = name(event.after.leader, node_names);
+    std::string const before = leader_name(event.before.leader, node_names);
+    bool const had_none = event.before.leader == no_broker;
     return in_sense(
-        is.is_unclean ? Sense::unclean : Sense::clean,
+        event.is_unclean ? Variant::unclean : Variant::clean,
         partition_decision(
-            is.partition,
+            event.partition,
             fmt::format("{} {} election: {}; leader {} -> {}, leader epoch {}, partition epoch {}, "
                         "ISR {}{}",
-                        partition, is.is_unclean ? "unclean" : "clean", why, before, leader,
-                        is.after.leader_epoch.value, is.after.partition_epoch.value,
-                        ids(is.after.isr), elr),
+                        partition, event.is_unclean ? "unclean" : "clean", reason, before, leader,
+                        event.after.leader_epoch.value, event.after.partition_epoch.value,
+                        ids(event.after.isr), elr),
             fmt::format("{} is elected leader of {}{} in epoch {}{}{}", leader, partition,
-                        had_none ? ", which had no leader," : "", is.after.leader_epoch.value,
+                        had_none ? ", which had no leader," : "", event.after.leader_epoch.value,
                         had_none ? "" : ", replacing " + before,
-                        is.is_unclean ? "; it was not in the ISR, so the election is unclean"
-                                      : "; ISR: " + names(is.after.isr, who))));
+                        event.is_unclean ? "; it was not in the ISR, so the election is unclean"
+                                         : "; ISR: " + names(event.after.isr, node_names))));
 }
 
-sim::Note words_of(ElectionRefused const& is, sim::Who const& /*who*/)
+sim::Note words_of(ElectionRefused const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(
-        is.error,
-        partition_remark(is.partition, fmt::format("no {} election for {}: {}",
-                                                   is.is_unclean ? "unclean" : "preferred",
-                                                   name(is.partition), to_string(is.error))));
+    return in_sense(event.error,
+                    partition_remark(event.partition,
+                                     fmt::format("no {} election for {}: {}",
+                                                 event.is_unclean ? "unclean" : "preferred",
+                                                 name(event.partition), to_string(event.error))));
 }
 
-sim::Note words_of(InSyncChanged const& is, sim::Who const& who)
+sim::Note words_of(InSyncChanged const& event, sim::Who const& node_names)
 {
-    std::string const partition = name(is.partition);
-    std::string const leader = is.after.leader == no_broker
+    std::string const partition = name(event.partition);
+    std::string const leader = event.after.leader == no_broker
                                    ? "has no leader"
-                                   : "keeps leader " + name(is.after.leader, who);
+                                   : "keeps leader " + name(event.after.leader, node_names);
     return in_sense(
-        isr_change_direction(is.before, is.after),
+        isr_change_direction(event.before, event.after),
         partition_decision(
-            is.partition,
+            event.partition,
             fmt::format("{} {}, ISR {} -> {}{}, partition epoch {}", partition, leader,
-                        ids(is.before.isr), ids(is.after.isr), elr_change(is.before, is.after),
-                        is.after.partition_epoch.value),
-            is.before.isr != is.after.isr ? in_sync(is.partition, is.before, is.after, who)
-                                          : successors(partition, is.after, who)));
+                        ids(event.before.isr), ids(event.after.isr),
+                        elr_change(event.before, event.after), event.after.partition_epoch.value),
+            event.before.isr != event.after.isr
+                ? isr_change_text(event.partition, event.before, event.after, node_names)
+                : successors_text(partition, event.after, node_names)));
 }
 
-sim::Note words_of(IsrAccepted const& is, sim::Who const& who)
+sim::Note words_of(IsrAccepted const& event, sim::Who const& node_names)
 {
-    std::string const leader = name(is.before.leader, who);
+    std::string const leader = name(event.before.leader, node_names);
     return in_sense(
-        isr_change_direction(is.before, is.after),
-        partition_decision(is.partition,
-                           fmt::format("accepts the ISR change for {} from leader {}: {} -> {}, "
-                                       "leader epoch {}, partition epoch {} -> {}",
-                                       name(is.partition), leader, ids(is.before.isr),
-                                       ids(is.after.isr), is.after.leader_epoch.value,
-                                       is.before.partition_epoch.value,
-                                       is.after.partition_epoch.value),
-                           is.before.isr != is.after.isr
-                               ? in_sync(is.partition, is.before, is.after, who)
-                               : fmt::format("{} has recovered {}: followers can rejoin the ISR",
-                                             leader, name(is.partition))));
+        isr_change_direction(event.before, event.after),
+        partition_decision(
+            event.partition,
+            fmt::format("accepts the ISR change for {} from leader {}: {} -> {}, "
+                        "leader epoch {}, partition epoch {} -> {}",
+                        name(event.partition), leader, ids(event.before.isr), ids(event.after.isr),
+                        event.after.leader_epoch.value, event.before.partition_epoch.value,
+                        event.after.partition_epoch.value),
+            event.before.isr != event.after.isr
+                ? isr_change_text(event.partition, event.before, event.after, node_names)
+                : fmt::format("{} has recovered {}: followers can rejoin the ISR", leader,
+                              name(event.partition))));
 }
 
-sim::Note words_of(IsrRefused const& is, sim::Who const& who)
+sim::Note words_of(IsrRefused const& event, sim::Who const& node_names)
 {
-    std::string const partition = name(is.partition);
-    std::string const leader = name(is.leader, who);
-    std::string const why = text_of(is.objection, who);
+    std::string const partition = name(event.partition);
+    std::string const leader = name(event.leader, node_names);
+    std::string const reason = text_of(event.objection, node_names);
     return in_sense(
-        is.objection.because,
+        event.objection.because,
         partition_remark(
-            is.partition,
-            fmt::format("rejects ISR {} for {} from {}: {}, {}", ids(is.isr), partition, leader,
-                        why, to_string(is.error)),
-            fmt::format("rejects the ISR change from {} for {}: {}", leader, partition, why)));
+            event.partition,
+            fmt::format("rejects ISR {} for {} from {}: {}, {}", ids(event.isr), partition, leader,
+                        reason, to_string(event.error)),
+            fmt::format("rejects the ISR change from {} for {}: {}", leader, partition, reason)));
 }
 
-sim::Note words_of(IsrSenderStale const& is, sim::Who const& who)
+sim::Note words_of(IsrSenderStale const& event, sim::Who const& node_names)
 {
-    std::string const broker = name(is.broker, who);
+    std::string const broker = name(event.broker, node_names);
     sim::Note note = fmt::format("rejects ISR changes from {} with broker epoch {}: {}", broker,
-                                 is.epoch.value, to_string(is.error));
+                                 event.epoch.value, to_string(event.error));
     note.plain =
         fmt::format("rejects ISR changes from {}: it is no longer registered in broker epoch {}",
-                    broker, is.epoch.value);
+                    broker, event.epoch.value);
     return note;
 }
 
-sim::Note words_of(ReassignmentDecided const& is, sim::Who const& who)
-{
-    return partition_decision(is.partition,
-                              fmt::format("{}: reassigns {} to {}, adding {}, removing {}",
-                                          name(is.partition), ids(is.from), ids(is.to),
-                                          ids(is.adding), ids(is.removing)),
-                              fmt::format("starts reassigning {} from {} to {}", name(is.partition),
-                                          names(is.from, who), names(is.to, who)));
-}
-
-sim::Note words_of(ReassignmentCalledOff const& is, sim::Who const& who)
+sim::Note words_of(ReassignmentDecided const& event, sim::Who const& node_names)
 {
     return partition_decision(
-        is.partition,
+        event.partition,
+        fmt::format("{}: reassigns {} to {}, adding {}, removing {}", name(event.partition),
+                    ids(event.from), ids(event.to), ids(event.adding), ids(event.removing)),
+        fmt::format("starts reassigning {} from {} to {}", name(event.partition),
+                    names(event.from, node_names), names(event.to, node_names)));
+}
+
+sim::Note words_of(ReassignmentCalledOff const& event, sim::Who const& node_names)
+{
+    return partition_decision(
+        event.partition,
         fmt::format("{}: cancels the reassignment and reverts to replicas {}, ISR {}",
-                    name(is.partition), ids(is.replicas), ids(is.isr)),
-        fmt::format("the reassignment of {} is cancelled: it stays on {}", name(is.partition),
-                    names(is.replicas, who)));
+                    name(event.partition), ids(event.replicas), ids(event.isr)),
+        fmt::format("the reassignment of {} is cancelled: it stays on {}", name(event.partition),
+                    names(event.replicas, node_names)));
 }
 
-sim::Note words_of(ReassignmentRefused const& is, sim::Who const& /*who*/)
+sim::Note words_of(ReassignmentRefused const& event, sim::Who const& /*node_names*/)
 {
-    return partition_remark(is.partition,
-                            fmt::format("rejects the reassignment of {}: {} ({})",
-                                        name(is.partition), to_string(is.error), is.message));
+    return partition_remark(event.partition, fmt::format("rejects the reassignment of {}: {} ({})",
+                                                         name(event.partition),
+                                                         to_string(event.error), event.message));
 }
 
-sim::Note words_of(ReassignmentDone const& is, sim::Who const& who)
+sim::Note words_of(ReassignmentDone const& event, sim::Who const& node_names)
 {
-    bool const same_leader = is.before.leader == is.after.leader;
-    std::string const leader = leader_name(is.after.leader, who);
+    bool const same_leader = event.before.leader == event.after.leader;
+    std::string const leader = leader_name(event.after.leader, node_names);
     return partition_decision(
-        is.partition,
-        fmt::format("{}: the reassignment is complete, replicas {} -> {}{}", name(is.partition),
-                    ids(is.before.replicas), ids(is.after.replicas),
-                    same_leader ? ""
-                                : fmt::format(", leader {} -> {}",
-                                              leader_name(is.before.leader, who), leader)),
-        fmt::format("the reassignment of {} is complete: it is on {}{}", name(is.partition),
-                    names(is.after.replicas, who),
+        event.partition,
+        fmt::format("{}: the reassignment is complete, replicas {} -> {}{}", name(event.partition),
+                    ids(event.before.replicas), ids(event.after.replicas),
+                    same_leader
+                        ? ""
+                        : fmt::format(", leader {} -> {}",
+                                      leader_name(event.before.leader, node_names), leader)),
+        fmt::format("the reassignment of {} is complete: it is on {}{}", name(event.partition),
+                    names(event.after.replicas, node_names),
                     same_leader ? "" : fmt::format(", with {} as leader", leader)));
 }
 
-sim::Note words_of(ReplicasRegistered const& is, sim::Who const& who)
+sim::Note words_of(ReplicasRegistered const& event, sim::Who const& node_names)
 {
     // An ongoing reassignment already has its own note.
-    bool const moves = !is.adding.empty() || !is.removing.empty();
+    bool const moves = !event.adding.empty() || !event.removing.empty();
     return partition_decision(
-        is.partition,
+        event.partition,
         fmt::format("{} has replicas {}, adding {}, removing {}, leader epoch {}",
-                    name(is.partition), ids(is.replicas), ids(is.adding), ids(is.removing),
-                    is.leader_epoch.value),
+                    name(event.partition), ids(event.replicas), ids(event.adding),
+                    ids(event.removing), event.leader_epoch.value),
         moves ? ""
-              : fmt::format("{} now has replicas on {}", name(is.partition),
-                            names(is.replicas, who)));
+              : fmt::format("{} now has replicas on {}", name(event.partition),
+                            names(event.replicas, node_names)));
 }
 
 }  // namespace odradek::kafka::words

@@ -37,7 +37,7 @@ struct Candidate {
         leaving,
         not_in_isr,
         not_in_isr_or_elr,
-        would_do,
+        would_do,  // Eligible, but not chosen.
         comes_later,
         // Reasons for being elected:
         stays,
@@ -52,13 +52,14 @@ struct Candidate {
     Because because;
 };
 
+// The candidates of a leader election.
 struct Contest {
     std::vector<Candidate> candidates;  // In the order in which they were considered.
     bool has_elr{false};
     bool may_be_unclean{false};
 };
-// "broker-1 is fenced; broker-2 is in the ISR and alive: chosen; broker-3 comes later".
-std::string told(Contest const& contest, BrokerId leader, sim::Who const& who);
+// Describes an election: "broker-1 is fenced; broker-2 is in the ISR and alive: chosen".
+std::string told(Contest const& contest, BrokerId leader, sim::Who const& node_names);
 
 // The partition gets a new leader or loses its leader, or an election finds no candidate.
 struct LeaderChosen {
@@ -68,14 +69,14 @@ struct LeaderChosen {
     Contest contest;
     bool is_unclean{false};
 };
-sim::Note words_of(LeaderChosen const& is, sim::Who const& who);
+sim::Note words_of(LeaderChosen const& event, sim::Who const& node_names);
 
 struct ElectionRefused {
     Partition partition;
     bool is_unclean{false};  // False for a preferred election.
     Error error;
 };
-sim::Note words_of(ElectionRefused const& is, sim::Who const& who);
+sim::Note words_of(ElectionRefused const& event, sim::Who const& node_names);
 
 // The controller removes replicas from the ISR or ELR on its own. The leader is unchanged.
 struct InSyncChanged {
@@ -83,7 +84,7 @@ struct InSyncChanged {
     Registered before;
     Registered after;
 };
-sim::Note words_of(InSyncChanged const& is, sim::Who const& who);
+sim::Note words_of(InSyncChanged const& event, sim::Who const& node_names);
 
 // The controller accepts an ISR that the leader proposed.
 struct IsrAccepted {
@@ -91,7 +92,7 @@ struct IsrAccepted {
     Registered before;
     Registered after;
 };
-sim::Note words_of(IsrAccepted const& is, sim::Who const& who);
+sim::Note words_of(IsrAccepted const& event, sim::Who const& node_names);
 
 // The reason for rejecting a proposed ISR.
 struct Objection {
@@ -100,7 +101,7 @@ struct Objection {
         no_partition,
         leader_epoch,
         partition_epoch,
-        other_leads,
+        other_leads,  // The sender is not the leader.
         no_replica,
         empty_or_repeated,
         lacks_leader,
@@ -124,7 +125,7 @@ struct IsrRefused {
     Objection objection;
     Error error;
 };
-sim::Note words_of(IsrRefused const& is, sim::Who const& who);
+sim::Note words_of(IsrRefused const& event, sim::Who const& node_names);
 
 // The whole request is rejected, because the sender's broker epoch is stale.
 struct IsrSenderStale {
@@ -132,7 +133,7 @@ struct IsrSenderStale {
     BrokerEpoch epoch;
     Error error;
 };
-sim::Note words_of(IsrSenderStale const& is, sim::Who const& who);
+sim::Note words_of(IsrSenderStale const& event, sim::Who const& node_names);
 
 struct ReassignmentDecided {
     Partition partition;
@@ -141,28 +142,28 @@ struct ReassignmentDecided {
     std::vector<BrokerId> const& adding;
     std::vector<BrokerId> const& removing;
 };
-sim::Note words_of(ReassignmentDecided const& is, sim::Who const& who);
+sim::Note words_of(ReassignmentDecided const& event, sim::Who const& node_names);
 
 struct ReassignmentCalledOff {
     Partition partition;
     std::vector<BrokerId> const& replicas;  // The replicas before the reassignment.
     std::vector<BrokerId> const& isr;
 };
-sim::Note words_of(ReassignmentCalledOff const& is, sim::Who const& who);
+sim::Note words_of(ReassignmentCalledOff const& event, sim::Who const& node_names);
 
 struct ReassignmentRefused {
     Partition partition;
     Error error;
     std::string_view message;
 };
-sim::Note words_of(ReassignmentRefused const& is, sim::Who const& who);
+sim::Note words_of(ReassignmentRefused const& event, sim::Who const& node_names);
 
 struct ReassignmentDone {
     Partition partition;
     Registered before;
     Registered after;
 };
-sim::Note words_of(ReassignmentDone const& is, sim::Who const& who);
+sim::Note words_of(ReassignmentDone const& event, sim::Who const& node_names);
 
 // The replicas, or the lists of adding and removing replicas, have changed.
 struct ReplicasRegistered {
@@ -172,6 +173,6 @@ struct ReplicasRegistered {
     std::vector<BrokerId> const& removing;
     Epoch leader_epoch;
 };
-sim::Note words_of(ReplicasRegistered const& is, sim::Who const& who);
+sim::Note words_of(ReplicasRegistered const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

@@ -22,39 +22,40 @@ struct ProducerStep {
     Kind kind{};
     std::uint64_t number{0};
 };
-sim::Note words_of(ProducerStep const& is, sim::Who const& who);
+sim::Note words_of(ProducerStep const& event, sim::Who const& node_names);
 
+// All sends have completed.
 struct AllSettled {
     std::uint64_t acknowledged{0};
     std::uint64_t failed{0};
     std::uint64_t unknown{0};
 };
-sim::Note words_of(AllSettled const& is, sim::Who const& who);
+sim::Note words_of(AllSettled const& event, sim::Who const& node_names);
 
 struct ProducerFailed {
     Error error{Error::none};
 };
-sim::Note words_of(ProducerFailed const& is, sim::Who const& who);
+sim::Note words_of(ProducerFailed const& event, sim::Who const& node_names);
 
 // -- send()
 struct SendWaits {
     std::uint64_t record{0};
     std::string_view topic{};  // The topic without metadata; empty when waiting for memory.
 };
-sim::Note words_of(SendWaits const& is, sim::Who const& who);
+sim::Note words_of(SendWaits const& event, sim::Who const& node_names);
 
 struct SendFails {
     enum class Because : std::uint8_t { no_metadata, too_large, no_memory, closed, failed };
     std::uint64_t record{0};
     Because because{};
 };
-sim::Note words_of(SendFails const& is, sim::Who const& who);
+sim::Note words_of(SendFails const& event, sim::Who const& node_names);
 
 // -- Batches
 struct LeaderNotKnown {
     Partition partition;
 };
-sim::Note words_of(LeaderNotKnown const& is, sim::Who const& who);
+sim::Note words_of(LeaderNotKnown const& event, sim::Who const& node_names);
 
 // KIP-951
 struct LeaderTold {
@@ -62,7 +63,7 @@ struct LeaderTold {
     BrokerId leader;
     Epoch epoch;
 };
-sim::Note words_of(LeaderTold const& is, sim::Who const& who);
+sim::Note words_of(LeaderTold const& event, sim::Who const& node_names);
 
 // Records expire after delivery.timeout.ms. An earlier attempt may still have written them.
 struct BatchExpires {
@@ -71,7 +72,7 @@ struct BatchExpires {
     bool was_sent{false};
     bool maybe_written{false};
 };
-sim::Note words_of(BatchExpires const& is, sim::Who const& who);
+sim::Note words_of(BatchExpires const& event, sim::Who const& node_names);
 
 struct BatchFails {
     Partition partition;
@@ -80,16 +81,18 @@ struct BatchFails {
     int attempts{0};  // The attempts so far, or 0 if there is no retry.
     bool maybe_written{false};
 };
-sim::Note words_of(BatchFails const& is, sim::Who const& who);
+sim::Note words_of(BatchFails const& event, sim::Who const& node_names);
 
 struct BatchSplit {
     Partition partition;
     std::uint32_t bytes{0};
     bool in_halves{false};
 };
-sim::Note words_of(BatchSplit const& is, sim::Who const& who);
+sim::Note words_of(BatchSplit const& event, sim::Who const& node_names);
 
 // -- Producer id
+
+// The producer receives a producer id, fails to get one, or bumps its epoch.
 struct ProducerIdNews {
     enum class Kind : std::uint8_t { given, refused, bumped, used_up };
     Kind kind{};
@@ -98,7 +101,7 @@ struct ProducerIdNews {
     std::string_view transactional_id{};
     Error error{Error::none};
 };
-sim::Note words_of(ProducerIdNews const& is, sim::Who const& who);
+sim::Note words_of(ProducerIdNews const& event, sim::Who const& node_names);
 
 // -- Transactions, numbered by the application
 struct TransactionStep {
@@ -110,13 +113,13 @@ struct TransactionStep {
     Error error{Error::none};  // The cause of a failure.
     std::string_view outcome{};
 };
-sim::Note words_of(TransactionStep const& is, sim::Who const& who);
+sim::Note words_of(TransactionStep const& event, sim::Who const& node_names);
 
 struct TransactionCallTimedOut {
     std::string_view transactional_id;
     std::string_view call;
 };
-sim::Note words_of(TransactionCallTimedOut const& is, sim::Who const& who);
+sim::Note words_of(TransactionCallTimedOut const& event, sim::Who const& node_names);
 
 // A state transition of Kafka's TransactionManager.
 struct TransactionStateMoved {
@@ -126,6 +129,6 @@ struct TransactionStateMoved {
     bool was_ending{false};
     Error error{Error::none};
 };
-sim::Note words_of(TransactionStateMoved const& is, sim::Who const& who);
+sim::Note words_of(TransactionStateMoved const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

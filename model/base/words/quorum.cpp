@@ -25,46 +25,48 @@ std::string snapshot_name(EpochAndOffset id)
     return fmt::format("snapshot {}-{}", id.end_offset.value, id.epoch.value);
 }
 
-std::string end_of_log(EpochAndOffset log)
+std::string log_end_text(EpochAndOffset log)
 {
     return fmt::format("offset {} in epoch {}", log.end_offset.value, log.epoch.value);
 }
 
-char const* election_of(bool pre_vote) { return pre_vote ? "pre-vote" : "vote"; }
+char const* vote_kind_name(bool pre_vote) { return pre_vote ? "pre-vote" : "vote"; }
 
 // "controller-1, the metadata quorum leader in epoch 3"
-std::string leader_in_full(BrokerId leader, Epoch epoch, sim::Who const& who)
+std::string quorum_leader_text(BrokerId leader, Epoch epoch, sim::Who const& node_names)
 {
-    return fmt::format("{}, the metadata quorum leader in epoch {}", name(leader, who),
+    return fmt::format("{}, the metadata quorum leader in epoch {}", name(leader, node_names),
                        epoch.value);
 }
 
-std::string quorum_role_explanation(QuorumRoleChanged const& is, sim::Who const& who)
+std::string quorum_role_explanation(QuorumRoleChanged const& event, sim::Who const& node_names)
 {
-    int const epoch = is.to.epoch.value;
-    std::string const before =
-        is.was_leader ? "no longer leads the metadata quorum and " : std::string{};
-    switch (is.to.is) {
+    int const epoch = event.to.epoch.value;
+    std::string const prefix =
+        event.was_leader ? "no longer leads the metadata quorum and " : std::string{};
+    switch (event.to.kind) {
     case QuorumRole::Kind::prospective:
-        return before + "asks the other voters whether they would elect it (pre-vote)";
+        return prefix + "asks the other voters whether they would elect it (pre-vote)";
     case QuorumRole::Kind::candidate:
-        return fmt::format("{}becomes a candidate for metadata quorum leader in epoch {}", before,
+        return fmt::format("{}becomes a candidate for metadata quorum leader in epoch {}", prefix,
                            epoch);
     case QuorumRole::Kind::follower:
-        return fmt::format("{}follows {}", before, leader_in_full(is.to.leader, is.to.epoch, who));
+        return fmt::format("{}follows {}", prefix,
+                           quorum_leader_text(event.to.leader, event.to.epoch, node_names));
     default:
-        return fmt::format("{}has no known metadata quorum leader in epoch {}", before, epoch);
+        return fmt::format("{}has no known metadata quorum leader in epoch {}", prefix, epoch);
     }
 }
 
-std::string vote_rejection_reason(VoteAnswered const& is)
+std::string vote_rejection_reason(VoteAnswered const& event)
 {
-    switch (is.why) {
+    switch (event.reason) {
     case VoteAnswered::Why::granted:
         break;
     case VoteAnswered::Why::log_is_behind:
         return fmt::format("the candidate's log ends at {}, the local log at {}",
-                           end_of_log(is.log), end_of_log(is.own));
+                           log_end_text(event.candidate_log_end),
+                           log_end_text(event.local_log_end));
     case VoteAnswered::Why::leads:
         return "this node is the leader";
     case VoteAnswered::Why::follows:
@@ -83,16 +85,17 @@ std::string vote_rejection_reason(VoteAnswered const& is)
 
 // -- Leadership
 
-std::string text_of(QuorumRole const& role, sim::Who const& who)
+std::string text_of(QuorumRole const& role, sim::Who const& node_names)
 {
     int const epoch = role.epoch.value;
-    switch (role.is) {
+    switch (role.kind) {
     case QuorumRole::Kind::prospective:
         return fmt::format("requests pre-votes in epoch {}", epoch);
     case QuorumRole::Kind::candidate:
         return fmt::format("is a candidate in epoch {}", epoch);
     case QuorumRole::Kind::follower:
-        return fmt::format("follows {}, the leader of epoch {}", name(role.leader, who), epoch);
+        return fmt::format("follows {}, the leader of epoch {}", name(role.leader, node_names),
+                           epoch);
     case QuorumRole::Kind::leader:
         return fmt::format("is the leader in epoch {}", epoch);
     case QuorumRole::Kind::resigned:
@@ -103,163 +106,168 @@ std::string text_of(QuorumRole const& role, sim::Who const& who)
     return fmt::format("is unattached in epoch {}", epoch);
 }
 
-sim::Note words_of(QuorumRoleChanged const& is, sim::Who const& who)
+sim::Note words_of(QuorumRoleChanged const& event, sim::Who const& node_names)
 {
-    std::string line = text_of(is.to, who);
-    if (is.was_leader)
-        line = is.to.is == QuorumRole::Kind::follower
-                   ? "is no longer the leader and " + line
-                   : fmt::format("is no longer the leader: epoch {} has begun", is.to.epoch.value);
-    return in_sense(is.to.is, quorum_note(line + (is.is_observer ? ", as observer" : ""),
-                                          quorum_role_explanation(is, who)));
+    std::string line = text_of(event.to, node_names);
+    if (event.was_leader)
+        line =
+            event.to.kind == QuorumRole::Kind::follower
+                ? "is no longer the leader and " + line
+                : fmt::format("is no longer the leader: epoch {} has begun", event.to.epoch.value);
+    return in_sense(event.to.kind, quorum_note(line + (event.is_observer ? ", as observer" : ""),
+                                               quorum_role_explanation(event, node_names)));
 }
 
-sim::Note words_of(QuorumLeaderChosen const& is, sim::Who const& who)
+sim::Note words_of(QuorumLeaderChosen const& event, sim::Who const& node_names)
 {
     std::vector<BrokerId> others;
-    for (BrokerId const voter : is.granting)
-        if (voter != is.self)
+    for (BrokerId const voter : event.granting)
+        if (voter != event.self)
             others.push_back(voter);
     std::string const votes =
-        others.empty()
-            ? "its own vote"
-            : fmt::format("{} of {} votes, its own and {} of {}", is.granting.size(), is.voters,
-                          others.size() == 1 ? "that" : "those", names(others, who));
+        others.empty() ? "its own vote"
+                       : fmt::format("{} of {} votes, its own and {} of {}", event.granting.size(),
+                                     event.voters, others.size() == 1 ? "that" : "those",
+                                     names(others, node_names));
     return quorum_note(
         fmt::format("elected leader of epoch {} with {} of {} votes; log end offset {}",
-                    is.epoch.value, is.granting.size(), is.voters, is.log_end.value),
+                    event.epoch.value, event.granting.size(), event.voters, event.log_end.value),
         fmt::format("is elected leader of the metadata quorum in epoch {} with {}; its log end "
                     "offset is {}",
-                    is.epoch.value, votes, is.log_end.value));
+                    event.epoch.value, votes, event.log_end.value));
 }
 
-sim::Note words_of(QuorumLeaderResigns const& is, sim::Who const& /*who*/)
+sim::Note words_of(QuorumLeaderResigns const& event, sim::Who const& /*node_names*/)
 {
-    return quorum_note(fmt::format("resigns as leader of epoch {}: {}", is.epoch.value, is.reason),
-                       fmt::format("resigns as leader of the metadata quorum in epoch {}: {}",
-                                   is.epoch.value, is.reason));
-}
-
-sim::Note words_of(LeaderStepsDown const& is, sim::Who const& who)
-{
-    std::string const leader = name(is.leader, who);
-    bool const at_once = is.wait == sim::Duration{};
     return quorum_note(
-        fmt::format("{} resigns as leader of epoch {}: {}", leader, is.epoch.value,
+        fmt::format("resigns as leader of epoch {}: {}", event.epoch.value, event.reason),
+        fmt::format("resigns as leader of the metadata quorum in epoch {}: {}", event.epoch.value,
+                    event.reason));
+}
+
+sim::Note words_of(LeaderStepsDown const& event, sim::Who const& node_names)
+{
+    std::string const leader = name(event.leader, node_names);
+    bool const at_once = event.wait == sim::Duration{};
+    return quorum_note(
+        fmt::format("{} resigns as leader of epoch {}: {}", leader, event.epoch.value,
                     at_once ? "starts an election immediately"
-                            : fmt::format("waits {} for another candidate", brief(is.wait))),
+                            : fmt::format("waits {} for another candidate", brief(event.wait))),
         fmt::format("learns that {} has resigned, and {}", leader,
                     at_once ? "can start an election immediately"
-                            : fmt::format("waits {} for another candidate", brief(is.wait))));
+                            : fmt::format("waits {} for another candidate", brief(event.wait))));
 }
 
-sim::Note words_of(LeaderOutOfSight const& is, sim::Who const& who)
+sim::Note words_of(LeaderOutOfSight const& event, sim::Who const& node_names)
 {
-    if (is.leader == no_broker)
+    if (event.leader == no_broker)
         return quorum_note(
-            fmt::format("election timeout: no known leader in epoch {}", is.epoch.value),
+            fmt::format("election timeout: no known leader in epoch {}", event.epoch.value),
             "has found no metadata quorum leader within the election timeout");
     return quorum_note(fmt::format("no fetch from {}, the leader of epoch {}, has succeeded within "
                                    "the timeout",
-                                   name(is.leader, who), is.epoch.value),
+                                   name(event.leader, node_names), event.epoch.value),
                        fmt::format("has received no response within the fetch timeout from {}",
-                                   leader_in_full(is.leader, is.epoch, who)));
+                                   quorum_leader_text(event.leader, event.epoch, node_names)));
 }
 
-sim::Note words_of(LeadersContradict const& is, sim::Who const& who)
+sim::Note words_of(LeadersContradict const& event, sim::Who const& node_names)
 {
     return quorum_note(
         fmt::format("halts: a message names {} as the leader of epoch {}, but this node has {} as "
                     "the leader of epoch {}",
-                    name(is.told, who), is.told_epoch.value, name(is.known, who), is.epoch.value),
+                    name(event.reported_leader, node_names), event.reported_epoch.value,
+                    name(event.known_leader, node_names), event.epoch.value),
         fmt::format("halts: a message names {} as the metadata quorum leader in epoch {}, but it "
                     "has {} as the leader of epoch {}",
-                    name(is.told, who), is.told_epoch.value, name(is.known, who), is.epoch.value));
+                    name(event.reported_leader, node_names), event.reported_epoch.value,
+                    name(event.known_leader, node_names), event.epoch.value));
 }
 
-sim::Note words_of(LedBeforeRestart const& is, sim::Who const& /*who*/)
+sim::Note words_of(LedBeforeRestart const& event, sim::Who const& /*node_names*/)
 {
     return quorum_note(
-        fmt::format("was the leader of epoch {} before the restart{}", is.epoch.value,
-                    is.leads_again ? " and resumes as leader" : " and resigns"),
+        fmt::format("was the leader of epoch {} before the restart{}", event.epoch.value,
+                    event.leads_again ? " and resumes as leader" : " and resigns"),
         fmt::format("led the metadata quorum in epoch {} before it was restarted, and "
                     "{}",
-                    is.epoch.value,
-                    is.leads_again ? "resumes as leader without an election" : "resigns"));
+                    event.epoch.value,
+                    event.leads_again ? "resumes as leader without an election" : "resigns"));
 }
 
-sim::Note words_of(EpochFromLog const& is, sim::Who const& /*who*/)
+sim::Note words_of(EpochFromLog const& event, sim::Who const& /*node_names*/)
 {
     return quorum_note(
-        fmt::format("the last epoch in the log is {}, later than {} in quorum-state", is.last.value,
-                    is.stored.value),
+        fmt::format("the last epoch in the log is {}, later than {} in quorum-state",
+                    event.log_epoch.value, event.stored_epoch.value),
         fmt::format(
             "finds epoch {} in its metadata log, although its quorum-state file has only epoch {}",
-            is.last.value, is.stored.value));
+            event.log_epoch.value, event.stored_epoch.value));
 }
 
 // -- Votes
 
-sim::Note words_of(VoteAnswered const& is, sim::Who const& who)
+sim::Note words_of(VoteAnswered const& event, sim::Who const& node_names)
 {
-    bool const votes = is.why == VoteAnswered::Why::granted;
-    std::string const candidate = name(is.candidate, who);
-    std::string const why = votes ? std::string{} : ": " + vote_rejection_reason(is);
-    char const* const how = is.pre_vote ? votes ? "would vote" : "would not vote"
-                            : votes     ? "votes"
-                                        : "does not vote";
+    bool const votes = event.reason == VoteAnswered::Why::granted;
+    std::string const candidate = name(event.candidate, node_names);
+    std::string const reason = votes ? std::string{} : ": " + vote_rejection_reason(event);
+    char const* const decision = event.pre_vote ? votes ? "would vote" : "would not vote"
+                                 : votes        ? "votes"
+                                                : "does not vote";
     return in_sense(
-        is.why, quorum_note(fmt::format("{} for {} {} epoch {}{}", how, candidate,
-                                        is.pre_vote ? "after" : "in", is.epoch.value, why),
-                            is.pre_vote ? fmt::format("{} for {}{}", how, candidate, why)
-                                        : fmt::format("{} for {} as leader of the metadata quorum "
-                                                      "in epoch {}{}",
-                                                      how, candidate, is.epoch.value, why)));
+        event.reason,
+        quorum_note(fmt::format("{} for {} {} epoch {}{}", decision, candidate,
+                                event.pre_vote ? "after" : "in", event.epoch.value, reason),
+                    event.pre_vote ? fmt::format("{} for {}{}", decision, candidate, reason)
+                                   : fmt::format("{} for {} as leader of the metadata quorum "
+                                                 "in epoch {}{}",
+                                                 decision, candidate, event.epoch.value, reason)));
 }
 
-sim::Note words_of(VoteRefused const& is, sim::Who const& who)
+sim::Note words_of(VoteRefused const& event, sim::Who const& node_names)
 {
-    if (is.error == Error::invalid_voter_key)
+    if (event.error == Error::invalid_voter_key)
         return quorum_note(fmt::format(
             "the vote request from {} is addressed to a different voter: INVALID_VOTER_KEY",
-            name(is.candidate, who)));
-    std::string const candidate = name(is.candidate, who);
+            name(event.candidate, node_names)));
+    std::string const candidate = name(event.candidate, node_names);
     return quorum_note(
         fmt::format("rejects the {} request from {} in epoch {}: {}; the local epoch is {}",
-                    election_of(is.pre_vote), candidate, is.epoch.value, to_string(is.error),
-                    is.own.value),
-        fmt::format("rejects the {} request from {}: {}", election_of(is.pre_vote), candidate,
-                    is.epoch < is.own
+                    vote_kind_name(event.pre_vote), candidate, event.epoch.value,
+                    to_string(event.error), event.local_epoch.value),
+        fmt::format("rejects the {} request from {}: {}", vote_kind_name(event.pre_vote), candidate,
+                    event.epoch < event.local_epoch
                         ? fmt::format("the request has epoch {}, but the local epoch is {}",
-                                      is.epoch.value, is.own.value)
+                                      event.epoch.value, event.local_epoch.value)
                         : "the sender or the receiver is not a voter"));
 }
 
-sim::Note words_of(NotElected const& is, sim::Who const& /*who*/)
+sim::Note words_of(NotElected const& event, sim::Who const& /*node_names*/)
 {
-    bool const refused = is.why == NotElected::Why::refused;
+    bool const refused = event.reason == NotElected::Why::refused;
     std::string line =
         refused ? fmt::format("not elected: too many {} requests were rejected",
-                              election_of(is.pre_vote))
-        : is.pre_vote
+                              vote_kind_name(event.pre_vote))
+        : event.pre_vote
             ? "received no majority of pre-votes within the election timeout"
-            : fmt::format("not elected in epoch {} within the election timeout", is.epoch.value);
+            : fmt::format("not elected in epoch {} within the election timeout", event.epoch.value);
     std::string plain =
-        is.pre_vote ? fmt::format("does not become a candidate: {}",
-                                  refused ? "too many voters rejected its pre-vote request"
-                                          : "no majority responded within the election timeout")
-                    : fmt::format("is not elected leader of the metadata quorum in epoch {}: {}",
-                                  is.epoch.value,
-                                  refused ? "too many voters rejected it"
-                                          : "no majority responded within the election timeout");
-    if (is.backoff) {
-        line += fmt::format("; backs off for {}", brief(*is.backoff));
-        plain += fmt::format("; it retries in {}", brief(*is.backoff));
+        event.pre_vote ? fmt::format("does not become a candidate: {}",
+                                     refused ? "too many voters rejected its pre-vote request"
+                                             : "no majority responded within the election timeout")
+                       : fmt::format("is not elected leader of the metadata quorum in epoch {}: {}",
+                                     event.epoch.value,
+                                     refused ? "too many voters rejected it"
+                                             : "no majority responded within the election timeout");
+    if (event.backoff) {
+        line += fmt::format("; backs off for {}", brief(*event.backoff));
+        plain += fmt::format("; it retries in {}", brief(*event.backoff));
     }
-    return in_sense(is.why, quorum_note(std::move(line), std::move(plain)));
+    return in_sense(event.reason, quorum_note(std::move(line), std::move(plain)));
 }
 
-sim::Note words_of(NoPreVotes const& /*is*/, sim::Who const& /*who*/)
+sim::Note words_of(NoPreVotes const& /*event*/, sim::Who const& /*node_names*/)
 {
     return quorum_note(
         "a voter does not support pre-vote: becomes a candidate immediately",
@@ -268,20 +276,20 @@ sim::Note words_of(NoPreVotes const& /*is*/, sim::Who const& /*who*/)
 
 // -- Voter changes
 
-sim::Note words_of(VoterChangeRefused const& is, sim::Who const& who)
+sim::Note words_of(VoterChangeRefused const& event, sim::Who const& node_names)
 {
     return quorum_note(
         fmt::format("rejects the request to {}: {}{}{}",
-                    is.change == VoterChangeRefused::Change::add
-                        ? fmt::format("make {} a voter", name(is.voter, who))
-                        : fmt::format("remove {} from the voters", name(is.voter, who)),
-                    to_string(is.error), is.message.empty() ? "" : ", ", is.message));
+                    event.change == VoterChangeRefused::Change::add
+                        ? fmt::format("make {} a voter", name(event.voter, node_names))
+                        : fmt::format("remove {} from the voters", name(event.voter, node_names)),
+                    to_string(event.error), event.message.empty() ? "" : ", ", event.message));
 }
 
-sim::Note words_of(VoterChanges const& is, sim::Who const& who)
+sim::Note words_of(VoterChanges const& event, sim::Who const& node_names)
 {
-    std::string const voter = name(is.voter, who);
-    switch (is.step) {
+    std::string const voter = name(event.voter, node_names);
+    switch (event.step) {
     case VoterChanges::Step::asked:
         return quorum_note(
             fmt::format("checks the supported versions of {} before adding it as a voter", voter),
@@ -292,15 +300,15 @@ sim::Note words_of(VoterChanges const& is, sim::Who const& who)
         return quorum_note(
             fmt::format(
                 "{} has caught up and becomes a voter: the quorum has {} voters from offset {}",
-                voter, is.voters, is.from.value),
+                voter, event.voters, event.effective_offset.value),
             fmt::format("{} has caught up and is now one of {} voters in the metadata quorum",
-                        voter, is.voters));
+                        voter, event.voters));
     case VoterChanges::Step::removed:
         return quorum_note(
             fmt::format("removes voter {}: the quorum has {} voters from offset {}", voter,
-                        is.voters, is.from.value),
+                        event.voters, event.effective_offset.value),
             fmt::format("{} is no longer a voter in the metadata quorum; remaining voters: {}",
-                        voter, is.voters));
+                        voter, event.voters));
     case VoterChanges::Step::told:
         return quorum_note("sends its listeners and supported versions to the leader", "");
     case VoterChanges::Step::joins:
@@ -318,173 +326,182 @@ sim::Note words_of(VoterChanges const& is, sim::Who const& who)
 
 // -- The metadata log
 
-sim::Note words_of(MetadataCommittedTo const& is, sim::Who const& /*who*/)
+sim::Note words_of(MetadataCommittedTo const& event, sim::Who const& /*node_names*/)
 {
-    return quorum_note(fmt::format("committed up to offset {}", is.end.value),
-                       fmt::format("the metadata log is committed up to offset {}", is.end.value));
+    return quorum_note(
+        fmt::format("committed up to offset {}", event.end.value),
+        fmt::format("the metadata log is committed up to offset {}", event.end.value));
 }
 
-sim::Note words_of(FollowerParts const& is, sim::Who const& who)
+sim::Note words_of(FollowerParts const& event, sim::Who const& node_names)
 {
-    enum class Sense : std::uint8_t { had_more, parts, needs_snapshot };
-    std::string const follower = name(is.follower, who);
-    std::string const log = end_of_log(is.log);
-    if (is.common)
+    enum class Variant : std::uint8_t { offset_regressed, diverges, needs_snapshot };
+    std::string const follower = name(event.follower, node_names);
+    std::string const log = log_end_text(event.log);
+    if (event.common)
         return in_sense(
-            Sense::parts,
+            Variant::diverges,
             quorum_note(
                 fmt::format("the log of {} ends at {} and diverges from the local log at the end "
                             "of epoch {}, offset {}",
-                            follower, log, is.common->epoch.value, is.common->end_offset.value),
+                            follower, log, event.common->epoch.value,
+                            event.common->end_offset.value),
                 fmt::format("tells {} to truncate its metadata log to offset {}, where it diverges",
-                            follower, is.common->end_offset.value)));
-    if (is.snapshot)
+                            follower, event.common->end_offset.value)));
+    if (event.snapshot)
         return in_sense(
-            Sense::needs_snapshot,
+            Variant::needs_snapshot,
             quorum_note(
                 fmt::format("the log of {} ends at {}: it needs {}", follower, log,
-                            snapshot_name(*is.snapshot)),
+                            snapshot_name(*event.snapshot)),
                 fmt::format(
                     "tells {} to fetch a snapshot: offset {} is no longer in the leader's log",
-                    follower, is.log.end_offset.value)));
+                    follower, event.log.end_offset.value)));
     return in_sense(
-        Sense::had_more,
+        Variant::offset_regressed,
         quorum_note(
             fmt::format("rejects the fetch from {}: offset {} is below its previous fetch offset",
-                        follower, is.log.end_offset.value),
+                        follower, event.log.end_offset.value),
             fmt::format("rejects the fetch from {}: offset {} is below its previous fetch offset",
-                        follower, is.log.end_offset.value)));
+                        follower, event.log.end_offset.value)));
 }
 
-sim::Note words_of(MetadataLogCut const& is, sim::Who const& /*who*/)
+sim::Note words_of(MetadataLogCut const& event, sim::Who const& /*node_names*/)
 {
     return quorum_note(
         fmt::format("the leader's epoch {} ends at offset {}: truncates the log from {} to {}",
-                    is.common.epoch.value, is.common.end_offset.value, is.from.value, is.to.value),
+                    event.common_prefix_end.epoch.value, event.common_prefix_end.end_offset.value,
+                    event.from.value, event.to.value),
         fmt::format("truncates its metadata log from offset {} to {}: the leader does not have "
                     "those records",
-                    is.from.value, is.to.value));
+                    event.from.value, event.to.value));
 }
 
-sim::Note words_of(CommittedContradicted const& is, sim::Who const& /*who*/)
+sim::Note words_of(CommittedContradicted const& event, sim::Who const& /*node_names*/)
 {
     return quorum_note(
         fmt::format("halts: the log was committed up to offset {}, but on the leader only up to {}",
-                    is.committed.value, is.leader.value),
+                    event.high_watermark.value, event.leader_offset.value),
         fmt::format("halts: its metadata log was committed up to offset {}, but the leader has it "
                     "only up to {}",
-                    is.committed.value, is.leader.value));
+                    event.high_watermark.value, event.leader_offset.value));
 }
 
-sim::Note words_of(AppendsDropped const& is, sim::Who const& /*who*/)
+sim::Note words_of(AppendsDropped const& event, sim::Who const& /*node_names*/)
 {
-    return quorum_note(fmt::format("discards {} unwritten batches", is.batches),
+    return quorum_note(fmt::format("discards {} unwritten batches", event.batches),
                        fmt::format("discards {} that it had not yet written",
-                                   is.batches == 1
+                                   event.batches == 1
                                        ? "a batch of records"
-                                       : fmt::format("{} batches of records", is.batches)));
+                                       : fmt::format("{} batches of records", event.batches)));
 }
 
-sim::Note words_of(MetadataLogRepaired const& is, sim::Who const& /*who*/)
+sim::Note words_of(MetadataLogRepaired const& event, sim::Who const& /*node_names*/)
 {
-    return quorum_note(is.segment
+    return quorum_note(event.segment
                            ? fmt::format("deletes segment {}: it is not contiguous with the "
                                          "metadata log, which ends at offset {}",
-                                         is.segment->value, is.end.value)
+                                         event.segment->value, event.end.value)
                            : fmt::format("truncates the metadata log to offset {}, discarding "
                                          "{} incomplete or non-contiguous batches",
-                                         is.end.value, is.batches));
+                                         event.end.value, event.batches));
 }
 
-sim::Note words_of(MetadataLogUnusable const& is, sim::Who const& /*who*/)
+sim::Note words_of(MetadataLogUnusable const& event, sim::Who const& /*node_names*/)
 {
-    return quorum_note(fmt::format("halts: {}", is.why), fmt::format("halts: {}", is.why));
+    return quorum_note(fmt::format("halts: {}", event.reason),
+                       fmt::format("halts: {}", event.reason));
 }
 
-sim::Note words_of(MetadataDiskFailed const& is, sim::Who const& /*who*/)
+sim::Note words_of(MetadataDiskFailed const& event, sim::Who const& /*node_names*/)
 {
-    return quorum_note(fmt::format("halts: disk error on the metadata log ({})", is.error),
-                       fmt::format("halts: disk error on its metadata log ({})", is.error));
+    return quorum_note(fmt::format("halts: disk error on the metadata log ({})", event.error),
+                       fmt::format("halts: disk error on its metadata log ({})", event.error));
 }
 
-sim::Note words_of(MetadataLogFormatted const& is, sim::Who const& /*who*/)
+sim::Note words_of(MetadataLogFormatted const& event, sim::Who const& /*node_names*/)
 {
     return quorum_note(
         fmt::format("the metadata log directory is empty: formats it with directory id {}",
-                    to_string(is.directory)),
+                    to_string(event.directory)),
         "finds its metadata log directory empty and starts with an empty log");
 }
 
-sim::Note words_of(MetadataLogStarts const& is, sim::Who const& /*who*/)
+sim::Note words_of(MetadataLogStarts const& event, sim::Who const& /*node_names*/)
 {
     return quorum_note(
         fmt::format(
             "the metadata log now starts at offset {}; a snapshot covers the earlier records",
-            is.at.value),
+            event.log_start.value),
         "");
 }
 
 // -- Snapshots
 
-sim::Note words_of(SnapshotStep const& is, sim::Who const& /*who*/)
+sim::Note words_of(SnapshotStep const& event, sim::Who const& /*node_names*/)
 {
     using Step = SnapshotStep::Step;
-    std::string const snapshot = snapshot_name(is.snapshot);
-    std::int64_t const end = is.snapshot.end_offset.value;
-    auto const say = [&](std::string line, std::string plain) {
-        return in_sense(is.step, quorum_note(std::move(line), std::move(plain)));
+    std::string const snapshot = snapshot_name(event.snapshot);
+    std::int64_t const end = event.snapshot.end_offset.value;
+    auto const step_note = [&](std::string line, std::string plain) {
+        return in_sense(event.step, quorum_note(std::move(line), std::move(plain)));
     };
-    switch (is.step) {
+    switch (event.step) {
     case Step::written:
-        return say(fmt::format("writes a snapshot up to offset {}, {} bytes", end, is.bytes), "");
+        return step_note(
+            fmt::format("writes a snapshot up to offset {}, {} bytes", end, event.bytes), "");
     case Step::not_written:
-        return say(fmt::format("disk error ({}): cannot write {} and continues without it",
-                               is.disk_error, snapshot),
-                   fmt::format("cannot write a metadata snapshot because of a disk error ({}); the "
-                               "log still has all records",
-                               is.disk_error));
+        return step_note(
+            fmt::format("disk error ({}): cannot write {} and continues without it",
+                        event.disk_error, snapshot),
+            fmt::format("cannot write a metadata snapshot because of a disk error ({}); the "
+                        "log still has all records",
+                        event.disk_error));
     case Step::fetched:
-        return say("is too far behind the leader and fetches its " + snapshot,
-                   fmt::format("is too far behind the metadata quorum leader and fetches its "
-                               "snapshot, which ends at offset {}",
-                               end));
+        return step_note("is too far behind the leader and fetches its " + snapshot,
+                         fmt::format("is too far behind the metadata quorum leader and fetches its "
+                                     "snapshot, which ends at offset {}",
+                                     end));
     case Step::retried:
-        return say(
+        return step_note(
             fmt::format("the leader does not have the requested snapshot chunk ({}); fetches again",
-                        to_string(is.error)),
+                        to_string(event.error)),
             "restarts the snapshot fetch because the leader now has a different snapshot");
     case Step::complete:
-        return say(fmt::format("{} is complete and replaces the log, which ended at offset {}",
-                               snapshot, is.log_end.value),
-                   fmt::format("has fetched the leader's snapshot: its metadata log, which ended "
-                               "at offset {}, continues at {}",
-                               is.log_end.value, end));
+        return step_note(
+            fmt::format("{} is complete and replaces the log, which ended at offset {}", snapshot,
+                        event.log_end.value),
+            fmt::format("has fetched the leader's snapshot: its metadata log, which ended "
+                        "at offset {}, continues at {}",
+                        event.log_end.value, end));
     case Step::useless:
-        return say(fmt::format(
-                       "halts: {} from the leader does not extend past the local log end offset {}",
-                       snapshot, is.log_end.value),
-                   fmt::format("halts: the leader's snapshot ends at offset {}, but its own "
-                               "metadata log ends at {}",
-                               end, is.log_end.value));
+        return step_note(
+            fmt::format(
+                "halts: {} from the leader does not extend past the local log end offset {}",
+                snapshot, event.log_end.value),
+            fmt::format("halts: the leader's snapshot ends at offset {}, but its own "
+                        "metadata log ends at {}",
+                        end, event.log_end.value));
     case Step::loaded:
         break;
     }
-    return say(fmt::format("loads the snapshot that ends at offset {}", end),
-               fmt::format("loads the metadata up to offset {} from a snapshot", end));
+    return step_note(fmt::format("loads the snapshot that ends at offset {}", end),
+                     fmt::format("loads the metadata up to offset {} from a snapshot", end));
 }
 
-sim::Note words_of(SnapshotSent const& is, sim::Who const& who)
+sim::Note words_of(SnapshotSent const& event, sim::Who const& node_names)
 {
-    return quorum_note(fmt::format("sends {} bytes {}..{} (of {}) of {}", name(is.to, who), is.from,
-                                   is.end, is.size, snapshot_name(is.snapshot)),
-                       is.end == is.size
-                           ? fmt::format("has sent its metadata snapshot to {}", name(is.to, who))
-                           : "");
+    return quorum_note(
+        fmt::format("sends {} bytes {}..{} (of {}) of {}", name(event.to, node_names), event.from,
+                    event.end, event.size, snapshot_name(event.snapshot)),
+        event.end == event.size
+            ? fmt::format("has sent its metadata snapshot to {}", name(event.to, node_names))
+            : "");
 }
 
-sim::Note words_of(SnapshotTorn const& is, sim::Who const& /*who*/)
+sim::Note words_of(SnapshotTorn const& event, sim::Who const& /*node_names*/)
 {
-    return quorum_note(fmt::format("ignores incomplete snapshot {}", is.file));
+    return quorum_note(fmt::format("ignores incomplete snapshot {}", event.file));
 }
 
 }  // namespace odradek::kafka::words

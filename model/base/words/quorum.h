@@ -28,14 +28,14 @@ struct QuorumRole {
         leader,
         resigned
     };
-    Kind is{Kind::unattached};
+    Kind kind{Kind::unattached};
     Epoch epoch;
     BrokerId leader{no_broker};  // Set for a follower.
 
     bool operator==(QuorumRole const&) const = default;
 };
 // For example, "is a candidate in epoch 2".
-std::string text_of(QuorumRole const& role, sim::Who const& who);
+std::string text_of(QuorumRole const& role, sim::Who const& node_names);
 
 // Winning an election and resigning have their own events, which give the reason.
 struct QuorumRoleChanged {
@@ -43,7 +43,7 @@ struct QuorumRoleChanged {
     bool was_leader{false};
     bool is_observer{false};
 };
-sim::Note words_of(QuorumRoleChanged const& is, sim::Who const& who);
+sim::Note words_of(QuorumRoleChanged const& event, sim::Who const& node_names);
 
 struct QuorumLeaderChosen {
     BrokerId self;
@@ -52,13 +52,13 @@ struct QuorumLeaderChosen {
     std::size_t voters{0};
     Offset log_end;
 };
-sim::Note words_of(QuorumLeaderChosen const& is, sim::Who const& who);
+sim::Note words_of(QuorumLeaderChosen const& event, sim::Who const& node_names);
 
 struct QuorumLeaderResigns {
     Epoch epoch;
     std::string_view reason;
 };
-sim::Note words_of(QuorumLeaderResigns const& is, sim::Who const& who);
+sim::Note words_of(QuorumLeaderResigns const& event, sim::Who const& node_names);
 
 // This node learns that the leader has resigned.
 struct LeaderStepsDown {
@@ -66,38 +66,41 @@ struct LeaderStepsDown {
     Epoch epoch;
     sim::Duration wait;  // The delay before this node starts an election.
 };
-sim::Note words_of(LeaderStepsDown const& is, sim::Who const& who);
+sim::Note words_of(LeaderStepsDown const& event, sim::Who const& node_names);
 
+// The fetch timeout or the election timeout has expired.
 struct LeaderOutOfSight {
     BrokerId leader{no_broker};  // no_broker if no leader is known.
     Epoch epoch;
 };
-sim::Note words_of(LeaderOutOfSight const& is, sim::Who const& who);
+sim::Note words_of(LeaderOutOfSight const& event, sim::Who const& node_names);
 
 // Two different leaders are reported for one epoch.
 struct LeadersContradict {
-    BrokerId told;
-    Epoch told_epoch;
-    BrokerId known;
+    BrokerId reported_leader;
+    Epoch reported_epoch;
+    BrokerId known_leader;
     Epoch epoch;
 };
-sim::Note words_of(LeadersContradict const& is, sim::Who const& who);
+sim::Note words_of(LeadersContradict const& event, sim::Who const& node_names);
 
 // A restarted node finds in its stored state that it was the leader.
 struct LedBeforeRestart {
     Epoch epoch;
     bool leads_again{false};
 };
-sim::Note words_of(LedBeforeRestart const& is, sim::Who const& who);
+sim::Note words_of(LedBeforeRestart const& event, sim::Who const& node_names);
 
+// The log has a later epoch than the quorum-state file.
 struct EpochFromLog {
-    Epoch last;
-    Epoch stored;
+    Epoch log_epoch;
+    Epoch stored_epoch;
 };
-sim::Note words_of(EpochFromLog const& is, sim::Who const& who);
+sim::Note words_of(EpochFromLog const& event, sim::Who const& node_names);
 
 // -- Votes
 
+// This node grants or rejects a vote. `stands` means that it is a candidate itself.
 struct VoteAnswered {
     enum class Why : std::uint8_t {
         granted,
@@ -111,32 +114,34 @@ struct VoteAnswered {
     BrokerId candidate;
     Epoch epoch;
     bool pre_vote{false};
-    Why why{Why::granted};
-    EpochAndOffset log;  // The end of the candidate's log.
-    EpochAndOffset own;
+    Why reason{Why::granted};
+    EpochAndOffset candidate_log_end;  // The end of the candidate's log.
+    EpochAndOffset local_log_end;
 };
-sim::Note words_of(VoteAnswered const& is, sim::Who const& who);
+sim::Note words_of(VoteAnswered const& event, sim::Who const& node_names);
 
+// A vote request fails with an error.
 struct VoteRefused {
     BrokerId candidate;
     Epoch epoch;
     bool pre_vote{false};
     Error error{};
-    Epoch own;
+    Epoch local_epoch;
 };
-sim::Note words_of(VoteRefused const& is, sim::Who const& who);
+sim::Note words_of(VoteRefused const& event, sim::Who const& node_names);
 
 struct NotElected {
     enum class Why : std::uint8_t { refused, timeout };
     Epoch epoch;
     bool pre_vote{false};
-    Why why{Why::refused};
+    Why reason{Why::refused};
     std::optional<sim::Duration> backoff{};
 };
-sim::Note words_of(NotElected const& is, sim::Who const& who);
+sim::Note words_of(NotElected const& event, sim::Who const& node_names);
 
+// A voter does not support pre-vote, so this node becomes a candidate immediately.
 struct NoPreVotes {};
-sim::Note words_of(NoPreVotes const& is, sim::Who const& who);
+sim::Note words_of(NoPreVotes const& event, sim::Who const& node_names);
 
 // -- Voter changes
 
@@ -147,7 +152,7 @@ struct VoterChangeRefused {
     Error error{};
     std::string_view message;
 };
-sim::Note words_of(VoterChangeRefused const& is, sim::Who const& who);
+sim::Note words_of(VoterChangeRefused const& event, sim::Who const& node_names);
 
 struct VoterChanges {
     enum class Step : std::uint8_t {
@@ -161,73 +166,74 @@ struct VoterChanges {
     };
     Step step{};
     BrokerId voter;
-    std::size_t voters{0};  // The new number of voters.
-    Offset from;            // The offset at which the change takes effect.
+    std::size_t voters{0};    // The new number of voters.
+    Offset effective_offset;  // The offset at which the change takes effect.
 };
-sim::Note words_of(VoterChanges const& is, sim::Who const& who);
+sim::Note words_of(VoterChanges const& event, sim::Who const& node_names);
 
 // -- The metadata log
 
 struct MetadataCommittedTo {
     Offset end;
 };
-sim::Note words_of(MetadataCommittedTo const& is, sim::Who const& who);
+sim::Note words_of(MetadataCommittedTo const& event, sim::Who const& node_names);
 
 // The leader's response to a follower whose log does not match its own.
 struct FollowerParts {
     BrokerId follower;
-    EpochAndOffset log;
+    EpochAndOffset log;                        // The end of the follower's log.
     std::optional<EpochAndOffset> common{};    // The end of the common prefix.
     std::optional<EpochAndOffset> snapshot{};  // The snapshot that it must fetch instead.
 };
-sim::Note words_of(FollowerParts const& is, sim::Who const& who);
+sim::Note words_of(FollowerParts const& event, sim::Who const& node_names);
 
+// A follower truncates its diverging log.
 struct MetadataLogCut {
-    EpochAndOffset common;  // The end of the prefix shared with the leader.
+    EpochAndOffset common_prefix_end;  // The end of the prefix shared with the leader.
     Offset from;
     Offset to;
 };
-sim::Note words_of(MetadataLogCut const& is, sim::Who const& who);
+sim::Note words_of(MetadataLogCut const& event, sim::Who const& node_names);
 
 // The leader's diverging offset or high watermark is below this node's high watermark.
 struct CommittedContradicted {
-    Offset leader;
-    Offset committed;
+    Offset leader_offset;
+    Offset high_watermark;
 };
-sim::Note words_of(CommittedContradicted const& is, sim::Who const& who);
+sim::Note words_of(CommittedContradicted const& event, sim::Who const& node_names);
 
 struct AppendsDropped {
     std::size_t batches{0};
 };
-sim::Note words_of(AppendsDropped const& is, sim::Who const& who);
+sim::Note words_of(AppendsDropped const& event, sim::Who const& node_names);
 
 struct MetadataLogRepaired {
     Offset end;
     std::size_t batches{0};  // The incomplete or non-contiguous batches that are discarded.
     std::optional<Offset> segment{};  // Set if a whole non-contiguous segment is deleted.
 };
-sim::Note words_of(MetadataLogRepaired const& is, sim::Who const& who);
+sim::Note words_of(MetadataLogRepaired const& event, sim::Who const& node_names);
 
 // A fatal problem with the metadata log.
 struct MetadataLogUnusable {
-    std::string_view why;
+    std::string_view reason;
 };
-sim::Note words_of(MetadataLogUnusable const& is, sim::Who const& who);
+sim::Note words_of(MetadataLogUnusable const& event, sim::Who const& node_names);
 
 struct MetadataDiskFailed {
     std::string_view error;
 };
-sim::Note words_of(MetadataDiskFailed const& is, sim::Who const& who);
+sim::Note words_of(MetadataDiskFailed const& event, sim::Who const& node_names);
 
 struct MetadataLogFormatted {
     DirectoryId directory;
 };
-sim::Note words_of(MetadataLogFormatted const& is, sim::Who const& who);
+sim::Note words_of(MetadataLogFormatted const& event, sim::Who const& node_names);
 
 struct MetadataLogStarts {
-    Offset at;
+    Offset log_start;
 };
-sim::Note words_of(MetadataLogStarts const& is, sim::Who const& who);
+sim::Note words_of(MetadataLogStarts const& event, sim::Who const& node_names);
 
 // -- Snapshots
 
@@ -248,7 +254,7 @@ struct SnapshotStep {
     Error error{};   // From the leader's response.
     Offset log_end;  // Before this step.
 };
-sim::Note words_of(SnapshotStep const& is, sim::Who const& who);
+sim::Note words_of(SnapshotStep const& event, sim::Who const& node_names);
 
 struct SnapshotSent {
     BrokerId to;
@@ -257,11 +263,11 @@ struct SnapshotSent {
     std::uint64_t end{0};
     std::uint64_t size{0};
 };
-sim::Note words_of(SnapshotSent const& is, sim::Who const& who);
+sim::Note words_of(SnapshotSent const& event, sim::Who const& node_names);
 
 struct SnapshotTorn {
     std::string_view file;
 };
-sim::Note words_of(SnapshotTorn const& is, sim::Who const& who);
+sim::Note words_of(SnapshotTorn const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

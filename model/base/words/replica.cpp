@@ -9,19 +9,19 @@ namespace odradek::kafka::words {
 
 namespace {
 
-sim::Note on_replica(std::string const& partition, std::string_view text)
+sim::Note replica_note(std::string const& partition, std::string_view text)
 {
     return note_on(Matter::Kind::partition, partition, text);
 }
-sim::Note on_replica(std::string const& partition, std::string_view text, std::string_view plain)
+sim::Note replica_note(std::string const& partition, std::string_view text, std::string_view plain)
 {
     return note_on(Matter::Kind::partition, partition, text, plain);
 }
 
-char const* text_of(StopsFollowing::Why why)
+char const* text_of(StopsFollowing::Why reason)
 {
     using Why = StopsFollowing::Why;
-    switch (why) {
+    switch (reason) {
     case Why::newer_epoch:
         return "the leader has a newer epoch";
     case Why::log_starts_later:
@@ -40,270 +40,278 @@ char const* text_of(StopsFollowing::Why why)
 
 // -- Roles
 
-sim::Note words_of(Leads const& is, sim::Who const& /*who*/)
+sim::Note words_of(Leads const& event, sim::Who const& /*node_names*/)
 {
-    sim::Note note = on_replica(
-        is.partition,
+    sim::Note note = replica_note(
+        event.partition,
         fmt::format(
             "becomes leader in epoch {}; log end {}, high watermark {}, replicas {}, ISR {}",
-            is.epoch.value, is.log_end.value, is.high_watermark.value, ids(is.replicas),
-            ids(is.in_sync)),
+            event.epoch.value, event.log_end.value, event.high_watermark.value, ids(event.replicas),
+            ids(event.in_sync)),
         fmt::format("becomes leader in epoch {}; log end offset {}, high watermark {}",
-                    is.epoch.value, is.log_end.value, is.high_watermark.value));
-    note.decides = decided(Matter::Kind::leader, is.partition);
+                    event.epoch.value, event.log_end.value, event.high_watermark.value));
+    note.decides = decided(Matter::Kind::leader, event.partition);
     return note;
 }
 
-sim::Note words_of(Follows const& is, sim::Who const& who)
+sim::Note words_of(Follows const& event, sim::Who const& node_names)
 {
-    bool const anybody = is.leader != no_broker;
-    std::string const leader = anybody ? name(is.leader, who) : "none";
-    sim::Note note = on_replica(
-        is.partition,
-        fmt::format("{} in epoch {}; log end {}, high watermark {}",
-                    anybody ? "follows " + leader : "no leader", is.epoch.value, is.log_end.value,
-                    is.high_watermark.value),
-        fmt::format("{}{} in epoch {}{}; log end offset {}, high watermark {}",
-                    is.has_led ? "is no longer the leader; " : "",
-                    anybody ? "follows " + leader : "there is no leader", is.epoch.value,
-                    anybody ? "" : ", so writes fail", is.log_end.value, is.high_watermark.value));
-    note.decides = decided(Matter::Kind::role, is.partition);
-    return in_sense(anybody, note);
+    bool const has_leader = event.leader != no_broker;
+    std::string const leader = has_leader ? name(event.leader, node_names) : "none";
+    sim::Note note =
+        replica_note(event.partition,
+                     fmt::format("{} in epoch {}; log end {}, high watermark {}",
+                                 has_leader ? "follows " + leader : "no leader", event.epoch.value,
+                                 event.log_end.value, event.high_watermark.value),
+                     fmt::format("{}{} in epoch {}{}; log end offset {}, high watermark {}",
+                                 event.has_led ? "is no longer the leader; " : "",
+                                 has_leader ? "follows " + leader : "there is no leader",
+                                 event.epoch.value, has_leader ? "" : ", so writes fail",
+                                 event.log_end.value, event.high_watermark.value));
+    note.decides = decided(Matter::Kind::role, event.partition);
+    return in_sense(has_leader, note);
 }
 
-sim::Note words_of(StopsFollowing const& is, sim::Who const& who)
+sim::Note words_of(StopsFollowing const& event, sim::Who const& node_names)
 {
-    std::string const leader = name(is.leader, who);
-    char const* const why = text_of(is.why);
-    return on_replica(
-        is.partition,
+    std::string const leader = name(event.leader, node_names);
+    char const* const reason = text_of(event.why);
+    return replica_note(
+        event.partition,
         fmt::format("stops following {} in epoch {}: {}; waits for a new epoch", leader,
-                    is.epoch.value, why),
-        fmt::format("stops fetching from {} until the next leader epoch: {}", leader, why));
+                    event.epoch.value, reason),
+        fmt::format("stops fetching from {} until the next leader epoch: {}", leader, reason));
 }
 
-// -- The in-sync replicas
+// -- ISR changes on the leader
 
-sim::Note words_of(FellBehind const& is, sim::Who const& who)
+sim::Note words_of(FellBehind const& event, sim::Who const& node_names)
 {
-    std::string const broker = name(is.broker, who);
-    if (!is.is_replica)
-        return on_replica(is.partition, broker + " is in the ISR but is no longer a replica");
+    std::string const broker = name(event.broker, node_names);
+    if (!event.is_replica)
+        return replica_note(event.partition, broker + " is in the ISR but is no longer a replica");
     std::string const since =
-        is.caught_up_ago ? fmt::format("last caught up {} ago (replica.lag.time.max.ms={})",
-                                       brief(*is.caught_up_ago), is.lag_max.ms())
-                         : std::string("has never caught up in this epoch");
+        event.caught_up_ago ? fmt::format("last caught up {} ago (replica.lag.time.max.ms={})",
+                                          brief(*event.caught_up_ago), event.lag_max.ms())
+                            : std::string("has never caught up in this epoch");
     std::string const plain_since =
-        is.caught_up_ago ? fmt::format("last caught up {} ago", brief(*is.caught_up_ago))
-                         : std::string("has never caught up in this epoch");
-    return on_replica(is.partition,
-                      fmt::format("{} {}; its log end offset is {}, the leader's is {}", broker,
-                                  since, is.its_end.value, is.log_end.value),
-                      fmt::format("{} is lagging: it has replicated up to offset {} of {} and {}",
-                                  broker, is.its_end.value, is.log_end.value, plain_since));
+        event.caught_up_ago ? fmt::format("last caught up {} ago", brief(*event.caught_up_ago))
+                            : std::string("has never caught up in this epoch");
+    return replica_note(event.partition,
+                        fmt::format("{} {}; its log end offset is {}, the leader's is {}", broker,
+                                    since, event.its_end.value, event.log_end.value),
+                        fmt::format("{} is lagging: it has replicated up to offset {} of {} and {}",
+                                    broker, event.its_end.value, event.log_end.value, plain_since));
 }
 
-sim::Note words_of(ProposesIsr const& is, sim::Who const& who)
+sim::Note words_of(ProposesIsr const& event, sim::Who const& node_names)
 {
-    std::string const change = fmt::format("proposes ISR {} -> {}", ids(is.from), ids(is.to));
-    if (is.joins == no_broker)
-        return in_sense(false, on_replica(is.partition, change,
-                                          fmt::format("asks the controller to shrink the ISR to {}",
-                                                      names(is.to, who))));
-    std::string const joins = name(is.joins, who);
+    std::string const change = fmt::format("proposes ISR {} -> {}", ids(event.from), ids(event.to));
+    if (event.joins == no_broker)
+        return in_sense(false,
+                        replica_note(event.partition, change,
+                                     fmt::format("asks the controller to shrink the ISR to {}",
+                                                 names(event.to, node_names))));
+    std::string const added_replica = name(event.joins, node_names);
     return in_sense(
         true,
-        on_replica(
-            is.partition,
-            fmt::format("{}: {} is at offset {}, high watermark {}, epoch start offset {}", change,
-                        joins, is.its_end.value, is.high_watermark.value, is.epoch_start.value),
-            fmt::format("{} has caught up; asks the controller to add it to the ISR", joins)));
+        replica_note(event.partition,
+                     fmt::format("{}: {} is at offset {}, high watermark {}, epoch start offset {}",
+                                 change, added_replica, event.its_end.value,
+                                 event.high_watermark.value, event.epoch_start.value),
+                     fmt::format("{} has caught up; asks the controller to add it to the ISR",
+                                 added_replica)));
 }
 
-sim::Note words_of(MayNotJoinIsr const& is, sim::Who const& who)
+sim::Note words_of(MayNotJoinIsr const& event, sim::Who const& node_names)
 {
-    return on_replica(is.partition,
-                      fmt::format("{} has caught up (log end {}) but cannot join the ISR: {}",
-                                  name(is.broker, who), is.its_end.value, is.why));
+    return replica_note(event.partition,
+                        fmt::format("{} has caught up (log end {}) but cannot join the ISR: {}",
+                                    name(event.broker, node_names), event.its_end.value,
+                                    event.why));
 }
 
-sim::Note words_of(IsrChangeRefused const& is, sim::Who const& /*who*/)
+sim::Note words_of(IsrChangeRefused const& event, sim::Who const& /*node_names*/)
 {
     using Then = IsrChangeRefused::Then;
-    return on_replica(is.partition,
-                      fmt::format("the controller rejects ISR {} at partition epoch {}: {}; {}",
-                                  ids(is.isr), is.partition_epoch.value, to_string(is.error),
-                                  is.then == Then::stays ? "the ISR is unchanged"
-                                  : is.then == Then::waits_for_metadata
-                                      ? "waits for a metadata update"
-                                      : "retrying"));
+    return replica_note(
+        event.partition,
+        fmt::format("the controller rejects ISR {} at partition epoch {}: {}; {}", ids(event.isr),
+                    event.partition_epoch.value, to_string(event.error),
+                    event.then == Then::stays                ? "the ISR is unchanged"
+                    : event.then == Then::waits_for_metadata ? "waits for a metadata update"
+                                                             : "retrying"));
 }
 
-sim::Note words_of(IsrChangeTaken const& is, sim::Who const& /*who*/)
+sim::Note words_of(IsrChangeTaken const& event, sim::Who const& /*node_names*/)
 {
-    return on_replica(is.partition, fmt::format("the ISR is now {} at partition epoch {}",
-                                                ids(is.isr), is.partition_epoch.value));
+    return replica_note(event.partition, fmt::format("the ISR is now {} at partition epoch {}",
+                                                     ids(event.isr), event.partition_epoch.value));
 }
 
-sim::Note words_of(IsrWithdrawn const& is, sim::Who const& /*who*/)
+sim::Note words_of(IsrWithdrawn const& event, sim::Who const& /*node_names*/)
 {
-    return on_replica(is.partition,
-                      "withdraws the ISR proposal because an earlier one is still in flight");
+    return replica_note(event.partition,
+                        "withdraws the ISR proposal because an earlier one is still in flight");
 }
 
-sim::Note words_of(IsrNotTaken const& is, sim::Who const& /*who*/)
+sim::Note words_of(IsrNotTaken const& event, sim::Who const& /*node_names*/)
 {
     return fmt::format("the controller did not accept the ISR proposals: {}; retrying in {}",
-                       to_string(is.error), brief(is.again_in));
+                       to_string(event.error), brief(event.again_in));
 }
 
 // -- Replication
 
-sim::Note words_of(HighWatermarkMoves const& is, sim::Who const& /*who*/)
+sim::Note words_of(HighWatermarkMoves const& event, sim::Who const& /*node_names*/)
 {
-    std::string const why = is.leaders ? fmt::format("the leader's is {}, local", is.leaders->value)
-                                       : std::string("replicated to the whole ISR,");
-    return on_replica(
-        is.partition,
-        fmt::format("high watermark {} -> {}: {} log end {}", is.from.value, is.to.value, why,
-                    is.log_end.value),
-        is.leaders
-            ? fmt::format("learns that the records before offset {} are committed", is.to.value)
+    std::string const reason = event.leaders
+                                   ? fmt::format("the leader's is {}, local", event.leaders->value)
+                                   : std::string("replicated to the whole ISR,");
+    return replica_note(
+        event.partition,
+        fmt::format("high watermark {} -> {}: {} log end {}", event.from.value, event.to.value,
+                    reason, event.log_end.value),
+        event.leaders
+            ? fmt::format("learns that the records before offset {} are committed", event.to.value)
             : fmt::format(
                   "the records before offset {} are committed: all in-sync replicas have them",
-                  is.to.value));
+                  event.to.value));
 }
 
-sim::Note words_of(TakesLogStart const& is, sim::Who const& /*who*/)
+sim::Note words_of(TakesLogStart const& event, sim::Who const& /*node_names*/)
 {
-    sim::Note note = on_replica(
-        is.partition,
+    sim::Note note = replica_note(
+        event.partition,
         fmt::format("advances the log start offset to {} to match the leader; it was {}",
-                    is.to.value, is.from.value),
-        fmt::format("deletes the records before offset {} to match the leader", is.to.value));
-    note.decides = decided(Matter::Kind::log, is.partition);
+                    event.to.value, event.from.value),
+        fmt::format("deletes the records before offset {} to match the leader", event.to.value));
+    note.decides = decided(Matter::Kind::log, event.partition);
     return note;
 }
 
-sim::Note words_of(CorruptFromLeader const& is, sim::Who const& who)
+sim::Note words_of(CorruptFromLeader const& event, sim::Who const& node_names)
 {
-    return on_replica(is.partition,
-                      fmt::format("the batch at offset {} from {} is corrupt "
-                                  "(CorruptRecordException): discards the response and retries",
-                                  is.at.value, name(is.leader, who)));
+    return replica_note(event.partition,
+                        fmt::format("the batch at offset {} from {} is corrupt "
+                                    "(CorruptRecordException): discards the response and retries",
+                                    event.at.value, name(event.leader, node_names)));
 }
 
-sim::Note words_of(FromLaterEpoch const& is, sim::Who const& /*who*/)
+sim::Note words_of(FromLaterEpoch const& event, sim::Who const& /*node_names*/)
 {
-    return on_replica(is.partition, fmt::format("does not append the batch at offset {}: its epoch "
-                                                "{} is newer than local epoch {} (KAFKA-18723)",
-                                                is.at.value, is.epoch.value, is.own.value));
+    return replica_note(event.partition,
+                        fmt::format("does not append the batch at offset {}: its epoch "
+                                    "{} is newer than local epoch {} (KAFKA-18723)",
+                                    event.at.value, event.epoch.value, event.own.value));
 }
 
 // The truncation's note reports the consequence.
-sim::Note words_of(LogsPart const& is, sim::Who const& /*who*/)
+sim::Note words_of(LogsPart const& event, sim::Who const& /*node_names*/)
 {
-    return on_replica(
-        is.partition,
+    return replica_note(
+        event.partition,
         fmt::format(
             "the leader's epoch {} ends at offset {}; the last local epoch is {}, log end {}",
-            is.leaders.epoch.value, is.leaders.end_offset.value, is.own.epoch.value,
-            is.own.end_offset.value),
+            event.leaders.epoch.value, event.leaders.end_offset.value, event.own.epoch.value,
+            event.own.end_offset.value),
         "");
 }
 
-sim::Note words_of(AheadOfLeader const& is, sim::Who const& /*who*/)
+sim::Note words_of(AheadOfLeader const& event, sim::Who const& /*node_names*/)
 {
-    return on_replica(is.partition,
-                      fmt::format("halts: log end offset {} is ahead of the leader's, {}, although "
-                                  "unclean elections are disabled (KAFKA-3410)",
-                                  is.log_end.value, is.leaders.value),
-                      fmt::format("halts: its log ends at offset {} but the leader's ends at {}, "
-                                  "which should be impossible with unclean elections disabled",
-                                  is.log_end.value, is.leaders.value));
+    return replica_note(
+        event.partition,
+        fmt::format("halts: log end offset {} is ahead of the leader's, {}, although "
+                    "unclean elections are disabled (KAFKA-3410)",
+                    event.log_end.value, event.leaders.value),
+        fmt::format("halts: its log ends at offset {} but the leader's ends at {}, "
+                    "which should be impossible with unclean elections disabled",
+                    event.log_end.value, event.leaders.value));
 }
 
-sim::Note words_of(NoAnswerToFetch const& is, sim::Who const& who)
+sim::Note words_of(NoAnswerToFetch const& event, sim::Who const& node_names)
 {
-    return fmt::format("no fetch response from leader {}; retrying in {}", name(is.leader, who),
-                       brief(is.again_in));
+    return fmt::format("no fetch response from leader {}; retrying in {}",
+                       name(event.leader, node_names), brief(event.again_in));
 }
 
-sim::Note words_of(FetchSessionLost const& is, sim::Who const& who)
+sim::Note words_of(FetchSessionLost const& event, sim::Who const& node_names)
 {
     return fmt::format("leader {} rejects the fetch session: {}; starts a new session",
-                       name(is.leader, who), to_string(is.error));
+                       name(event.leader, node_names), to_string(event.error));
 }
 
-sim::Note words_of(OutOfRange const& is, sim::Who const& who)
+sim::Note words_of(OutOfRange const& event, sim::Who const& node_names)
 {
-    return on_replica(
-        is.partition,
+    return replica_note(
+        event.partition,
         fmt::format("offset {} is out of range on leader {}; requests its log end offset",
-                    is.offset.value, name(is.leader, who)));
+                    event.offset.value, name(event.leader, node_names)));
 }
 
-sim::Note words_of(LeaderRefuses const& is, sim::Who const& who)
+sim::Note words_of(LeaderRefuses const& event, sim::Who const& node_names)
 {
-    bool const about_epoch = is.asked == LeaderRefuses::Asked::end_of_epoch;
-    return on_replica(is.partition,
-                      fmt::format("leader {} returns {} {} epoch {}{}; retrying in {}",
-                                  name(is.leader, who), to_string(is.error),
-                                  about_epoch ? "when asked where" : "in", is.epoch.value,
-                                  about_epoch ? " ends" : "", brief(is.again_in)));
+    bool const about_epoch = event.asked == LeaderRefuses::Asked::end_of_epoch;
+    return replica_note(event.partition,
+                        fmt::format("leader {} returns {} {} epoch {}{}; retrying in {}",
+                                    name(event.leader, node_names), to_string(event.error),
+                                    about_epoch ? "when asked where" : "in", event.epoch.value,
+                                    about_epoch ? " ends" : "", brief(event.again_in)));
 }
 
-sim::Note words_of(AnswerOfOldEpoch const& is, sim::Who const& /*who*/)
+sim::Note words_of(AnswerOfOldEpoch const& event, sim::Who const& /*node_names*/)
 {
-    return on_replica(is.partition, fmt::format("the response about epoch {} was requested in "
-                                                "epoch {}, but the current epoch is {}; retrying",
-                                                is.about.value, is.asked_in.value, is.now.value));
+    return replica_note(event.partition,
+                        fmt::format("the response about epoch {} was requested in "
+                                    "epoch {}, but the current epoch is {}; retrying",
+                                    event.about.value, event.asked_in.value, event.now.value));
 }
 
 // -- Replica placement
 
-sim::Note words_of(NewReplica const& is, sim::Who const& /*who*/)
+sim::Note words_of(NewReplica const& event, sim::Who const& /*node_names*/)
 {
-    return on_replica(is.partition,
-                      is.directory.empty()
-                          ? std::string("creates an empty replica")
-                          : fmt::format("creates an empty replica in {}", is.directory));
+    return replica_note(event.partition,
+                        event.directory.empty()
+                            ? std::string("creates an empty replica")
+                            : fmt::format("creates an empty replica in {}", event.directory));
 }
 
-sim::Note words_of(ReplicaOffline const& is, sim::Who const& /*who*/)
+sim::Note words_of(ReplicaOffline const& event, sim::Who const& /*node_names*/)
 {
-    return on_replica(
-        is.partition,
+    return replica_note(
+        event.partition,
         "does not recreate the replica, because it may be in an offline log directory");
 }
 
-sim::Note words_of(ReplicaOfOldTopic const& is, sim::Who const& /*who*/)
+sim::Note words_of(ReplicaOfOldTopic const& event, sim::Who const& /*node_names*/)
 {
-    return on_replica(
-        is.partition,
+    return replica_note(
+        event.partition,
         fmt::format(
             "deletes the local log, which belongs to an older topic with the same name; log end {}",
-            is.log_end.value));
+            event.log_end.value));
 }
 
-sim::Note words_of(ReplicaGone const& is, sim::Who const& /*who*/)
+sim::Note words_of(ReplicaGone const& event, sim::Who const& /*node_names*/)
 {
-    sim::Note note = on_replica(
-        is.partition,
+    sim::Note note = replica_note(
+        event.partition,
         fmt::format("deletes the replica, which is no longer assigned to this broker; log end {}",
-                    is.log_end.value),
+                    event.log_end.value),
         fmt::format("deletes the replica, which is no longer assigned to this broker; its log end "
                     "offset was {}",
-                    is.log_end.value));
-    note.decides = decided(Matter::Kind::log, is.partition);
+                    event.log_end.value));
+    note.decides = decided(Matter::Kind::log, event.partition);
     return note;
 }
 
-sim::Note words_of(ReplicaTwice const& is, sim::Who const& /*who*/)
+sim::Note words_of(ReplicaTwice const& event, sim::Who const& /*node_names*/)
 {
-    return on_replica(is.partition,
-                      fmt::format("ignores a duplicate replica; uses the one in {}, log end {}",
-                                  is.directory, is.log_end.value));
+    return replica_note(event.partition,
+                        fmt::format("ignores a duplicate replica; uses the one in {}, log end {}",
+                                    event.directory, event.log_end.value));
 }
 
 }  // namespace odradek::kafka::words

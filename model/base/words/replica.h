@@ -49,28 +49,30 @@ struct StopsFollowing {
 };
 
 // -- ISR changes on the leader
+
+// The leader finds that a follower must leave the ISR.
 struct FellBehind {
     std::string const& partition;
     BrokerId broker;
     bool is_replica{true};
     std::optional<sim::Duration> caught_up_ago{};  // Empty if it never caught up in this epoch.
     sim::Duration lag_max;
-    Offset its_end{};
+    Offset its_end{};  // The follower's log end offset.
     Offset log_end;
 };
 struct ProposesIsr {
     std::string const& partition;
     std::vector<BrokerId> const& from;
     std::vector<BrokerId> const& to;
-    BrokerId joins{no_broker};
-    Offset its_end{};
+    BrokerId joins{no_broker};  // The added follower; no_broker if the ISR shrinks.
+    Offset its_end{};           // Its log end offset.
     Offset high_watermark{};
     Offset epoch_start{};
 };
 struct MayNotJoinIsr {
     std::string const& partition;
     BrokerId broker;
-    Offset its_end;
+    Offset its_end;  // The follower's log end offset.
     char const* why;
 };
 struct IsrChangeRefused {
@@ -81,17 +83,20 @@ struct IsrChangeRefused {
     Error error;
     Then then;
 };
+// The controller has accepted the proposed ISR.
 struct IsrChangeTaken {
     std::string const& partition;
     std::vector<BrokerId> const& isr;
     PartitionEpoch partition_epoch;
 };
+// A proposal is withdrawn, because an earlier one is still in flight.
 struct IsrWithdrawn {
     std::string const& partition;
 };
+// The whole AlterPartition request has failed.
 struct IsrNotTaken {
     Error error;
-    sim::Duration again_in;
+    sim::Duration again_in;  // The retry backoff.
 };
 
 // -- Replication
@@ -102,6 +107,7 @@ struct HighWatermarkMoves {
     std::optional<Offset> leaders{};  // On a follower, the leader's high watermark.
     Offset log_end;
 };
+// A follower advances its log start offset to the leader's.
 struct TakesLogStart {
     std::string const& partition;
     Offset from;
@@ -112,25 +118,27 @@ struct CorruptFromLeader {
     Offset at;
     BrokerId leader;
 };
+// A follower does not append a batch whose epoch is newer than its own (KAFKA-18723).
 struct FromLaterEpoch {
     std::string const& partition;
     Offset at;
     Epoch epoch;
     Epoch own;
 };
+// A follower's log diverges from the leader's.
 struct LogsPart {
     std::string const& partition;
-    EpochAndOffset leaders;
-    EpochAndOffset own;
+    EpochAndOffset leaders;  // The leader's diverging epoch and its end offset.
+    EpochAndOffset own;      // The follower's last epoch and log end offset.
 };
 struct AheadOfLeader {
     std::string const& partition;
     Offset log_end;
-    Offset leaders;
+    Offset leaders;  // The leader's log end offset.
 };
 struct NoAnswerToFetch {
     BrokerId leader;
-    sim::Duration again_in;
+    sim::Duration again_in;  // The retry backoff.
 };
 struct FetchSessionLost {
     BrokerId leader;
@@ -141,6 +149,7 @@ struct OutOfRange {
     Offset offset;
     BrokerId leader;
 };
+// The leader returns an error for a Fetch or an OffsetForLeaderEpoch request.
 struct LeaderRefuses {
     enum class Asked : std::uint8_t { records, end_of_epoch };
     std::string const& partition;
@@ -150,11 +159,12 @@ struct LeaderRefuses {
     Epoch epoch;  // The request's leader epoch, or the epoch that it queried.
     sim::Duration again_in;
 };
+// An OffsetForLeaderEpoch response is stale, because the leader epoch has changed.
 struct AnswerOfOldEpoch {
     std::string const& partition;
-    Epoch about;
-    Epoch asked_in;
-    Epoch now;
+    Epoch about;     // The epoch whose end offset was requested.
+    Epoch asked_in;  // The leader epoch at the time of the request.
+    Epoch now;       // The current leader epoch.
 };
 
 // -- Replica placement
@@ -169,41 +179,43 @@ struct ReplicaOfOldTopic {
     std::string const& partition;
     Offset log_end;
 };
+// A replica is deleted, because it is no longer assigned to this broker.
 struct ReplicaGone {
     std::string const& partition;
     Offset log_end;
 };
+// Two log directories contain the same replica.
 struct ReplicaTwice {
     std::string const& partition;
     std::string const& directory;  // The directory of the copy that stays in use.
     Offset log_end;                // The log end offset of that copy.
 };
 
-sim::Note words_of(Leads const& is, sim::Who const& who);
-sim::Note words_of(Follows const& is, sim::Who const& who);
-sim::Note words_of(StopsFollowing const& is, sim::Who const& who);
-sim::Note words_of(FellBehind const& is, sim::Who const& who);
-sim::Note words_of(ProposesIsr const& is, sim::Who const& who);
-sim::Note words_of(MayNotJoinIsr const& is, sim::Who const& who);
-sim::Note words_of(IsrChangeRefused const& is, sim::Who const& who);
-sim::Note words_of(IsrChangeTaken const& is, sim::Who const& who);
-sim::Note words_of(IsrWithdrawn const& is, sim::Who const& who);
-sim::Note words_of(IsrNotTaken const& is, sim::Who const& who);
-sim::Note words_of(HighWatermarkMoves const& is, sim::Who const& who);
-sim::Note words_of(TakesLogStart const& is, sim::Who const& who);
-sim::Note words_of(CorruptFromLeader const& is, sim::Who const& who);
-sim::Note words_of(FromLaterEpoch const& is, sim::Who const& who);
-sim::Note words_of(LogsPart const& is, sim::Who const& who);
-sim::Note words_of(AheadOfLeader const& is, sim::Who const& who);
-sim::Note words_of(NoAnswerToFetch const& is, sim::Who const& who);
-sim::Note words_of(FetchSessionLost const& is, sim::Who const& who);
-sim::Note words_of(OutOfRange const& is, sim::Who const& who);
-sim::Note words_of(LeaderRefuses const& is, sim::Who const& who);
-sim::Note words_of(AnswerOfOldEpoch const& is, sim::Who const& who);
-sim::Note words_of(NewReplica const& is, sim::Who const& who);
-sim::Note words_of(ReplicaOffline const& is, sim::Who const& who);
-sim::Note words_of(ReplicaOfOldTopic const& is, sim::Who const& who);
-sim::Note words_of(ReplicaGone const& is, sim::Who const& who);
-sim::Note words_of(ReplicaTwice const& is, sim::Who const& who);
+sim::Note words_of(Leads const& event, sim::Who const& node_names);
+sim::Note words_of(Follows const& event, sim::Who const& node_names);
+sim::Note words_of(StopsFollowing const& event, sim::Who const& node_names);
+sim::Note words_of(FellBehind const& event, sim::Who const& node_names);
+sim::Note words_of(ProposesIsr const& event, sim::Who const& node_names);
+sim::Note words_of(MayNotJoinIsr const& event, sim::Who const& node_names);
+sim::Note words_of(IsrChangeRefused const& event, sim::Who const& node_names);
+sim::Note words_of(IsrChangeTaken const& event, sim::Who const& node_names);
+sim::Note words_of(IsrWithdrawn const& event, sim::Who const& node_names);
+sim::Note words_of(IsrNotTaken const& event, sim::Who const& node_names);
+sim::Note words_of(HighWatermarkMoves const& event, sim::Who const& node_names);
+sim::Note words_of(TakesLogStart const& event, sim::Who const& node_names);
+sim::Note words_of(CorruptFromLeader const& event, sim::Who const& node_names);
+sim::Note words_of(FromLaterEpoch const& event, sim::Who const& node_names);
+sim::Note words_of(LogsPart const& event, sim::Who const& node_names);
+sim::Note words_of(AheadOfLeader const& event, sim::Who const& node_names);
+sim::Note words_of(NoAnswerToFetch const& event, sim::Who const& node_names);
+sim::Note words_of(FetchSessionLost const& event, sim::Who const& node_names);
+sim::Note words_of(OutOfRange const& event, sim::Who const& node_names);
+sim::Note words_of(LeaderRefuses const& event, sim::Who const& node_names);
+sim::Note words_of(AnswerOfOldEpoch const& event, sim::Who const& node_names);
+sim::Note words_of(NewReplica const& event, sim::Who const& node_names);
+sim::Note words_of(ReplicaOffline const& event, sim::Who const& node_names);
+sim::Note words_of(ReplicaOfOldTopic const& event, sim::Who const& node_names);
+sim::Note words_of(ReplicaGone const& event, sim::Who const& node_names);
+sim::Note words_of(ReplicaTwice const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

@@ -18,29 +18,29 @@ struct TopicDecided {
     std::size_t partitions{0};
     std::size_t replicas{0};  // Per partition.
 };
-sim::Note words_of(TopicDecided const& is, sim::Who const& who);
+sim::Note words_of(TopicDecided const& event, sim::Who const& node_names);
 
 struct TopicGrows {
     std::string_view topic;
     std::int32_t before{0};
     std::int32_t after{0};
 };
-sim::Note words_of(TopicGrows const& is, sim::Who const& who);
+sim::Note words_of(TopicGrows const& event, sim::Who const& node_names);
 
 struct TopicRemoved {
     std::string_view topic;
     std::int32_t partitions{0};
 };
-sim::Note words_of(TopicRemoved const& is, sim::Who const& who);
+sim::Note words_of(TopicRemoved const& event, sim::Who const& node_names);
 
 struct TopicRefused {
     enum class Wish : std::uint8_t { create, grow, remove };
     std::string_view topic;
-    Wish wish;
+    Wish operation;
     Error error;
     std::string_view message;
 };
-sim::Note words_of(TopicRefused const& is, sim::Who const& who);
+sim::Note words_of(TopicRefused const& event, sim::Who const& node_names);
 
 // A broker that replica placement excludes or avoids.
 struct NotPreferred {
@@ -48,7 +48,7 @@ struct NotPreferred {
     BrokerId broker;
     bool is_shutting_down{false};  // Fenced otherwise.
 };
-sim::Note words_of(NotPreferred const& is, sim::Who const& who);
+sim::Note words_of(NotPreferred const& event, sim::Who const& node_names);
 
 struct PartitionPlaced {
     Partition partition;
@@ -56,6 +56,6 @@ struct PartitionPlaced {
     std::vector<BrokerId> const& isr;
     BrokerId leader;
 };
-sim::Note words_of(PartitionPlaced const& is, sim::Who const& who);
+sim::Note words_of(PartitionPlaced const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

@@ -17,9 +17,9 @@ std::string names(Partitions const& partitions)
     return partitions.ids.empty() ? "no partitions" : listed(names_of(partitions), SIZE_MAX, ", ");
 }
 
-std::string listed(Partitions const& partitions, std::size_t most)
+std::string listed(Partitions const& partitions, std::size_t limit)
 {
-    return listed(names_of(partitions), most);
+    return listed(names_of(partitions), limit);
 }
 
 }  // namespace odradek::kafka::words

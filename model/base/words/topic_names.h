@@ -24,9 +24,9 @@ struct Partitions {
     std::vector<TopicPartition> const& ids;
     TopicNames const& topics;
 };
-// "orders-0, orders-1", or "nothing".
+// "orders-0, orders-1", or "no partitions".
 std::string names(Partitions const& partitions);
-// "orders-0, orders-1 and orders-2". A list longer than `most` is abbreviated.
-std::string listed(Partitions const& partitions, std::size_t most = 6);
+// "orders-0, orders-1 and orders-2". A list longer than `limit` is abbreviated.
+std::string listed(Partitions const& partitions, std::size_t limit = 6);
 
 }  // namespace odradek::kafka::words

@@ -13,6 +13,7 @@
 
 namespace odradek::kafka::words {
 
+// A transaction changes its state.
 struct TransactionStateIs {
     std::string_view transactional_id;
     TransactionState from;
@@ -21,13 +22,13 @@ struct TransactionStateIs {
     std::int16_t epoch{0};
     std::size_t partitions{0};
 };
-sim::Note words_of(TransactionStateIs const& is, sim::Who const& who);
+sim::Note words_of(TransactionStateIs const& event, sim::Who const& node_names);
 
 struct ProducerIdRefused {
     std::string_view transactional_id;
     Error error;
 };
-sim::Note words_of(ProducerIdRefused const& is, sim::Who const& who);
+sim::Note words_of(ProducerIdRefused const& event, sim::Who const& node_names);
 
 // A producer's request does not match the coordinator's state of the transaction.
 struct TransactionStepRefused {
@@ -38,9 +39,9 @@ struct TransactionStepRefused {
     std::int16_t epoch{0};
     Error error;  // Error::none if the request has already taken effect.
     TransactionState state;
-    std::int16_t epoch_now{0};
+    std::int16_t epoch_now{0};  // The producer epoch that the coordinator has.
 };
-sim::Note words_of(TransactionStepRefused const& is, sim::Who const& who);
+sim::Note words_of(TransactionStepRefused const& event, sim::Who const& node_names);
 
 // The coordinator aborts a transaction on its own.
 struct TransactionAborted {
@@ -51,13 +52,14 @@ struct TransactionAborted {
     sim::Duration open{};
     sim::Duration timeout{};
 };
-sim::Note words_of(TransactionAborted const& is, sim::Who const& who);
+sim::Note words_of(TransactionAborted const& event, sim::Who const& node_names);
 
+// A transaction cannot be aborted, because the producer epoch cannot be bumped.
 struct NoEpochLeft {
     std::string_view transactional_id;
     std::int16_t epoch{0};
 };
-sim::Note words_of(NoEpochLeft const& is, sim::Who const& who);
+sim::Note words_of(NoEpochLeft const& event, sim::Who const& node_names);
 
 // A state change that could not be written, or was written but not applied.
 struct TransactionStepWritten {
@@ -73,12 +75,13 @@ struct TransactionStepWritten {
     TransactionState state{};
     Error error{Error::none};
 };
-sim::Note words_of(TransactionStepWritten const& is, sim::Who const& who);
+sim::Note words_of(TransactionStepWritten const& event, sim::Who const& node_names);
 
+// An unused transactional id expires.
 struct TransactionalIdForgotten {
     std::string_view transactional_id;
 };
-sim::Note words_of(TransactionalIdForgotten const& is, sim::Who const& who);
+sim::Note words_of(TransactionalIdForgotten const& event, sim::Who const& node_names);
 
 // -- Markers
 
@@ -86,7 +89,7 @@ struct MarkersWait {
     std::string_view transactional_id;
     std::size_t partitions{0};  // The partitions without a leader.
 };
-sim::Note words_of(MarkersWait const& is, sim::Who const& who);
+sim::Note words_of(MarkersWait const& event, sim::Who const& node_names);
 
 struct MarkerMissing {
     std::string_view transactional_id;
@@ -94,7 +97,7 @@ struct MarkerMissing {
     std::int32_t partition{0};
     Error error{Error::none};
 };
-sim::Note words_of(MarkerMissing const& is, sim::Who const& who);
+sim::Note words_of(MarkerMissing const& event, sim::Who const& node_names);
 
 // A partition leader has seen a newer coordinator epoch.
 struct MarkersGivenUp {
@@ -102,6 +105,6 @@ struct MarkersGivenUp {
     sim::NodeId leader;
     Error error;
 };
-sim::Note words_of(MarkersGivenUp const& is, sim::Who const& who);
+sim::Note words_of(MarkersGivenUp const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

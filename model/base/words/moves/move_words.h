@@ -1,4 +1,4 @@
-// Story lines of replica moves between log directories.
+// Trace events of replica moves between log directories.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ struct MoveProgress {
     std::string from;
     std::string to;
 };
-sim::Note words_of(MoveProgress const& is, sim::Who const& who);
+sim::Note words_of(MoveProgress const& event, sim::Who const& node_names);
 
 struct MoveRejected {
     std::string partition;
@@ -24,14 +24,14 @@ struct MoveRejected {
     Error error{};
     char const* reason{""};
 };
-sim::Note words_of(MoveRejected const& is, sim::Who const& who);
+sim::Note words_of(MoveRejected const& event, sim::Who const& node_names);
 
 struct FutureLogEvent {
     enum class What : std::uint8_t { truncated, restarted, corrupt, fenced, stray, duplicate };
     std::string partition;
-    What what{};
+    What kind{};
     Offset offset{};
 };
-sim::Note words_of(FutureLogEvent const& is, sim::Who const& who);
+sim::Note words_of(FutureLogEvent const& event, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

@@ -7,50 +7,51 @@
 
 namespace odradek::kafka::words {
 
-sim::Note words_of(ShareMembershipChanges const& is, sim::Who const& /*who*/)
+sim::Note words_of(ShareMembershipChanges const& event, sim::Who const& /*node_names*/)
 {
-    std::string const plain = fmt::format("{} {}", is.client, is.change);
-    return note_on(Matter::Kind::group, is.group,
-                   fmt::format("{}; the share group is in epoch {}", plain, is.group_epoch), plain);
+    std::string const plain = fmt::format("{} {}", event.client, event.change);
+    return note_on(Matter::Kind::group, event.group,
+                   fmt::format("{}; the share group is in epoch {}", plain, event.group_epoch),
+                   plain);
 }
 
-sim::Note words_of(ShareMemberAssigned const& is, sim::Who const& /*who*/)
+sim::Note words_of(ShareMemberAssigned const& event, sim::Who const& /*node_names*/)
 {
     std::string const plain =
-        fmt::format("{} is assigned {}", is.client,
-                    is.partitions.empty() ? "no partitions" : listed(is.partitions, 6));
-    return note_on(Matter::Kind::group, is.group,
-                   fmt::format("{} in epoch {}", plain, is.member_epoch), plain);
+        fmt::format("{} is assigned {}", event.client,
+                    event.partitions.empty() ? "no partitions" : listed(event.partitions, 6));
+    return note_on(Matter::Kind::group, event.group,
+                   fmt::format("{} in epoch {}", plain, event.member_epoch), plain);
 }
 
-sim::Note words_of(ShareGroupRequestFails const& is, sim::Who const& /*who*/)
+sim::Note words_of(ShareGroupRequestFails const& event, sim::Who const& /*node_names*/)
 {
-    return note_on(Matter::Kind::group, is.group,
-                   fmt::format("{} fails with {}", is.request, to_string(is.error)));
+    return note_on(Matter::Kind::group, event.group,
+                   fmt::format("{} fails with {}", event.request, to_string(event.error)));
 }
 
-sim::Note words_of(ShareStateManaged const& is, sim::Who const& /*who*/)
+sim::Note words_of(ShareStateManaged const& event, sim::Who const& /*node_names*/)
 {
     std::string const text = fmt::format("the group coordinator {} the share state of {}",
-                                         is.action, listed(is.partitions, 6));
-    return note_on(Matter::Kind::group, is.group, text, text);
+                                         event.action, listed(event.partitions, 6));
+    return note_on(Matter::Kind::group, event.group, text, text);
 }
 
-sim::Note words_of(ShareStateCommitted const& is, sim::Who const& /*who*/)
+sim::Note words_of(ShareStateCommitted const& event, sim::Who const& /*node_names*/)
 {
-    sim::Note note =
-        note_on(Matter::Kind::group, is.group,
-                fmt::format("the share coordinator has {} the state of {}{}", is.action,
-                            is.partition, is.state == nullptr ? "" : ": " + text_of(*is.state)));
-    note.about.push_back(subject(Matter::Kind::partition, is.partition));
+    sim::Note note = note_on(
+        Matter::Kind::group, event.group,
+        fmt::format("the share coordinator has {} the state of {}{}", event.action, event.partition,
+                    event.state == nullptr ? "" : ": " + text_of(*event.state)));
+    note.about.push_back(subject(Matter::Kind::partition, event.partition));
     return note;
 }
 
-sim::Note words_of(ShareStateRejected const& is, sim::Who const& /*who*/)
+sim::Note words_of(ShareStateRejected const& event, sim::Who const& /*node_names*/)
 {
-    return note_on(Matter::Kind::group, is.group,
-                   fmt::format("the share coordinator rejects {} for {} with {}", is.request,
-                               is.partition, to_string(is.error)));
+    return note_on(Matter::Kind::group, event.group,
+                   fmt::format("the share coordinator rejects {} for {} with {}", event.request,
+                               event.partition, to_string(event.error)));
 }
 
 std::string text_of(ShareState const& state)

@@ -18,7 +18,7 @@ struct ShareMembershipChanges {
     std::string_view change;  // "joins"
     std::int32_t group_epoch{0};
 };
-sim::Note words_of(ShareMembershipChanges const& is, sim::Who const& who);
+sim::Note words_of(ShareMembershipChanges const& event, sim::Who const& node_names);
 
 struct ShareMemberAssigned {
     std::string const& group;
@@ -26,14 +26,14 @@ struct ShareMemberAssigned {
     std::int32_t member_epoch{0};
     std::vector<std::string> partitions;
 };
-sim::Note words_of(ShareMemberAssigned const& is, sim::Who const& who);
+sim::Note words_of(ShareMemberAssigned const& event, sim::Who const& node_names);
 
 struct ShareGroupRequestFails {
     std::string const& group;
     std::string request;
     Error error;
 };
-sim::Note words_of(ShareGroupRequestFails const& is, sim::Who const& who);
+sim::Note words_of(ShareGroupRequestFails const& event, sim::Who const& node_names);
 
 // The group coordinator starts or completes a change of share state.
 struct ShareStateManaged {
@@ -41,7 +41,7 @@ struct ShareStateManaged {
     std::string_view action;  // "initializes"
     std::vector<std::string> partitions;
 };
-sim::Note words_of(ShareStateManaged const& is, sim::Who const& who);
+sim::Note words_of(ShareStateManaged const& event, sim::Who const& node_names);
 
 struct ShareStateCommitted {
     std::string const& group;
@@ -49,7 +49,7 @@ struct ShareStateCommitted {
     std::string_view action;  // "initialized"
     ShareState const* state;  // Null after a deletion.
 };
-sim::Note words_of(ShareStateCommitted const& is, sim::Who const& who);
+sim::Note words_of(ShareStateCommitted const& event, sim::Who const& node_names);
 
 struct ShareStateRejected {
     std::string const& group;
@@ -57,7 +57,7 @@ struct ShareStateRejected {
     std::string_view request;
     Error error;
 };
-sim::Note words_of(ShareStateRejected const& is, sim::Who const& who);
+sim::Note words_of(ShareStateRejected const& event, sim::Who const& node_names);
 
 // "start offset 5, state epoch 2, leader epoch 0, 5-9 AVAILABLE (delivery count 1)"
 std::string text_of(ShareState const& state);

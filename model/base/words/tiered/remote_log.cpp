@@ -6,100 +6,104 @@
 
 namespace odradek::kafka::words {
 
-static sim::Note on_tiered_log(std::string const& partition, std::string_view text)
+static sim::Note tiered_log_note(std::string const& partition, std::string_view text)
 {
     return note_on(Matter::Kind::partition, partition, text);
 }
 
-static std::string segment_step_text(RemoteSegmentStep const& is)
+static std::string segment_step_text(RemoteSegmentStep const& event)
 {
     using Kind = RemoteSegmentStep::Kind;
-    std::string const segment = fmt::format("segment {}..{}", is.from.value, is.to.value - 1);
-    switch (is.kind) {
+    std::string const segment = fmt::format("segment {}..{}", event.from.value, event.to.value - 1);
+    switch (event.kind) {
     case Kind::uploading:
-        return fmt::format("starts to upload {} ({} bytes) to the remote store", segment, is.bytes);
+        return fmt::format("starts to upload {} ({} bytes) to the remote store", segment,
+                           event.bytes);
     case Kind::uploaded:
         return fmt::format("finishes the upload of {}", segment);
     case Kind::upload_failed:
-        return fmt::format("fails to upload {}: {}", segment, is.reason);
+        return fmt::format("fails to upload {}: {}", segment, event.reason);
     case Kind::deleting:
-        return fmt::format("decides to delete remote {}; reason: {}", segment, is.reason);
+        return fmt::format("decides to delete remote {}; reason: {}", segment, event.reason);
     case Kind::deleted:
         return fmt::format("finishes the deletion of remote {}", segment);
     case Kind::delete_failed:
         break;
     }
-    return fmt::format("fails to delete remote {}: {}", segment, is.reason);
+    return fmt::format("fails to delete remote {}: {}", segment, event.reason);
 }
 
-sim::Note words_of(RemoteSegmentStep const& is, sim::Who const& /*who*/)
+sim::Note words_of(RemoteSegmentStep const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(is.kind, on_tiered_log(is.partition, segment_step_text(is)));
+    return in_sense(event.kind, tiered_log_note(event.partition, segment_step_text(event)));
 }
 
-sim::Note words_of(TieredStartRaised const& is, sim::Who const& /*who*/)
+sim::Note words_of(TieredStartRaised const& event, sim::Who const& /*node_names*/)
 {
-    sim::Note note = on_tiered_log(
-        is.partition, fmt::format("raises the log start offset from {} to {}; reason: {}",
-                                  is.from.value, is.to.value, is.reason));
-    note.decides = decided(Matter::Kind::log, is.partition);
+    sim::Note note = tiered_log_note(
+        event.partition, fmt::format("raises the log start offset from {} to {}; reason: {}",
+                                     event.from.value, event.to.value, event.reason));
+    note.decides = decided(Matter::Kind::log, event.partition);
     return note;
 }
 
-sim::Note words_of(HighestRemoteOffsetFound const& is, sim::Who const& /*who*/)
+sim::Note words_of(HighestRemoteOffsetFound const& event, sim::Who const& /*node_names*/)
 {
-    return on_tiered_log(is.partition, fmt::format("treats the records up to offset {} as uploaded",
-                                                   is.offset.value));
+    return tiered_log_note(
+        event.partition,
+        fmt::format("treats the records up to offset {} as uploaded", event.offset.value));
 }
 
-sim::Note words_of(RemoteSizeExceeded const& is, sim::Who const& /*who*/)
+sim::Note words_of(RemoteSizeExceeded const& event, sim::Who const& /*node_names*/)
 {
-    return on_tiered_log(is.partition,
-                         fmt::format("counts {} remote bytes and {} local bytes above offset {}, "
-                                     "which exceeds retention.bytes ({})",
-                                     is.remote_bytes, is.local_bytes, is.highest_remote.value,
-                                     is.limit));
+    return tiered_log_note(event.partition,
+                           fmt::format("counts {} remote bytes and {} local bytes above offset {}, "
+                                       "which exceeds retention.bytes ({})",
+                                       event.remote_bytes, event.local_bytes,
+                                       event.highest_remote.value, event.limit));
 }
 
-sim::Note words_of(RebuildFinished const& is, sim::Who const& /*who*/)
+sim::Note words_of(RebuildFinished const& event, sim::Who const& /*node_names*/)
 {
-    return on_tiered_log(
-        is.partition,
+    return tiered_log_note(
+        event.partition,
         fmt::format("has restored its leader epochs and producer state from the remote store; the "
                     "log starts at offset {}, and replication continues at {}",
-                    is.log_start.value, is.log_end.value));
+                    event.log_start.value, event.log_end.value));
 }
 
-sim::Note words_of(RebuildFailed const& is, sim::Who const& /*who*/)
+sim::Note words_of(RebuildFailed const& event, sim::Who const& /*node_names*/)
 {
     return in_sense(
-        is.log_emptied,
-        on_tiered_log(is.partition,
-                      fmt::format("cannot rebuild the replica from the remote store: {}{}",
-                                  is.reason,
-                                  is.log_emptied ? "; the log has already been emptied" : "")));
+        event.log_emptied,
+        tiered_log_note(
+            event.partition,
+            fmt::format("cannot rebuild the replica from the remote store: {}{}", event.reason,
+                        event.log_emptied ? "; the log has already been emptied" : "")));
 }
 
-sim::Note words_of(RemoteReadEnded const& is, sim::Who const& /*who*/)
+sim::Note words_of(RemoteReadEnded const& event, sim::Who const& /*node_names*/)
 {
     std::string const text =
-        is.problem.empty() ? fmt::format("reads {} bytes at offset {} from the remote store in {}",
-                                         is.bytes, is.offset.value, to_string(is.duration))
-                           : fmt::format("cannot read offset {} from the remote store: {}",
-                                         is.offset.value, is.problem);
-    return in_sense(is.problem.empty(), on_tiered_log(is.partition, text));
+        event.problem.empty()
+            ? fmt::format("reads {} bytes at offset {} from the remote store in {}", event.bytes,
+                          event.offset.value, to_string(event.duration))
+            : fmt::format("cannot read offset {} from the remote store: {}", event.offset.value,
+                          event.problem);
+    return in_sense(event.problem.empty(), tiered_log_note(event.partition, text));
 }
 
-sim::Note words_of(RemoteMetadataLoaded const& is, sim::Who const& /*who*/)
+sim::Note words_of(RemoteMetadataLoaded const& event, sim::Who const& /*node_names*/)
 {
-    return on_tiered_log(
-        is.partition, fmt::format("has loaded its remote log metadata in {}; remote segments: {}",
-                                  to_string(is.duration), is.segments));
+    return tiered_log_note(
+        event.partition,
+        fmt::format("has loaded its remote log metadata in {}; remote segments: {}",
+                    to_string(event.duration), event.segments));
 }
 
-static std::string remote_problem_text(RemoteLogProblem is)
+static std::string remote_problem_text(RemoteLogProblem problem)
 {
-    switch (is) {
+    switch (problem) {
     case RemoteLogProblem::no_metadata_topic:
         return "cannot start the remote log metadata manager: __remote_log_metadata could not be "
                "created in time";
@@ -117,9 +121,9 @@ static std::string remote_problem_text(RemoteLogProblem is)
     return "skips the deletion of a remote log, because its remote log metadata is not loaded";
 }
 
-sim::Note words_of(RemoteLogProblem is, sim::Who const& /*who*/)
+sim::Note words_of(RemoteLogProblem problem, sim::Who const& /*node_names*/)
 {
-    return in_sense(is, remote_problem_text(is));
+    return in_sense(problem, remote_problem_text(problem));
 }
 
 }  // namespace odradek::kafka::words

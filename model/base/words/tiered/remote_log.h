@@ -1,4 +1,4 @@
-// Story lines of tiered storage.
+// Trace events of tiered storage.
 #pragma once
 
 #include <cstdint>
@@ -28,7 +28,7 @@ struct RemoteSegmentStep {
     std::uint64_t bytes{0};
     std::string_view reason{};
 };
-sim::Note words_of(RemoteSegmentStep const& is, sim::Who const& who);
+sim::Note words_of(RemoteSegmentStep const& event, sim::Who const& node_names);
 
 struct TieredStartRaised {
     std::string const& partition;
@@ -36,13 +36,13 @@ struct TieredStartRaised {
     Offset to;
     std::string_view reason;
 };
-sim::Note words_of(TieredStartRaised const& is, sim::Who const& who);
+sim::Note words_of(TieredStartRaised const& event, sim::Who const& node_names);
 
 struct HighestRemoteOffsetFound {
     std::string const& partition;
     Offset offset;
 };
-sim::Note words_of(HighestRemoteOffsetFound const& is, sim::Who const& who);
+sim::Note words_of(HighestRemoteOffsetFound const& event, sim::Who const& node_names);
 
 struct RemoteSizeExceeded {
     std::string const& partition;
@@ -51,21 +51,21 @@ struct RemoteSizeExceeded {
     Offset highest_remote;
     std::int64_t limit{0};
 };
-sim::Note words_of(RemoteSizeExceeded const& is, sim::Who const& who);
+sim::Note words_of(RemoteSizeExceeded const& event, sim::Who const& node_names);
 
 struct RebuildFinished {
     std::string const& partition;
     Offset log_start;
     Offset log_end;
 };
-sim::Note words_of(RebuildFinished const& is, sim::Who const& who);
+sim::Note words_of(RebuildFinished const& event, sim::Who const& node_names);
 
 struct RebuildFailed {
     std::string const& partition;
     std::string_view reason;
     bool log_emptied{false};
 };
-sim::Note words_of(RebuildFailed const& is, sim::Who const& who);
+sim::Note words_of(RebuildFailed const& event, sim::Who const& node_names);
 
 struct RemoteReadEnded {
     std::string const& partition;
@@ -74,14 +74,14 @@ struct RemoteReadEnded {
     sim::Duration duration;
     std::string_view problem;  // Empty after a success.
 };
-sim::Note words_of(RemoteReadEnded const& is, sim::Who const& who);
+sim::Note words_of(RemoteReadEnded const& event, sim::Who const& node_names);
 
 struct RemoteMetadataLoaded {
     std::string const& partition;
     std::size_t segments{0};
     sim::Duration duration;
 };
-sim::Note words_of(RemoteMetadataLoaded const& is, sim::Who const& who);
+sim::Note words_of(RemoteMetadataLoaded const& event, sim::Who const& node_names);
 
 enum class RemoteLogProblem : std::uint8_t {
     no_metadata_topic,
@@ -90,6 +90,6 @@ enum class RemoteLogProblem : std::uint8_t {
     metadata_blocked,
     deletion_not_ready
 };
-sim::Note words_of(RemoteLogProblem is, sim::Who const& who);
+sim::Note words_of(RemoteLogProblem problem, sim::Who const& node_names);
 
 }  // namespace odradek::kafka::words

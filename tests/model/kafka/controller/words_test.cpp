@@ -70,8 +70,8 @@ TEST_CASE("controller's words: who gives up says what is forgotten, if anything 
 {
     words::ControllerResigned resigned{Epoch{3}, Offset{18}, Offset{18}, 0};
     CHECK(said(resigned).line == "no longer the controller of epoch 3");
-    resigned.decided = Offset{20};
-    resigned.waiting = 1;
+    resigned.written = Offset{20};
+    resigned.pending_requests = 1;
     CHECK(said(resigned).line ==
           "no longer the controller of epoch 3: discards uncommitted records (offsets 18 to 20) "
           "and fails 1 request with NOT_CONTROLLER");

@@ -74,12 +74,12 @@ TEST_CASE("quorum's words: a vote that is refused comes with its reason")
                              {Epoch{3}, Offset{80}},
                              {Epoch{4}, Offset{90}}};
     CHECK(said(vote).plain == "votes for controller-1 as leader of the metadata quorum in epoch 5");
-    vote.why = words::VoteAnswered::Why::log_is_behind;
+    vote.reason = words::VoteAnswered::Why::log_is_behind;
     CHECK(said(vote).plain == "does not vote for controller-1 as leader of the metadata quorum in "
                               "epoch 5: the candidate's log ends at offset 80 in epoch 3, the "
                               "local log at offset 90 in epoch 4");
     vote.pre_vote = true;
-    vote.why = words::VoteAnswered::Why::follows;
+    vote.reason = words::VoteAnswered::Why::follows;
     CHECK(said(vote).plain ==
           "would not vote for controller-1: this node already follows a leader");
 }
@@ -89,7 +89,7 @@ TEST_CASE("quorum's words: decisions are alike whatever their numbers, and unlik
     words::VoteAnswered const yes{.candidate = second, .epoch = Epoch{5}};
     words::VoteAnswered const yes_again{.candidate = third, .epoch = Epoch{6}};
     words::VoteAnswered const no{
-        .candidate = second, .epoch = Epoch{5}, .why = words::VoteAnswered::Why::leads};
+        .candidate = second, .epoch = Epoch{5}, .reason = words::VoteAnswered::Why::leads};
     CHECK(said(yes).gist);
     CHECK(said(yes).gist == said(yes_again).gist);
     CHECK(said(yes).gist != said(no).gist);
