@@ -64,7 +64,7 @@ public:
     T const& operator[](std::size_t index) const
     {
         std::size_t const older = put_away();
-        return index >= older ? recent(index - older) : look_back(index, false);
+        return index >= older ? recent(index - older) : older_item(index, false);
     }
     T const& front() const { return (*this)[0]; }
     T const& back() const { return recent_.back(); }
@@ -96,20 +96,20 @@ public:
     T& change(std::size_t index)
     {
         std::size_t const older = put_away();
-        return index >= older ? const_cast<T&>(recent(index - older)) : look_back(index, true);
+        return index >= older ? const_cast<T&>(recent(index - older)) : older_item(index, true);
     }
     // `needed` is the number of newest items that will be read soon and should stay unpacked.
     void push_back(T item, std::size_t needed = 0)
     {
-        make_room(needed);
+        pack_if_needed(needed);
         append(std::move(item));
     }
     T& insert(std::size_t index, T item)
     {
-        make_room(0);
+        pack_if_needed(0);
         if (index == size())
             return append(std::move(item));
-        T& inserted = *recent_.insert(reopen(index), std::move(item));
+        T& inserted = *recent_.insert(unpack_from(index), std::move(item));
         ++recent_count_;
         return inserted;
     }
@@ -120,8 +120,8 @@ public:
     // Replaces the range [first, last).
     void replace(std::size_t first, std::size_t last, std::vector<T> const& items)
     {
-        reopen(first == 0 ? 0 : first - 1);  // The last item is never packed.
-        auto const from = reopen(first);
+        unpack_from(first == 0 ? 0 : first - 1);  // The last item is never packed.
+        auto const from = unpack_from(first);
         auto const at = recent_.erase(from, from + static_cast<std::ptrdiff_t>(last - first));
         recent_.insert(at, items.begin(), items.end());
         count();
@@ -131,7 +131,7 @@ public:
     {
         if (first == 0)
             return std::exchange(*this, {});
-        auto const from = reopen(first);
+        auto const from = unpack_from(first);
         LongList rest(std::vector<T>(from, recent_.end()));
         truncate(first);
         return rest;
@@ -164,7 +164,7 @@ private:
     {
         return *(recent_.data() + numbered(index, recent_count_));
     }
-    [[gnu::noinline]] T& look_back(std::size_t index, bool changes) const
+    [[gnu::noinline]] T& older_item(std::size_t index, bool changes) const
     {
         return older_->at(index, changes);
     }
@@ -177,28 +177,28 @@ private:
         __builtin_prefetch(recent_.data() + std::min(ahead, recent_.capacity()), 1);
         return appended;
     }
-    void make_room(std::size_t needed)
+    void pack_if_needed(std::size_t needed)
     {
         if (recent_count_ < (older_ ? shelving.pack_size() : shelving.long_list))
             return;
         std::size_t const pack = older_.get().pack_size();
         // Pack early, while the items are likely to be in the CPU cache.
-        std::size_t const left = std::clamp(needed, pack / 8 + 1, 16 * pack);
-        if (recent_.size() >= left + pack)
-            put_older_away(left);
+        std::size_t const keep = std::clamp(needed, pack / 8 + 1, 16 * pack);
+        if (recent_.size() >= keep + pack)
+            pack_older_items(keep);
     }
-    void put_older_away(std::size_t left)
+    void pack_older_items(std::size_t keep)
     {
-        older_->take_from(recent_, left);
+        older_->take_from(recent_, keep);
         count();
-        if (recent_.capacity() >= 3 * (left + older_->pack_size()))
+        if (recent_.capacity() >= 3 * (keep + older_->pack_size()))
             recent_.shrink_to_fit();
     }
     // Moves the item at `index` and all later items into `recent_`.
-    typename std::vector<T>::iterator reopen(std::size_t index)
+    typename std::vector<T>::iterator unpack_from(std::size_t index)
     {
         if (index < put_away()) {
-            older_->give_back(index, recent_);
+            older_->unpack_into(index, recent_);
             count();
         }
         return recent_.begin() + static_cast<std::ptrdiff_t>(index - put_away());
@@ -256,13 +256,13 @@ private:
 template <class T>
 class LongList<T>::Reader {
 public:
-    struct Place {
+    struct Iterator {
         Reader* reader;
         std::size_t index;
 
         T const& operator*() const { return (*reader)[index]; }
         void operator++() { ++index; }
-        bool operator==(Place const&) const = default;
+        bool operator==(Iterator const&) const = default;
     };
 
     explicit Reader(LongList const& list) : list_(list), older_(list.put_away()) {}
@@ -272,18 +272,18 @@ public:
     {
         if (index >= older_)
             return list_.recent(index - older_);
-        if (index != shown_)
+        if (index != item_index_)
             read(index);
         return item_;
     }
-    Place begin() { return {this, 0}; }
-    Place end() { return {this, size()}; }
+    Iterator begin() { return {this, 0}; }
+    Iterator end() { return {this, size()}; }
 
 private:
     void read(std::size_t index)
     {
         OlderItems<T> const& older = *list_.older_;
-        shown_ = index;
+        item_index_ = index;
         if (T const* const open = older.if_open(index)) {
             item_ = *open;
             return;
@@ -300,7 +300,7 @@ private:
     LongList const& list_;
     std::size_t older_;
     T item_{};
-    std::size_t shown_{SIZE_MAX};
+    std::size_t item_index_{SIZE_MAX};
     std::optional<ItemUnpacker> unpacker_;
     std::size_t next_{0};  // The index of the unpacker's next item.
 };

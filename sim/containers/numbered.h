@@ -11,7 +11,7 @@
 
 namespace odradek::sim {
 
-[[noreturn, gnu::cold, gnu::noinline]] inline void break_numbering()
+[[noreturn, gnu::cold, gnu::noinline]] inline void fail_index_check()
 {
     break_law(__FILE__, __LINE__, "only what is there is looked up by its number");
 }
@@ -20,7 +20,7 @@ namespace odradek::sim {
 [[gnu::always_inline]] inline std::size_t numbered(std::size_t number, std::size_t count)
 {
     if (__builtin_expect(number >= count, 0))
-        break_numbering();
+        fail_index_check();
     return number;
 }
 
@@ -55,10 +55,10 @@ public:
     auto end() const { return items_.end(); }
 
     // Appends an item. Invalidates references.
-    template <class... Parts>
-    T& add(Parts&&... parts)
+    template <class... Args>
+    T& add(Args&&... args)
     {
-        T& added = items_.emplace_back(std::forward<Parts>(parts)...);
+        T& added = items_.emplace_back(std::forward<Args>(args)...);
         ++size_;
         return added;
     }

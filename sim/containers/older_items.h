@@ -34,7 +34,7 @@ public:
             pack.open.get().items = std::move(items);
             open_.push_back(index >> bits_);
         }
-        pack.open->looked_at = ++access_count_;
+        pack.open->last_access = ++access_count_;
         pack.open->changed = pack.open->changed || changes;
         return pack.open->items[index & (pack_size() - 1)];
     }
@@ -51,20 +51,20 @@ public:
     }
     std::size_t packed_alike(OlderItems const& other) const
     {
-        auto const alike = [](Pack const& a, Pack const& b) {
+        auto const is_same = [](Pack const& a, Pack const& b) {
             return a.packed == b.packed && !a.open && !b.open;
         };
-        auto const parting = std::mismatch(packs_.begin(), packs_.end(), other.packs_.begin(),
-                                           other.packs_.end(), alike);
-        return static_cast<std::size_t>(parting.first - packs_.begin()) << bits_;
+        auto const difference = std::mismatch(packs_.begin(), packs_.end(), other.packs_.begin(),
+                                              other.packs_.end(), is_same);
+        return static_cast<std::size_t>(difference.first - packs_.begin()) << bits_;
     }
     // May return false for equal contents.
     bool is_copy_of(OlderItems const& other) const
     {
-        auto const alike = [](Pack const& a, Pack const& b) {
+        auto const is_same = [](Pack const& a, Pack const& b) {
             return !a.is_changed() && !b.is_changed() && a.packed.is_copy_of(b.packed);
         };
-        return bits_ == other.bits_ && std::ranges::equal(packs_, other.packs_, alike);
+        return bits_ == other.bits_ && std::ranges::equal(packs_, other.packs_, is_same);
     }
 
     // Initializes an empty list of blobs with the packs of a list that has one blob per item, up to
@@ -83,42 +83,42 @@ public:
         size_ = packs_.size() << bits_;
     }
 
-    // Moves whole packs from the front of `items`, leaving at least `left` items. Closes the packs
+    // Moves whole packs from the front of `items`, leaving at least `keep` items. Closes the packs
     // that have not been accessed since the previous call.
-    void take_from(std::vector<T>& items, std::size_t left)
+    void take_from(std::vector<T>& items, std::size_t keep)
     {
-        close_before(taken_at_ + 1);
-        taken_at_ = access_count_;
+        close_before(access_count_at_take_ + 1);
+        access_count_at_take_ = access_count_;
         std::size_t taken = 0;
-        for (; items.size() - taken >= left + pack_size(); taken += pack_size())
+        for (; items.size() - taken >= keep + pack_size(); taken += pack_size())
             packs_.push_back({packed({&items[taken], pack_size()}), {}});
         items.erase(items.begin(), items.begin() + static_cast<std::ptrdiff_t>(taken));
         size_ += taken;
     }
     // Moves the pack that contains `index`, and all later packs, to the front of `items`.
-    void give_back(std::size_t index, std::vector<T>& items)
+    void unpack_into(std::size_t index, std::vector<T>& items)
     {
-        std::size_t const left = index >> bits_ << bits_;
+        std::size_t const still_packed = index >> bits_ << bits_;
         std::vector<T> all;
-        for (Pack const& one : std::span(packs_).subspan(left >> bits_))
-            if (one.open)
-                all.insert(all.end(), one.open->items.begin(), one.open->items.end());
+        for (Pack const& stored : std::span(packs_).subspan(still_packed >> bits_))
+            if (stored.open)
+                all.insert(all.end(), stored.open->items.begin(), stored.open->items.end());
             else
-                ItemUnpacker::unpack(one.packed, pack_size(), all);
+                ItemUnpacker::unpack(stored.packed, pack_size(), all);
         all.insert(all.end(), std::make_move_iterator(items.begin()),
                    std::make_move_iterator(items.end()));
         items = std::move(all);
-        packs_.resize(left >> bits_);
+        packs_.resize(still_packed >> bits_);
         std::erase_if(open_, [this](std::size_t number) { return number >= packs_.size(); });
-        size_ = left;
+        size_ = still_packed;
     }
     // Keeps the `count` most recently used packs open.
     void close_all_but(std::size_t count)
     {
         std::sort(open_.begin(), open_.end(), [this](std::size_t a, std::size_t b) {
-            return packs_[a].open->looked_at > packs_[b].open->looked_at;
+            return packs_[a].open->last_access > packs_[b].open->last_access;
         });
-        close_before(packs_[open_[count]].open->looked_at + 1);
+        close_before(packs_[open_[count]].open->last_access + 1);
     }
 
 private:
@@ -127,7 +127,7 @@ private:
 
     struct Open {
         std::vector<T> items;
-        std::uint64_t looked_at{0};
+        std::uint64_t last_access{0};
         bool changed{false};
     };
     struct Pack {
@@ -141,15 +141,15 @@ private:
     {
         return ItemPacker::pack(items, packs_.empty() ? PackedItems{} : packs_.back().packed);
     }
-    void close_before(std::uint64_t look)
+    void close_before(std::uint64_t access)
     {
         std::erase_if(open_, [&](std::size_t number) {
-            Pack& one = packs_[number];
-            if (one.open->looked_at >= look)
+            Pack& stored = packs_[number];
+            if (stored.open->last_access >= access)
                 return false;
-            if (one.open->changed)
-                one.packed = packed(one.open->items);
-            one.open = {};
+            if (stored.open->changed)
+                stored.packed = packed(stored.open->items);
+            stored.open = {};
             return true;
         });
     }
@@ -159,7 +159,7 @@ private:
     std::vector<Pack> packs_;
     std::vector<std::size_t> open_;  // Indexes into `packs_`.
     std::uint64_t access_count_{0};
-    std::uint64_t taken_at_{0};  // The access count at the last take_from().
+    std::uint64_t access_count_at_take_{0};  // The access count at the last take_from().
 };
 
 }  // namespace odradek::sim

@@ -6,15 +6,15 @@
 namespace odradek::sim {
 
 // The existing pack of exactly these blobs, or null if they do not link to one.
-PackedBlobs const* PackedBlobs::made_of(std::span<Blob const* const> blobs)
+PackedBlobs const* PackedBlobs::existing_pack(std::span<Blob const* const> blobs)
 {
-    Shared const* const named = blobs.front() != nullptr ? blobs.front()->pack_.get() : nullptr;
-    auto const* const pack = static_cast<PackedBlobs const*>(named);
+    Shared const* const linked = blobs.front() != nullptr ? blobs.front()->pack_.get() : nullptr;
+    auto const* const pack = static_cast<PackedBlobs const*>(linked);
     if (pack == nullptr || pack->count_ != blobs.size())
         return nullptr;
     std::uint32_t place = 0;
     for (Blob const* const blob : blobs)
-        if (blob == nullptr || blob->pack_.get() != named || blob->place_ != place++)
+        if (blob == nullptr || blob->pack_.get() != linked || blob->place_ != place++)
             return nullptr;
     return pack;
 }
@@ -28,21 +28,21 @@ void PackedBlobs::mark(Blob const& blob, std::uint32_t place) const
     blob.place_ = place;
 }
 
-Ref<PackedBlobs> PackedBlobs::of(std::span<Blob const* const> blobs, PackedBlobs const* like)
+Ref<PackedBlobs> PackedBlobs::of(std::span<Blob const* const> blobs, PackedBlobs const* previous)
 {
     if (blobs.empty())
         return {};
-    if (PackedBlobs const* const known = made_of(blobs))
+    if (PackedBlobs const* const known = existing_pack(blobs))
         return Ref<PackedBlobs>(known);
     for (Blob const* const blob : blobs)
         if (blob != nullptr)
             blob->prefetch_parts();
-    Ref<PackedBlobs> made;
-    PackedBlobs& pack = own(made);
+    Ref<PackedBlobs> result;
+    PackedBlobs& pack = own(result);
     Packer packer;
-    if (like != nullptr)
-        pack.model_ = like->model_;
-    Blob const* before = pack.model_.get();
+    if (previous != nullptr)
+        pack.delta_base_ = previous->delta_base_;
+    Blob const* before = pack.delta_base_.get();
     for (Blob const* const blob : blobs) {
         auto const place = static_cast<std::uint32_t>(pack.count_++);
         if (blob == nullptr || !blob->packs() ||
@@ -51,21 +51,23 @@ Ref<PackedBlobs> PackedBlobs::of(std::span<Blob const* const> blobs, PackedBlobs
             continue;
         }
         if (before == nullptr) {
-            pack.model_ = blob->copy();
+            pack.delta_base_ = blob->copy();
             before = blob;
         }
         blob->pack_after(*std::exchange(before, blob), packer);
     }
     pack.bytes_ = packer.finish();
-    pack.things_ = packer.take_things();
+    pack.objects_ = packer.take_objects();
     if (pack.kept_.empty())
         for (std::uint32_t place = 0; place < blobs.size(); ++place)
             pack.mark(*blobs[place], place);
-    return made;
+    return result;
 }
 
 PackedBlobs::Reader::Reader(Ref<PackedBlobs> pack)
-    : pack_(std::move(pack)), unpacker_(pack_->bytes_, &pack_->things_), before_(pack_->model_)
+    : pack_(std::move(pack)),
+      unpacker_(pack_->bytes_, &pack_->objects_),
+      previous_(pack_->delta_base_)
 {
 }
 
@@ -74,11 +76,11 @@ Blob const* PackedBlobs::Reader::next()
     std::uint32_t const place = place_++;
     if (kept_ < pack_->kept_.size() && pack_->kept_[kept_].place == place)
         return pack_->kept_[kept_++].blob.get();
-    if (!before_.sole())
-        before_ = before_->copy();
-    const_cast<Blob&>(*before_).become_next(unpacker_);
-    pack_->mark(*before_, place);
-    return before_.get();
+    if (!previous_.sole())
+        previous_ = previous_->copy();
+    const_cast<Blob&>(*previous_).become_next(unpacker_);
+    pack_->mark(*previous_, place);
+    return previous_.get();
 }
 
 }  // namespace odradek::sim

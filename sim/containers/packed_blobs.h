@@ -17,9 +17,9 @@ namespace odradek::sim {
 
 class PackedBlobs final : public Shared {
 public:
-    // Blobs may be null. Returns null for an empty span. `like` is another pack of the list, or
+    // Blobs may be null. Returns null for an empty span. `previous` is another pack of the list, or
     // null.
-    static Ref<PackedBlobs> of(std::span<Blob const* const> blobs, PackedBlobs const* like);
+    static Ref<PackedBlobs> of(std::span<Blob const* const> blobs, PackedBlobs const* previous);
 
     std::size_t size() const { return count_; }
 
@@ -33,26 +33,26 @@ public:
     private:
         Ref<PackedBlobs> pack_;
         Unpacker unpacker_;
-        Ref<Blob> before_;
+        Ref<Blob> previous_;
         std::uint32_t place_{0};
         std::size_t kept_{0};
     };
 
 private:
-    struct Kept {
+    struct Unpackable {
         std::uint32_t place{0};
         Ref<Blob> blob;
     };
 
-    static PackedBlobs const* made_of(std::span<Blob const* const> blobs);
+    static PackedBlobs const* existing_pack(std::span<Blob const* const> blobs);
     // Links the blob to this pack, unless the pack holds blobs, which could form a reference cycle.
     void mark(Blob const& blob, std::uint32_t place) const;
 
     std::size_t count_{0};
-    Ref<Blob> model_;         // The delta base of the first packed blob.
-    std::vector<Kept> kept_;  // The blobs that cannot be packed, in order.
+    Ref<Blob> delta_base_;          // The delta base of the first packed blob.
+    std::vector<Unpackable> kept_;  // The blobs that cannot be packed, in order.
     Ref<ShelvedBytes> bytes_;
-    PackedThings things_;
+    PackedObjects objects_;
 };
 
 }  // namespace odradek::sim

@@ -41,19 +41,19 @@ using PackedColumns = std::array<std::int64_t, 16>;
 
 class ItemPacker {
 public:
-    // `like` is another pack of the same list.
+    // `previous` is another pack of the same list.
     template <class T>
-    static PackedItems pack(std::span<T const> items, PackedItems const& like = {})
+    static PackedItems pack(std::span<T const> items, PackedItems const& previous = {})
     {
         ItemPacker packer;
         packer.add(items);
-        return {packer.numbers_.finish(), PackedBlobs::of(packer.blobs_, like.blobs.get())};
+        return {packer.numbers_.finish(), PackedBlobs::of(packer.blobs_, previous.blobs.get())};
     }
 
 private:
     // The write position within an item. It is not a member, because each char write could alias
     // it.
-    struct Place {
+    struct Cursor {
         char* byte;
         std::size_t column;
     };
@@ -62,13 +62,13 @@ private:
     void add(std::span<T const> items)
     {
         for (T const& item : items) {
-            Place at{numbers_.room_for(columns_.size()), 0};
+            Cursor at{numbers_.room_for(columns_.size()), 0};
             field(item, at);
             numbers_.written_to(at.byte);
         }
     }
     template <class T>
-    void field(T const& value, Place& at)
+    void field(T const& value, Cursor& at)
     {
         if constexpr (std::is_same_v<T, Extent>) {
             blobs_.push_back(value.blob.get());
@@ -76,16 +76,17 @@ private:
         } else if constexpr (detail::is_ref<T>) {
             blobs_.push_back(value.get());
         } else if constexpr (Described<T>) {
-            describe_fields(value, [&](char const*, auto const& one) { field(one, at); });
+            describe_fields(value, [&](char const*, auto const& member) { field(member, at); });
         } else if constexpr (detail::is_id<T>) {
             field(value.value, at);
         } else if constexpr (std::is_same_v<T, Instant>) {
             field(value.ns, at);
         } else {
-            auto const now = static_cast<std::int64_t>(value);
-            auto const last = static_cast<std::uint64_t>(std::exchange(columns_[at.column++], now));
+            auto const current = static_cast<std::int64_t>(value);
+            auto const last =
+                static_cast<std::uint64_t>(std::exchange(columns_[at.column++], current));
             at.byte = Packer::write(
-                at.byte, static_cast<std::int64_t>(static_cast<std::uint64_t>(now) - last));
+                at.byte, static_cast<std::int64_t>(static_cast<std::uint64_t>(current) - last));
         }
     }
 
@@ -137,8 +138,8 @@ private:
             value = T(static_cast<decltype(value.get())>(blob()));
         } else if constexpr (Described<T>) {
             // DESCRIBE exposes the fields as const, but the object is mutable.
-            describe_fields(value, [&]<class Field>(char const*, Field const& one) {
-                field(const_cast<Field&>(one), column);
+            describe_fields(value, [&]<class Field>(char const*, Field const& member) {
+                field(const_cast<Field&>(member), column);
             });
         } else if constexpr (detail::is_id<T>) {
             field(value.value, column);

@@ -4,16 +4,16 @@
 
 namespace odradek::sim {
 
-void Packer::thing(Shared const* kept)
+void Packer::thing(Shared const* object)
 {
     // Search only the latest entries, where a frequently used object is likely to be.
-    constexpr std::size_t looked_at = 32;
-    std::size_t place = things_.size() - std::min(things_.size(), looked_at);
-    while (place < things_.size() && things_[place].get() != kept)
-        ++place;
-    if (place == things_.size())
-        things_.emplace_back(kept);
-    number(static_cast<std::int64_t>(place));
+    constexpr std::size_t search_window = 32;
+    std::size_t index = objects_.size() - std::min(objects_.size(), search_window);
+    while (index < objects_.size() && objects_[index].get() != object)
+        ++index;
+    if (index == objects_.size())
+        objects_.emplace_back(object);
+    number(static_cast<std::int64_t>(index));
 }
 
 void Packer::text(std::string const& value)

@@ -17,7 +17,7 @@
 namespace odradek::sim {
 
 // The shared objects that packed bytes refer to by index.
-using PackedThings = std::vector<Ref<Shared>>;
+using PackedObjects = std::vector<Ref<Shared>>;
 
 // A number is zigzag-encoded, with the count of additional bytes in its lowest three bits, which
 // avoids unpredictable branches in the reader. A number that needs more than seven bytes is written
@@ -27,7 +27,7 @@ constexpr unsigned count_bits = 3;
 constexpr unsigned whole_word = 7;
 constexpr std::size_t room = 16;  // The buffer space reserved for a number of any length.
 
-constexpr std::uint64_t lowest_first(std::uint64_t word)
+constexpr std::uint64_t to_little_endian(std::uint64_t word)
 {
     return std::endian::native == std::endian::little ? word : __builtin_bswap64(word);
 }
@@ -51,17 +51,17 @@ public:
             *at = static_cast<char>(word << packed_number::count_bits);
             return at + 1;
         }
-        std::size_t further = packed_number::whole_word;
+        std::size_t extra_bytes = packed_number::whole_word;
         if (word >> (8 * packed_number::whole_word - packed_number::count_bits) == 0) {
             word <<= packed_number::count_bits;
-            further = static_cast<std::size_t>(std::bit_width(word | 1) - 1) / 8;
-            word |= further;
+            extra_bytes = static_cast<std::size_t>(std::bit_width(word | 1) - 1) / 8;
+            word |= extra_bytes;
         } else {
             *at++ = packed_number::whole_word;
         }
-        word = packed_number::lowest_first(word);
+        word = packed_number::to_little_endian(word);
         std::memcpy(at, &word, sizeof word);
-        return at + further + 1;
+        return at + extra_bytes + 1;
     }
     void written_to(char const* end) { used_ = static_cast<std::size_t>(end - bytes_.data()); }
     void difference(std::int64_t value, std::int64_t before)
@@ -82,40 +82,41 @@ public:
     }
     void text(std::string const& value);
     // Stores a reference to the object, which may be null, without packing it.
-    void thing(Shared const* kept);
+    void thing(Shared const* object);
 
     // Returns null if nothing was packed.
     Ref<ShelvedBytes> finish();
-    PackedThings take_things() { return std::move(things_); }
+    PackedObjects take_objects() { return std::move(objects_); }
 
 private:
     void grow();
 
     std::string bytes_;
     std::size_t used_{0};
-    PackedThings things_;
+    PackedObjects objects_;
 };
 
 // Reads values in the order in which the Packer wrote them.
 class Unpacker {
 public:
-    // `things` must outlive the unpacker.
-    explicit Unpacker(Ref<ShelvedBytes> const& packed, PackedThings const* things = nullptr)
-        : things_(things), bytes_(packed ? packed->bytes() : std::string())
+    // `objects` must outlive the unpacker.
+    explicit Unpacker(Ref<ShelvedBytes> const& packed, PackedObjects const* objects = nullptr)
+        : objects_(objects), bytes_(packed ? packed->bytes() : std::string())
     {
     }
 
     std::int64_t number()
     {
         std::uint64_t word = next_word();
-        std::size_t const further = word & packed_number::whole_word;
-        if (further == packed_number::whole_word) {
+        std::size_t const extra_bytes = word & packed_number::whole_word;
+        if (extra_bytes == packed_number::whole_word) {
             ++at_;
             word = next_word();
         } else {
-            word = (word & ((std::uint64_t{256} << 8 * further) - 1)) >> packed_number::count_bits;
+            word =
+                (word & ((std::uint64_t{256} << 8 * extra_bytes) - 1)) >> packed_number::count_bits;
         }
-        at_ += further + 1;
+        at_ += extra_bytes + 1;
         return static_cast<std::int64_t>(word >> 1 ^ (0 - (word & 1)));
     }
     std::int64_t sum(std::int64_t before)
@@ -132,17 +133,17 @@ public:
         return value;
     }
     std::string text();
-    Shared const* thing() { return (*things_)[static_cast<std::size_t>(number())].get(); }
+    Shared const* thing() { return (*objects_)[static_cast<std::size_t>(number())].get(); }
 
 private:
     std::uint64_t next_word() const
     {
         std::uint64_t word = 0;
         std::memcpy(&word, bytes_.data() + at_, sizeof word);
-        return packed_number::lowest_first(word);
+        return packed_number::to_little_endian(word);
     }
 
-    PackedThings const* things_;
+    PackedObjects const* objects_;
     std::string bytes_;
     std::size_t at_{0};
 };

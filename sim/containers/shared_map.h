@@ -97,13 +97,15 @@ private:
     std::pair<std::ptrdiff_t, std::ptrdiff_t> locate(std::string_view key) const
     {
         auto const& chunks = root_->chunks;
-        auto const chunk =
-            std::partition_point(chunks.begin() + 1, chunks.end(),
-                                 [&](auto const& one) { return one->entries[0]->key <= key; }) -
-            1;
+        auto const chunk = std::partition_point(chunks.begin() + 1, chunks.end(),
+                                                [&](auto const& candidate) {
+                                                    return candidate->entries[0]->key <= key;
+                                                }) -
+                           1;
         Entries const& entries = (*chunk)->entries;
-        auto const entry = std::partition_point(entries.begin(), entries.end(),
-                                                [&](auto const& one) { return one->key < key; });
+        auto const entry =
+            std::partition_point(entries.begin(), entries.end(),
+                                 [&](auto const& candidate) { return candidate->key < key; });
         return {chunk - chunks.begin(), entry - entries.begin()};
     }
 

@@ -10,14 +10,14 @@ namespace odradek::sim {
 namespace {
 
 // Rounded up to the next nanosecond.
-Duration time_to_move(std::uint64_t bytes, std::uint64_t bandwidth)
+Duration device_transfer_time(std::uint64_t bytes, std::uint64_t bandwidth)
 {
     if (bandwidth == 0)
         return {};
     __extension__ using Wide = unsigned __int128;
     Wide const ns = (Wide{bytes} * 1'000'000'000 + bandwidth - 1) / bandwidth;
-    Wide const most = static_cast<Wide>(Duration::forever().ns);
-    return {static_cast<std::int64_t>(std::min(ns, most))};
+    Wide const limit = static_cast<Wide>(Duration::forever().ns);
+    return {static_cast<std::int64_t>(std::min(ns, limit))};
 }
 
 }  // namespace
@@ -106,7 +106,7 @@ Instant Disk::Device::commit(Instant now, Instant ready, Duration latency)
     while (commits.size() > 1 && commits[1].begins <= now)
         commits.erase(commits.begin());
     auto const next = std::find_if(commits.begin(), commits.end(),
-                                   [&](Commit const& one) { return ready < one.begins; });
+                                   [&](Commit const& pending) { return ready < pending.begins; });
     if (next != commits.end())
         return next->ends;
     Instant const begins = commits.empty() ? ready : std::max(ready, commits.back().ends);
@@ -119,7 +119,7 @@ Instant Disk::Device::commit(Instant now, Instant ready, Duration latency)
 // overlap with the journal commits of earlier flushes.
 Instant Disk::Device::transfer(Instant start, std::uint64_t bytes)
 {
-    Duration const length = time_to_move(bytes, conditions.bandwidth);
+    Duration const length = device_transfer_time(bytes, conditions.bandwidth);
     moving += length;
     moved = std::max(moved, start) + length;
     return moved;
@@ -151,19 +151,19 @@ void Disk::settle(Instant now)
 
 void Disk::settle_due(Device& device, Instant now)
 {
-    Backend::Why why = Backend::Why::written_back;
+    Backend::Why reason = Backend::Why::written_back;
     for (;;) {
         Instant const flushed =
             device.flushes.empty() ? Instant::never() : device.flushes.front().at;
         Instant const aged =
             device.dirty->empty() ? Instant::never() : device.due(device.dirty->front());
         if (std::min(flushed, aged) > now || std::min(flushed, aged) == Instant::never()) {
-            tell_settled(now, why);
+            tell_settled(now, reason);
             return;
         }
         FileId id;
         if (flushed <= aged) {
-            why = Backend::Why::flushed;
+            reason = Backend::Why::flushed;
             id = device.flushes.front().file;
             // Commit the journal first: this file may use a path that another file has freed.
             force_journal(device, device.flushes.front().journal);

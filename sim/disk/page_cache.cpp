@@ -14,7 +14,7 @@ namespace {
 constexpr std::uint64_t piece = 131'072;  // Linux's read-ahead size in bytes.
 constexpr Duration write_merge_window{10'000'000};
 
-std::uint64_t moved_in(Duration time, std::uint64_t bandwidth)
+std::uint64_t bytes_transferred_in(Duration time, std::uint64_t bandwidth)
 {
     if (bandwidth == 0)
         return std::numeric_limits<std::uint64_t>::max();
@@ -34,26 +34,26 @@ PageCache::PageCache(PageCacheRules const& rules)
 
 void PageCache::write_back(Instant now, Instant busy, std::uint64_t bandwidth)
 {
-    Instant const idle_since = std::max(std::exchange(seen_, now), busy);
+    Instant const idle_since = std::max(std::exchange(updated_at_, now), busy);
     if (written_.empty() || idle_since >= now)
         return;
-    std::uint64_t can = moved_in(now - idle_since, bandwidth);
+    std::uint64_t budget = bytes_transferred_in(now - idle_since, bandwidth);
     while (!written_.empty()) {
         Written& oldest = written_.front();
         bool const is_old = oldest.first + rules_.dirty_expire <= now;
-        std::uint64_t const beyond = dirty() > background_ ? dirty() - background_ : 0;
-        if ((!is_old && beyond == 0) || oldest.last >= now)
+        std::uint64_t const excess = dirty() > background_ ? dirty() - background_ : 0;
+        if ((!is_old && excess == 0) || oldest.last >= now)
             return;
         // Bytes that an explicit flush covers are charged to that flush.
         std::uint64_t const flushed = std::min(flushed_, oldest.bytes);
         std::uint64_t const left = oldest.bytes - flushed;
-        std::uint64_t const moves = std::min(can, is_old ? left : std::min(left, beyond));
-        can -= moves;
+        std::uint64_t const transferred = std::min(budget, is_old ? left : std::min(left, excess));
+        budget -= transferred;
         if (bandwidth != 0)
-            moving_ += sending_time(moves, bandwidth);
+            moving_ += sending_time(transferred, bandwidth);
         flushed_ -= flushed;
-        oldest.bytes -= flushed + moves;
-        dirty_ -= flushed + moves;
+        oldest.bytes -= flushed + transferred;
+        dirty_ -= flushed + transferred;
         if (oldest.bytes != 0)
             return;
         written_back_ = oldest.last;
@@ -65,7 +65,7 @@ void PageCache::insert(FileId file, std::uint64_t from, std::uint64_t bytes)
 {
     inserted_bytes_ += bytes;
     for (std::uint64_t at = from; at < from + bytes; at = (at / piece + 1) * piece)
-        used(file, at) = inserted_bytes_;
+        last_use(file, at) = inserted_bytes_;
 }
 
 Duration PageCache::write(Instant now, FileId file, std::uint64_t from, std::uint64_t bytes,
@@ -82,12 +82,12 @@ Duration PageCache::write(Instant now, FileId file, std::uint64_t from, std::uin
         written_.push({now, now, bytes});
     }
     // Linux throttles writers above the midpoint of the two thresholds.
-    std::uint64_t const free_run = background_ + (limit_ - background_) / 2;
-    if (bandwidth == 0 || dirty() <= free_run)
+    std::uint64_t const throttle_threshold = background_ + (limit_ - background_) / 2;
+    if (bandwidth == 0 || dirty() <= throttle_threshold)
         return {};
-    std::uint64_t const beyond = dirty() > limit_ ? dirty() - limit_ : 0;
+    std::uint64_t const excess = dirty() > limit_ ? dirty() - limit_ : 0;
     blocked_until_ = std::max(std::max(blocked_until_, now) + sending_time(bytes, bandwidth),
-                              now + sending_time(beyond, bandwidth));
+                              now + sending_time(excess, bandwidth));
     return blocked_until_ - now;
 }
 
@@ -97,17 +97,17 @@ std::uint64_t PageCache::read(FileId file, std::uint64_t from, std::uint64_t byt
 {
     std::uint64_t missing = 0;
     for (std::uint64_t at = from; at < from + bytes; at = (at / piece + 1) * piece) {
-        std::uint64_t& when = used(file, at);
-        if (inserted_bytes_ - when > rules_.memory) {
+        std::uint64_t& last_used = last_use(file, at);
+        if (inserted_bytes_ - last_used > rules_.memory) {
             missing += piece;
             inserted_bytes_ += piece;
         }
-        when = inserted_bytes_;
+        last_used = inserted_bytes_;
     }
     return missing;
 }
 
-std::uint64_t& PageCache::used(FileId file, std::uint64_t byte)
+std::uint64_t& PageCache::last_use(FileId file, std::uint64_t byte)
 {
     if (file.value >= pieces_.size())
         pieces_.resize(file.value + std::size_t{1});

@@ -57,7 +57,7 @@ private:
         std::uint64_t bytes;
     };
 
-    std::uint64_t& used(FileId file, std::uint64_t byte);
+    std::uint64_t& last_use(FileId file, std::uint64_t byte);
 
     PageCacheRules rules_;
     std::uint64_t background_;  // Bytes.
@@ -66,7 +66,7 @@ private:
     std::uint64_t dirty_{0};    // The bytes in `written_`.
     std::uint64_t flushed_{0};  // The part of `dirty_` that explicit flushes cover.
     Instant written_back_{-1};
-    Instant seen_;  // The time of the last write_back().
+    Instant updated_at_;  // The time of the last write_back().
     Duration moving_;
     Instant blocked_until_;  // The time at which the last blocked writer resumes.
     // The total bytes that have entered the cache, and that counter's value at the last use of each

@@ -10,25 +10,25 @@ namespace odradek::sim {
 // The hash depends on endianness, but cannot affect a run's result.
 static std::uint32_t path_hash(std::string_view path)
 {
-    Fingerprint sum;
+    Fingerprint fingerprint;
     std::uint64_t word = 0;
     for (; path.size() >= sizeof word; path.remove_prefix(sizeof word)) {
         std::memcpy(&word, path.data(), sizeof word);
-        sum.add(word);
+        fingerprint.add(word);
     }
-    sum.add(path);
-    sum.add(0);  // Mixes the last bytes into the upper 32 bits.
-    return static_cast<std::uint32_t>(sum.word() >> 32);
+    fingerprint.add(path);
+    fingerprint.add(0);  // Mixes the last bytes into the upper 32 bits.
+    return static_cast<std::uint32_t>(fingerprint.word() >> 32);
 }
 
 std::size_t PathIndex::probe_index(std::string_view path, std::uint32_t hash,
                                    FileTable const& files) const
 {
-    std::size_t place = hash & (entries_.size() - 1);
-    while (entries_[place].file != unused &&
-           (entries_[place].hash != hash || files.path(FileId{entries_[place].file}) != path))
-        place = next_probe_index(place);
-    return place;
+    std::size_t slot = hash & (entries_.size() - 1);
+    while (entries_[slot].file != unused &&
+           (entries_[slot].hash != hash || files.path(FileId{entries_[slot].file}) != path))
+        slot = next_probe_index(slot);
+    return slot;
 }
 
 std::optional<FileId> PathIndex::find(std::string_view path, FileTable const& files) const
@@ -55,10 +55,10 @@ void PathIndex::erase(std::string_view path, FileTable const& files)
     if (entries_[hole].file == unused)
         return;
     std::size_t const mask = entries_.size() - 1;
-    for (std::size_t place = next_probe_index(hole); entries_[place].file != unused;
-         place = next_probe_index(place))
-        if (((place - entries_[place].hash) & mask) >= ((place - hole) & mask))
-            entries_[std::exchange(hole, place)] = entries_[place];
+    for (std::size_t slot = next_probe_index(hole); entries_[slot].file != unused;
+         slot = next_probe_index(slot))
+        if (((slot - entries_[slot].hash) & mask) >= ((slot - hole) & mask))
+            entries_[std::exchange(hole, slot)] = entries_[slot];
     entries_[hole] = {};
     --used_;
 }
@@ -68,10 +68,10 @@ void PathIndex::grow()
     for (Entry const& entry : std::exchange(entries_, std::vector<Entry>(entries_.size() * 2))) {
         if (entry.file == unused)
             continue;
-        std::size_t place = entry.hash & (entries_.size() - 1);
-        while (entries_[place].file != unused)
-            place = next_probe_index(place);
-        entries_[place] = entry;
+        std::size_t slot = entry.hash & (entries_.size() - 1);
+        while (entries_[slot].file != unused)
+            slot = next_probe_index(slot);
+        entries_[slot] = entry;
     }
 }
 

@@ -32,9 +32,9 @@ private:
     // The index of the path's entry, or of the free entry where it would be inserted.
     std::size_t probe_index(std::string_view path, std::uint32_t hash,
                             FileTable const& files) const;
-    std::size_t next_probe_index(std::size_t place) const
+    std::size_t next_probe_index(std::size_t slot) const
     {
-        return (place + 1) & (entries_.size() - 1);
+        return (slot + 1) & (entries_.size() - 1);
     }
     void grow();
 

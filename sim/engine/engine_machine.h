@@ -26,10 +26,10 @@ void Engine<Model>::set_machine(NodeId id, Machine machine)
 template <class Model>
 void Engine<Model>::share_cores(std::vector<NodeId> const& nodes)
 {
-    for (NodeId const one : nodes)
+    for (NodeId const node : nodes)
         for (NodeId const other : nodes)
-            if (one != other)
-                works_[nodes_[one.value].work].beside.push_back(nodes_[other.value].work);
+            if (node != other)
+                works_[nodes_[node.value].work].beside.push_back(nodes_[other.value].work);
 }
 
 // Tells a machine how many threads of other processes compete for its cores.
@@ -46,22 +46,22 @@ void Engine<Model>::look_beside(Work<Machine, Input>& work)
     }
 }
 
-// Calls the handler, or has it called when the machine has done the work.
+// Calls the handler, or schedules the call for the time when the machine has done the work.
 template <class Model>
 void Engine<Model>::work_on(NodeId id, Input const& input)
 {
     if constexpr (has_machines) {
-        std::uint32_t const place = nodes_[id.value].work;
-        if (place != no_work && input.kind != Input::Kind::start) {
-            Work<Machine, Input>& work = works_[place];
-            Arriving<Message> const what = arriving(id, input);
+        std::uint32_t const work_index = nodes_[id.value].work;
+        if (work_index != no_work && input.kind != Input::Kind::start) {
+            Work<Machine, Input>& work = works_[work_index];
+            Arriving<Message> const arrival = arriving(id, input);
             look_beside(work);
-            Instant done = std::max(now(), work.machine.takes(now(), what));
+            Instant done = std::max(now(), work.machine.takes(now(), arrival));
             if (input.kind == Input::Kind::network && input.network.end == End::client)
-                done = work.in_line(what.peer, done);
-            else if (what.kind == InputKind::flushed || what.kind == InputKind::read ||
-                     what.kind == InputKind::disk_error)
-                done = work.in_line_of_disk(done);
+                done = work.in_peer_order(arrival.peer, done);
+            else if (arrival.kind == InputKind::flushed || arrival.kind == InputKind::read ||
+                     arrival.kind == InputKind::disk_error)
+                done = work.in_disk_order(done);
             if (done > now()) {
                 schedule_work(id, work.add(input, done));
                 return;
@@ -74,43 +74,43 @@ void Engine<Model>::work_on(NodeId id, Input const& input)
 template <class Model>
 Arriving<typename Model::Message> Engine<Model>::arriving(NodeId id, Input const& input) const
 {
-    Arriving<Message> what;
-    what.file = input.file;
+    Arriving<Message> arrival;
+    arrival.file = input.file;
     switch (input.kind) {
     case Input::Kind::timer:
-        what.kind = InputKind::timer;
-        what.timer = nodes_[id.value].timers[input.timer].timer;
+        arrival.kind = InputKind::timer;
+        arrival.timer = nodes_[id.value].timers[input.timer].timer;
         break;
     case Input::Kind::flushed:
-        what.kind = InputKind::flushed;
+        arrival.kind = InputKind::flushed;
         break;
     case Input::Kind::read:
-        what.kind = InputKind::read;
+        arrival.kind = InputKind::read;
         break;
     case Input::Kind::disk_error:
-        what.kind = InputKind::disk_error;
+        arrival.kind = InputKind::disk_error;
         break;
     case Input::Kind::start:
     case Input::Kind::shutdown:
-        what.kind = InputKind::shutdown;
+        arrival.kind = InputKind::shutdown;
         break;
     case Input::Kind::network: {
         NetworkInput const& in = input.network;
-        what.peer = in.peer;
-        what.request = in.request;
-        what.kind = in.kind == NetworkInput::Kind::request        ? InputKind::request
-                    : in.kind == NetworkInput::Kind::response     ? InputKind::response
-                    : in.kind == NetworkInput::Kind::disconnected ? InputKind::disconnected
-                                                                  : InputKind::connected;
-        if (what.kind == InputKind::request || what.kind == InputKind::response) {
-            what.message = &messages_[in.handle];
-            what.bytes = Model::wire_size(*what.message);
-            what.begun = in.begun;
+        arrival.peer = in.peer;
+        arrival.request = in.request;
+        arrival.kind = in.kind == NetworkInput::Kind::request        ? InputKind::request
+                       : in.kind == NetworkInput::Kind::response     ? InputKind::response
+                       : in.kind == NetworkInput::Kind::disconnected ? InputKind::disconnected
+                                                                     : InputKind::connected;
+        if (arrival.kind == InputKind::request || arrival.kind == InputKind::response) {
+            arrival.message = &messages_[in.handle];
+            arrival.bytes = Model::wire_size(*arrival.message);
+            arrival.begun = in.begun;
         }
         break;
     }
     }
-    return what;
+    return arrival;
 }
 
 template <class Model>
@@ -159,16 +159,16 @@ void Engine<Model>::go_on_working(NodeId id)
 template <class Model>
 void Engine<Model>::stand(NodeId id, Wish const& wish, Instant until)
 {
-    Machine* const its = machine(id);
+    Machine* const own_machine = machine(id);
     bool const in_background = last_.event.kind == static_cast<std::uint8_t>(EventKind::timer);
-    if (its == nullptr || in_background)
+    if (own_machine == nullptr || in_background)
         return;
     if (wish.kind == WishKind::load) {
-        if constexpr (requires { its->loads(now(), until); })
-            its->loads(now(), until);
+        if constexpr (requires { own_machine->loads(now(), until); })
+            own_machine->loads(now(), until);
     } else {
-        if constexpr (requires { its->blocks(now(), wish.file, until); })
-            its->blocks(now(), wish.file, until);
+        if constexpr (requires { own_machine->blocks(now(), wish.file, until); })
+            own_machine->blocks(now(), wish.file, until);
     }
 }
 
@@ -178,10 +178,10 @@ Instant Engine<Model>::leaves(Node const& node, Wish const& wish, Message const&
                               std::uint64_t bytes, Instant ready)
 {
     if constexpr (has_machines) {
-        bool const is_answer = wish.kind != WishKind::send;
+        bool const is_response = wish.kind != WishKind::send;
         look_beside(works_[node.work]);
         Instant const sent = works_[node.work].machine.sends(
-            now(), Sending<Message>{is_answer, wish.peer, wish.request, message, bytes});
+            now(), Sending<Message>{is_response, wish.peer, wish.request, message, bytes});
         return ready + std::max(sent - now(), Duration{});
     }
     return ready;

@@ -12,9 +12,9 @@
 namespace odradek::sim {
 
 template <class Model>
-void Engine<Model>::carry_out_wishes(Node& of)
+void Engine<Model>::carry_out_wishes(Node& node)
 {
-    NodeId const node = of.id;
+    NodeId const id = node.id;
     Instant ready = now();  // The completion time of the disk operations so far.
     bool waits = false;     // Whether a disk stall blocks one of them.
     failed_files_.clear();
@@ -22,17 +22,17 @@ void Engine<Model>::carry_out_wishes(Node& of)
     for (Wish const& wish : out_.wishes()) {
         switch (wish.kind) {
         case WishKind::arm:
-            arm(of, wish.timer, wish.delay);
+            arm(node, wish.timer, wish.delay);
             break;
         case WishKind::cancel:
-            of.timers.cancel(wish.timer);
+            node.timers.cancel(wish.timer);
             break;
         case WishKind::park:
         case WishKind::unpark:
         case WishKind::unpark_request:
         case WishKind::answer_under_way:
         case WishKind::request_under_way:
-            carry_out_parked(node, wish);
+            carry_out_parked(id, wish);
             break;
         case WishKind::create:
         case WishKind::append:
@@ -46,23 +46,23 @@ void Engine<Model>::carry_out_wishes(Node& of)
             if (std::find(failed_files_.begin(), failed_files_.end(), wish.file) !=
                 failed_files_.end())
                 break;  // An earlier operation on this file has failed.
-            if (!carry_out_disk(node, wish, ready, waits))
+            if (!carry_out_disk(id, wish, ready, waits))
                 failed_files_.push_back(wish.file);
             break;
         case WishKind::mute:
-            network_.mute(node, wish.request, now() + wish.delay);
+            network_.mute(id, wish.request, now() + wish.delay);
             break;
         case WishKind::watch_clients:
-            of.client_watch = wish.timer;
+            node.client_watch = wish.timer;
             break;
         case WishKind::exit:
-            die(node);
+            die(id);
             return;
         case WishKind::send:
         case WishKind::reply:
         case WishKind::tell:
             if (!waits && failed_files_.empty() && stalled_.empty()) {
-                send(of, wish, out_.messages()[wish.index], ready);
+                send(node, wish, out_.messages()[wish.index], ready);
                 break;
             }
             [[fallthrough]];
@@ -70,7 +70,7 @@ void Engine<Model>::carry_out_wishes(Node& of)
         case WishKind::close:
         case WishKind::finish:
         case WishKind::hang_up:
-            carry_out_after_disk(node, wish, ready, waits);
+            carry_out_after_disk(id, wish, ready, waits);
             break;
         }
     }
@@ -82,9 +82,9 @@ void Engine<Model>::carry_out_after_disk(NodeId node, Wish wish, Instant ready, 
 {
     if (!failed_files_.empty() && !survives_disk_error(wish))
         return;
-    bool const carries =
+    bool const has_message =
         wish.kind == WishKind::send || wish.kind == WishKind::reply || wish.kind == WishKind::tell;
-    Message* const message = carries ? &out_.messages()[wish.index] : nullptr;
+    Message* const message = has_message ? &out_.messages()[wish.index] : nullptr;
     if (waits || (!stalled_.empty() && waits_in_line(node, wish)))
         stall(node, wish, 0, message);
     else
@@ -98,15 +98,15 @@ void Engine<Model>::send(Node const& node, Wish const& wish, Message& message, I
     if (node.work != no_work)
         ready = leaves(node, wish, message, bytes, ready);
     std::uint32_t const handle = keep(std::move(message), fingerprint);
-    bool taken = false;
+    bool accepted = false;
     if (wish.kind == WishKind::send)
-        taken = network_.send(agenda_, chance_, node.id, wish.peer, wish.correlation, handle, bytes,
-                              ready);
+        accepted = network_.send(agenda_, chance_, node.id, wish.peer, wish.correlation, handle,
+                                 bytes, ready);
     else if (wish.kind == WishKind::reply)
-        taken = network_.reply(agenda_, chance_, node.id, wish.request, handle, bytes, ready);
+        accepted = network_.reply(agenda_, chance_, node.id, wish.request, handle, bytes, ready);
     else
-        taken = network_.tell(agenda_, chance_, node.id, wish.request, handle, bytes, ready);
-    if (taken)
+        accepted = network_.tell(agenda_, chance_, node.id, wish.request, handle, bytes, ready);
+    if (accepted)
         return;
     free_message(handle);
     if (wish.kind != WishKind::send)
@@ -155,11 +155,11 @@ void Engine<Model>::carry_out_network(NodeId node, Wish const& wish, Message* me
 template <class Model>
 void Engine<Model>::carry_out_parked(NodeId node, Wish const& wish)
 {
-    auto const name = [&](auto take) {
+    auto const hand_over = [&](auto accept) {
         Message& message = out_.messages()[wish.index];
         std::uint64_t const fingerprint = measure(message).fingerprint;
         std::uint32_t const handle = keep(std::move(message), fingerprint);
-        if (!take(handle))
+        if (!accept(handle))
             free_message(handle);
     };
     switch (wish.kind) {
@@ -173,12 +173,12 @@ void Engine<Model>::carry_out_parked(NodeId node, Wish const& wish)
         network_.unpark(agenda_, chance_, node, wish.request);
         break;
     case WishKind::answer_under_way:
-        name([&](std::uint32_t handle) {
+        hand_over([&](std::uint32_t handle) {
             return network_.answer_under_way(agenda_, node, wish.request, handle);
         });
         break;
     case WishKind::request_under_way:
-        name([&](std::uint32_t handle) {
+        hand_over([&](std::uint32_t handle) {
             return network_.request_under_way(agenda_, node, wish.peer, wish.correlation, handle);
         });
         break;
@@ -193,7 +193,7 @@ template <class Model>
 void Engine<Model>::forget_unread(NodeId id, Wish const& wish)
 {
     Node& node = nodes_[id.value];
-    auto const forgets = [&](Input const& input) {
+    auto const discard_if_unread = [&](Input const& input) {
         NetworkInput const& in = input.network;
         bool is_unread = input.kind == Input::Kind::network;
         if (wish.kind == WishKind::hang_up)
@@ -207,12 +207,12 @@ void Engine<Model>::forget_unread(NodeId id, Wish const& wish)
         return is_unread;
     };
     if (node.work != no_work)
-        works_[node.work].forget_if(forgets);
+        works_[node.work].forget_if(discard_if_unread);
     if (node.backlog.empty())
         return;
     Fifo<Input> kept;
     for (; !node.backlog.empty(); node.backlog.pop())
-        if (!forgets(node.backlog.front()))
+        if (!discard_if_unread(node.backlog.front()))
             kept.push(node.backlog.front());
     node.backlog = std::move(kept);
 }

@@ -22,22 +22,22 @@ public:
         bool is_overdue{false};  // Its event fired while the process was paused.
     };
 
-    explicit Work(Machine with) : machine(std::move(with)) {}
+    explicit Work(Machine initial_machine) : machine(std::move(initial_machine)) {}
 
     // Delays `done` so that inputs from one peer, or from the disk, complete in arrival order.
-    Instant in_line(Peer peer, Instant done)
+    Instant in_peer_order(Peer peer, Instant done)
     {
-        auto const place =
-            std::lower_bound(lines_.begin(), lines_.end(), peer,
-                             [](Line const& line, Peer one) { return line.peer < one; });
-        if (place == lines_.end() || place->peer != peer) {
-            lines_.insert(place, {peer, done});
+        auto const position = std::lower_bound(
+            peer_orders_.begin(), peer_orders_.end(), peer,
+            [](PeerOrder const& order, Peer wanted) { return order.peer < wanted; });
+        if (position == peer_orders_.end() || position->peer != peer) {
+            peer_orders_.insert(position, {peer, done});
             return done;
         }
-        place->done = std::max(place->done, done);
-        return place->done;
+        position->done = std::max(position->done, done);
+        return position->done;
     }
-    Instant in_line_of_disk(Instant done) { return disk_ = std::max(disk_, done); }
+    Instant in_disk_order(Instant done) { return disk_ = std::max(disk_, done); }
 
     // Tasks keep their number until they are taken.
     std::uint32_t add(Input const& input, Instant done)
@@ -57,18 +57,18 @@ public:
         free_.push_back(number);
         return std::exchange(tasks_[number], Task{{}, {}, true});
     }
-    // Discards the inputs in progress for which `is_over` returns true.
-    template <class IsOver>
-    void forget_if(IsOver is_over)
+    // Discards the inputs in progress for which `should_discard` returns true.
+    template <class Predicate>
+    void forget_if(Predicate should_discard)
     {
         for (Task& task : tasks_)
-            task.is_forgotten = task.is_forgotten || is_over(task.input);
+            task.is_forgotten = task.is_forgotten || should_discard(task.input);
     }
     void clear()
     {
         tasks_.clear();
         free_.clear();
-        lines_.clear();
+        peer_orders_.clear();
         disk_ = {};
     }
 
@@ -77,20 +77,20 @@ public:
     void delay(Duration by, Schedule schedule)
     {
         disk_ = disk_ + by;
-        for (Line& line : lines_)
-            line.done = line.done + by;
+        for (PeerOrder& order : peer_orders_)
+            order.done = order.done + by;
         for (std::size_t i = 0; i < tasks_.size(); ++i) {
             tasks_[i].done = tasks_[i].done + by;
             if (std::exchange(tasks_[i].is_overdue, false))
                 schedule(static_cast<std::uint32_t>(i));
         }
     }
-    template <class Each>
-    void for_each(Each each) const
+    template <class Visit>
+    void for_each(Visit visit) const
     {
         for (Task const& task : tasks_)
             if (!task.is_forgotten)
-                each(task.input);
+                visit(task.input);
     }
 
     Machine machine;
@@ -98,13 +98,14 @@ public:
     std::vector<std::uint32_t> beside;  // The indexes of the Work objects that share its cores.
 
 private:
-    struct Line {
+    struct PeerOrder {
         Peer peer;
         Instant done;
     };
     std::vector<Task> tasks_;
     std::vector<std::uint32_t> free_;
-    std::vector<Line> lines_;  // The latest completion time of each peer, sorted by peer.
+    // The latest completion time of each peer, sorted by peer.
+    std::vector<PeerOrder> peer_orders_;
     Instant disk_;
 };
 

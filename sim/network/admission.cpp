@@ -28,22 +28,22 @@ bool Network::is_port_open(Connection const& connection) const
 std::vector<RequestId> Network::excess(NodeId server) const
 {
     struct Open {
-        Instant heard;
+        Instant last_arrival;
         RequestId connection;
     };
     std::vector<Open> open;
     for (std::uint32_t index = 0; index < connections_.size(); ++index) {
-        Connection const& one = connections_[index];
-        if (one.in_use && one.nodes[at(End::server)] == server && !one.is_waiting &&
-            one.ends[at(End::server)] == EndState::open)
-            open.push_back({one.lanes[at(End::client)].last_arrival,
-                            {index, one.generation, 0, one.nodes[at(End::client)]}});
+        Connection const& candidate = connections_[index];
+        if (candidate.in_use && candidate.nodes[at(End::server)] == server &&
+            !candidate.is_waiting && candidate.ends[at(End::server)] == EndState::open)
+            open.push_back({candidate.lanes[at(End::client)].last_arrival,
+                            {index, candidate.generation, 0, candidate.nodes[at(End::client)]}});
     }
     std::stable_sort(open.begin(), open.end(),
-                     [](Open const& a, Open const& b) { return a.heard < b.heard; });
-    std::size_t const most = nodes_[server.value].accepts.open;
+                     [](Open const& a, Open const& b) { return a.last_arrival < b.last_arrival; });
+    std::size_t const limit = nodes_[server.value].accepts.open;
     std::vector<RequestId> excess;
-    for (std::size_t i = 0; i + most < open.size(); ++i)
+    for (std::size_t i = 0; i + limit < open.size(); ++i)
         excess.push_back(open[i].connection);
     return excess;
 }
@@ -57,12 +57,14 @@ bool Network::is_heard(std::uint32_t index) const
 
 bool Network::has_place(NodeId server) const
 {
-    std::uint32_t const most = nodes_[server.value].accepts.open;
-    return most == AcceptRules::any ||
-           std::count_if(connections_.begin(), connections_.end(), [&](Connection const& one) {
-               return one.in_use && one.nodes[at(End::server)] == server && !one.is_waiting &&
-                      one.ends[at(End::server)] == EndState::open;
-           }) < std::int64_t{most};
+    std::uint32_t const limit = nodes_[server.value].accepts.open;
+    return limit == AcceptRules::any ||
+           std::count_if(
+               connections_.begin(), connections_.end(), [&](Connection const& candidate) {
+                   return candidate.in_use && candidate.nodes[at(End::server)] == server &&
+                          !candidate.is_waiting &&
+                          candidate.ends[at(End::server)] == EndState::open;
+               }) < std::int64_t{limit};
 }
 
 // Accepts or queues a connection whose handshake the kernel has completed.
@@ -85,14 +87,15 @@ void Network::take_in(Agenda& agenda, Chance& chance, std::uint32_t index)
     connection.is_waiting = false;
     NodeId const server = connection.nodes[at(End::server)];
     HostId const from = host_at(connection, End::client);
-    std::uint32_t const most = nodes_[server.value].accepts.of_host;
-    auto const is_alike = [&](Connection const& one) {
-        return one.in_use && one.nodes[at(End::server)] == server && !one.is_waiting &&
-               one.ends[at(End::server)] == EndState::open && host_at(one, End::client) == from;
+    std::uint32_t const limit = nodes_[server.value].accepts.of_host;
+    auto const is_open_from_host = [&](Connection const& candidate) {
+        return candidate.in_use && candidate.nodes[at(End::server)] == server &&
+               !candidate.is_waiting && candidate.ends[at(End::server)] == EndState::open &&
+               host_at(candidate, End::client) == from;
     };
-    if (most != AcceptRules::any &&
-        std::count_if(connections_.begin(), connections_.end(), is_alike) > std::int64_t{most}) {
-        unheard_.push_back({server, connection.nodes[at(End::client)], false, most});
+    if (limit != AcceptRules::any && std::count_if(connections_.begin(), connections_.end(),
+                                                   is_open_from_host) > std::int64_t{limit}) {
+        unheard_.push_back({server, connection.nodes[at(End::client)], false, limit});
         close_end(agenda, chance, index, End::server, agenda.now());
     } else if (!connection.unread.empty()) {
         connection.reads_on_at = agenda.now();
@@ -107,13 +110,13 @@ void Network::admit_waiting(Agenda& agenda, Chance& chance, NodeId server)
     while (!waiting.empty()) {
         Waiting const first = waiting.front();
         Connection const& connection = connections_[first.connection];
-        bool const is_there = connection.generation == first.generation &&
-                              connection.ends[at(End::server)] == EndState::open;
-        if (is_there && !has_place(server))
+        bool const is_open = connection.generation == first.generation &&
+                             connection.ends[at(End::server)] == EndState::open;
+        if (is_open && !has_place(server))
             return;
         waiting.erase(waiting.begin());
         --waiting_;
-        if (is_there)
+        if (is_open)
             take_in(agenda, chance, first.connection);
     }
 }

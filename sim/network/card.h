@@ -31,12 +31,12 @@ class CardQueue {
 public:
     // Queues a message, and returns the time until it has passed through the card.
     Duration pass(Instant now, std::uint64_t bytes, std::uint64_t speed);
-    Instant busy_until() const { return free_.back(); }
+    Instant busy_until() const { return free_at_.back(); }
 
 private:
     // By size class: up to 64 KiB, up to 1 MiB, and larger. A message waits only for its own class
     // and smaller ones.
-    std::array<Instant, 3> free_{};
+    std::array<Instant, 3> free_at_{};
 };
 
 struct Card {
@@ -57,11 +57,11 @@ public:
     // The transfer time of the part of a message that exceeds the window.
     Duration rest(std::uint64_t bytes, Duration round_trip) const;
     std::uint64_t size() const { return size_; }
-    Instant busy_until() const { return used_up_; }
+    Instant busy_until() const { return busy_until_; }
 
 private:
     std::uint64_t size_{0};  // 0: unlimited.
-    Instant used_up_;        // The time at which all earlier bytes have left at that rate.
+    Instant busy_until_;     // The time at which all earlier bytes have left at that rate.
 };
 
 }  // namespace odradek::sim

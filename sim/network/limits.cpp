@@ -37,12 +37,13 @@ void Network::find_limits(std::uint32_t index)
         topology_.card(hosts[0]) != nullptr || topology_.card(hosts[1]) != nullptr;
     for (End const sender : {End::client, End::server}) {
         End const receiver = other(sender);
-        std::uint64_t const sends =
+        std::uint64_t const send_bytes =
             buffers_of(connection.nodes[at(sender)], sender, connection.channel).send;
-        std::uint64_t const receives =
+        std::uint64_t const receive_bytes =
             buffers_of(connection.nodes[at(receiver)], receiver, connection.channel).receive;
-        std::uint64_t const window =
-            sends == 0 || receives == 0 ? std::max(sends, receives) : std::min(sends, receives);
+        std::uint64_t const window = send_bytes == 0 || receive_bytes == 0
+                                         ? std::max(send_bytes, receive_bytes)
+                                         : std::min(send_bytes, receive_bytes);
         details_[index][at(sender)].window = Window(window);
         connection.lanes[at(sender)].is_limited = has_card || window != 0;
     }
@@ -100,8 +101,9 @@ void Network::hold_back(Instant now, std::uint32_t index, End sender, Segment& s
     Connection const& connection = connections_[index];
     LaneDetails& lane = details_[index][at(sender)];
     lane.latency = segment.arrival - segment.left;
-    Duration const back = details_[index][at(other(sender))].latency;
-    Duration const round_trip = lane.latency + (back.ns != 0 ? back : lane.latency);
+    Duration const return_latency = details_[index][at(other(sender))].latency;
+    Duration const round_trip =
+        lane.latency + (return_latency.ns != 0 ? return_latency : lane.latency);
     Instant left = lane.window.leave(segment.departure, bytes, round_trip);
     if (Card* const card = topology_.card(host_at(connection, sender)))
         left = std::max(left, segment.departure + card->out.pass(now, bytes, card->speed.sends));

@@ -60,15 +60,15 @@ Network::IdleConnections Network::idle_connections(Instant now) const
         if (node.idle_timeout)
             idle.next = std::min(idle.next, now + *node.idle_timeout);
     for (std::uint32_t index = 0; index < connections_.size(); ++index) {
-        Connection const& one = connections_[index];
-        NodeId const server = one.nodes[at(End::server)];
-        if (!one.in_use || one.ends[at(End::server)] != EndState::open || one.is_waiting ||
-            is_parked(one) || !nodes_[server.value].idle_timeout)
+        Connection const& connection = connections_[index];
+        NodeId const server = connection.nodes[at(End::server)];
+        if (!connection.in_use || connection.ends[at(End::server)] != EndState::open ||
+            connection.is_waiting || is_parked(connection) || !nodes_[server.value].idle_timeout)
             continue;
-        Instant const expiry = last_traffic(one) + *nodes_[server.value].idle_timeout;
+        Instant const expiry = last_traffic(connection) + *nodes_[server.value].idle_timeout;
         if (expiry <= now)
-            idle.expired.emplace_back(
-                server, RequestId{index, one.generation, 0, one.nodes[at(End::client)]});
+            idle.expired.emplace_back(server, RequestId{index, connection.generation, 0,
+                                                        connection.nodes[at(End::client)]});
         else
             idle.next = std::min(idle.next, expiry);
     }
@@ -96,9 +96,9 @@ bool Network::lacks_address(NodeId client, NodeId server) const
 {
     return address_fault(host_of(client), host_of(server)) &&
            std::ranges::none_of(nodes_[client.value].dialed, [&](Dialed const& dialed) {
-               Connection const& one = connections_[dialed.connection];
-               return one.nodes[at(End::server)] == server &&
-                      one.ends[at(End::client)] == EndState::open;
+               Connection const& connection = connections_[dialed.connection];
+               return connection.nodes[at(End::server)] == server &&
+                      connection.ends[at(End::client)] == EndState::open;
            });
 }
 

@@ -33,9 +33,9 @@ inline std::uint32_t Network::find_request(NodeId server, RequestId const& reque
     if (request.connection >= connections_.size())
         return nil;
     Connection const& connection = connections_[request.connection];
-    bool const is_this = connection.in_use && connection.generation == request.generation &&
+    bool const matches = connection.in_use && connection.generation == request.generation &&
                          connection.nodes[at(End::server)] == server;
-    return is_this && connection.ends[at(End::server)] == EndState::open ? request.connection : nil;
+    return matches && connection.ends[at(End::server)] == EndState::open ? request.connection : nil;
 }
 
 inline bool Network::send(Agenda& agenda, Chance& chance, NodeId client, Peer server,

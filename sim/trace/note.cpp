@@ -8,8 +8,8 @@ std::string Who::member(std::int32_t id) const { return "member " + std::to_stri
 
 std::shared_ptr<Who const> const& nobody_known()
 {
-    static std::shared_ptr<Who const> const nobody = std::make_shared<Who>();
-    return nobody;
+    static std::shared_ptr<Who const> const defaults = std::make_shared<Who>();
+    return defaults;
 }
 
 }  // namespace odradek::sim

@@ -1,4 +1,5 @@
-// Trace notes, with which a process explains its decisions.
+// Trace notes, with which a process explains its decisions. The process emits a trace event (a
+// `Fact`), which is a struct with the inputs of the decision. An overload of words_of() formats it.
 #pragma once
 
 #include <compare>
@@ -70,9 +71,9 @@ public:
 std::shared_ptr<Who const> const& nobody_known();
 
 template <class Fact>
-concept HasWords = requires(Fact const& fact, Who const& who)
+concept HasWords = requires(Fact const& fact, Who const& node_names)
 {
-    words_of(fact, who);
+    words_of(fact, node_names);
 };
 
 // FNV-1a of the type's name.
@@ -85,12 +86,12 @@ constexpr std::uint32_t number_of_type()
     return number;
 }
 
-// Builds a note with words_of(fact, who), which is found by argument-dependent lookup.
+// Builds a note with words_of(fact, node_names), which is found by argument-dependent lookup.
 template <HasWords Fact>
-Note note_of(Fact const& fact, Who const& who)
+Note note_of(Fact const& fact, Who const& node_names)
 {
     static constexpr std::uint32_t type = number_of_type<Fact>();
-    Note note = words_of(fact, who);
+    Note note = words_of(fact, node_names);
     note.gist.fact = type;
     return note;
 }
