@@ -8,8 +8,9 @@ constinit std::span<Law const> const laws{law_table};
 
 bool covers_invariant(std::string_view entry, std::string_view invariant)
 {
-    for (Law const& each : laws)
-        if (!each.precursor_of.empty() && each.precursor_of == entry && each.name == invariant)
+    for (Law const& candidate : laws)
+        if (!candidate.precursor_of.empty() && candidate.precursor_of == entry &&
+            candidate.name == invariant)
             return true;
     return entry == invariant;
 }

@@ -26,39 +26,40 @@ std::optional<PartitionerClass> partitioner_class_of(std::string_view name)
     return std::nullopt;
 }
 
-static ClientPatience client_patience(ConfigValues const& v, KafkaVersion version)
+static ClientConnectionPolicy client_connection_policy(ConfigValues const& values,
+                                                       KafkaVersion version)
 {
-    return {.connections_max_idle = v.time("connections.max.idle.ms"),
-            .rebootstraps = v.text("metadata.recovery.strategy") == "rebootstrap",
+    return {.connections_max_idle = values.time("connections.max.idle.ms"),
+            .rebootstraps = values.text("metadata.recovery.strategy") == "rebootstrap",
             .rebootstrap_trigger = version >= KafkaVersion{4, 0}
-                                       ? v.time("metadata.recovery.rebootstrap.trigger.ms")
+                                       ? values.time("metadata.recovery.rebootstrap.trigger.ms")
                                        : sim::Duration::forever()};
 }
 
 ProducerConfig resolve_producer_config(KafkaVersion version, ConfigMap const& overrides)
 {
-    ConfigValues const v{version, Scope::producer, overrides};
+    ConfigValues const values{version, Scope::producer, overrides};
     ProducerConfig config{};
-    fill<Scope::producer, ClientKeys>(config, v);
-    fill<Scope::producer, ProducerKeys>(config, v);
-    read(v["compression.type"], config.compression);
-    config.partitioner = partitioner_class_of(v.text("partitioner.class").value_or(""))
+    fill<Scope::producer, ClientKeys>(config, values);
+    fill<Scope::producer, ProducerKeys>(config, values);
+    read(values["compression.type"], config.compression);
+    config.partitioner = partitioner_class_of(values.text("partitioner.class").value_or(""))
                              .value_or(PartitionerClass::built_in);
-    config.patience = client_patience(v, version);
-    if (!v.is_set("enable.idempotence") && (config.acks != Acks::all || config.retries == 0 ||
-                                            config.max_in_flight_requests_per_connection > 5))
+    config.patience = client_connection_policy(values, version);
+    if (!values.is_set("enable.idempotence") && (config.acks != Acks::all || config.retries == 0 ||
+                                                 config.max_in_flight_requests_per_connection > 5))
         config.enable_idempotence = false;
     // The default delivery.timeout.ms is raised to at least linger.ms + request.timeout.ms.
-    if (!v.is_set("delivery.timeout.ms") && config.linger != sim::Duration::forever())
+    if (!values.is_set("delivery.timeout.ms") && config.linger != sim::Duration::forever())
         config.delivery_timeout =
             std::max(config.delivery_timeout, config.linger + config.request_timeout);
     return config;
 }
 
-static std::vector<std::string> client_assignors(ConfigValues const& v)
+static std::vector<std::string> client_assignors(ConfigValues const& values)
 {
     std::vector<std::string> assignors;
-    for (std::string const& name : v["partition.assignment.strategy"].words())
+    for (std::string const& name : values["partition.assignment.strategy"].words())
         if (!name.empty()) {
             std::optional<AssignorName> const known = assignor_of_class(name);
             assignors.emplace_back(known ? name_of(*known) : name);
@@ -68,10 +69,10 @@ static std::vector<std::string> client_assignors(ConfigValues const& v)
     return assignors;
 }
 
-static void read_offset_reset(ConfigValues const& v, ConsumerConfig& config)
+static void read_offset_reset(ConfigValues const& values, ConsumerConfig& config)
 {
     constexpr std::string_view by_duration = "by_duration:";
-    std::string const reset = v.text("auto.offset.reset").value_or("latest");
+    std::string const reset = values.text("auto.offset.reset").value_or("latest");
     config.auto_offset_reset = reset == "earliest" ? AutoOffsetReset::earliest
                                : reset == "none"   ? AutoOffsetReset::none
                                                    : AutoOffsetReset::latest;
@@ -85,26 +86,26 @@ static void read_offset_reset(ConfigValues const& v, ConsumerConfig& config)
 
 ConsumerConfig resolve_consumer_config(KafkaVersion version, ConfigMap const& overrides)
 {
-    ConfigValues const v{version, Scope::consumer, overrides};
+    ConfigValues const values{version, Scope::consumer, overrides};
     ConsumerConfig config{};
-    fill<Scope::consumer, ClientKeys>(config, v);
-    fill<Scope::consumer, ConsumerKeys>(config, v);
-    read_offset_reset(v, config);
-    config.assignors = client_assignors(v);
-    config.consumer_protocol = v.text("group.protocol") == "consumer";
+    fill<Scope::consumer, ClientKeys>(config, values);
+    fill<Scope::consumer, ConsumerKeys>(config, values);
+    read_offset_reset(values, config);
+    config.assignors = client_assignors(values);
+    config.consumer_protocol = values.text("group.protocol") == "consumer";
     config.polls_asynchronously = config.consumer_protocol && version >= KafkaVersion{4, 2};
     config.pauses_lost_partitions = version >= KafkaVersion{4, 3};
-    config.remote_assignor = v.text("group.remote.assignor").value_or("");
+    config.remote_assignor = values.text("group.remote.assignor").value_or("");
     if (version < KafkaVersion{4, 2})
-        config.leave_group_on_close = v.truth("internal.leave.group.on.close");
+        config.leave_group_on_close = values.truth("internal.leave.group.on.close");
     // 4.1 checks the key in AbstractCoordinator.maybeLeaveGroup, so it suppresses every LeaveGroup.
     if (version == KafkaVersion{4, 1})
         config.leave_group_on_poll_timeout = config.leave_group_on_close;
-    config.share_explicit_acknowledgement = v["share.acknowledgement.mode"].is("explicit");
-    config.share_record_limit = v["share.acquire.mode"].is("record_limit");
+    config.share_explicit_acknowledgement = values["share.acknowledgement.mode"].is("explicit");
+    config.share_record_limit = values["share.acquire.mode"].is("record_limit");
     config.broker_matches_topics = version >= KafkaVersion{4, 0};
     config.poll_waits_for_positions = version < KafkaVersion{4, 2} || !config.consumer_protocol;
-    config.patience = client_patience(v, version);
+    config.patience = client_connection_policy(values, version);
     return config;
 }
 

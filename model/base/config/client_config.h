@@ -34,14 +34,14 @@ struct TopicsByAsking {
         std::string name;
         bool is_allowed{false};  // False while the client waits for the scenario to create it.
     };
-    std::vector<Topic> unseen;
-    bool once_seen{false};  // Also any topic that it has seen and that no longer exists.
+    std::vector<Topic> unseen;  // Topics that the client has not found in its metadata.
+    bool once_seen{false};      // Also any topic that it has seen and that no longer exists.
 
     void allow(std::string_view name);
 };
 
 // When a client closes idle connections and rebootstraps.
-struct ClientPatience {
+struct ClientConnectionPolicy {
     sim::Duration connections_max_idle{sim::Duration::forever()};
     bool rebootstraps{true};  // metadata.recovery.strategy (KIP-899)
     sim::Duration rebootstrap_trigger{sim::Duration::forever()};  // Without metadata (KIP-1102).
@@ -63,8 +63,7 @@ KEYED(ClientKeys, request_timeout, retry_backoff, retry_backoff_max, metadata_ma
 
 struct ProducerKeys {
     Acks acks;
-    bool enable_idempotence;  // After Kafka's rule that a conflicting setting silently switches it
-                              // off.
+    bool enable_idempotence;  // As in Kafka, a conflicting setting disables the default.
     std::int32_t batch_size;
     sim::Duration linger;
     std::int64_t buffer_memory;
@@ -88,7 +87,7 @@ KEYED(ProducerKeys, acks, enable_idempotence, batch_size, linger, buffer_memory,
 struct ProducerConfig : ClientKeys, ProducerKeys {
     Codec compression{};  // compression.type
     PartitionerClass partitioner{PartitionerClass::built_in};
-    ClientPatience patience;
+    ClientConnectionPolicy patience;
     TopicsByAsking creates;
     std::optional<sim::Duration> send_call;  // The duration of one send() on the client's machine.
 };
@@ -135,7 +134,7 @@ struct ConsumerConfig : ClientKeys, ConsumerKeys {
     bool poll_waits_for_positions{true};
     bool share_explicit_acknowledgement{false};  // share.acknowledgement.mode=explicit
     bool share_record_limit{false};              // share.acquire.mode=record_limit
-    ClientPatience patience;
+    ClientConnectionPolicy patience;
     TopicsByAsking creates;
 };
 

@@ -82,7 +82,7 @@ struct ConfigKey {
     std::vector<WordSince> values;       // For enumerations, lists of them; "x:*" is any x:...
     bool any_case{false};                // `values` are case-insensitive.
     Fidelity fidelity{Fidelity::not_simulated};
-    std::string_view doc;               // One line, in our words.
+    std::string_view doc;               // A one-line description.
     std::string_view broker_synonym;    // The broker key that provides a topic or group default.
     std::optional<KafkaVersion> since;  // The first version that has it.
     std::optional<KafkaVersion> removed_in;  // The first version that no longer has it.

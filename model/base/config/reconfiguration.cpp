@@ -16,42 +16,42 @@ constexpr std::string_view cleaner_threads = "log.cleaner.threads";
 
 struct Change {
     std::string_view key;
-    std::int64_t now;
-    std::int64_t then;
+    std::int64_t current;
+    std::int64_t proposed;
 };
 
-std::string bound_of_pool(Change const& change)
+std::string violated_pool_bound(Change const& change)
 {
-    if (change.then <= 0)
+    if (change.proposed <= 0)
         return "be at least 1";
-    if (change.then < change.now / 2)
-        return fmt::format("be at least half the current value {}", change.now);
-    if (change.then > change.now * 2)
-        return fmt::format("not be greater than double the current value {}", change.now);
+    if (change.proposed < change.current / 2)
+        return fmt::format("be at least half the current value {}", change.current);
+    if (change.proposed > change.current * 2)
+        return fmt::format("not be greater than double the current value {}", change.current);
     return {};
 }
 
 std::string thread_pool_change_error(Change const& change)
 {
-    std::string const bound = bound_of_pool(change);
+    std::string const bound = violated_pool_bound(change);
     if (bound.empty())
         return {};
     return fmt::format("Dynamic thread count update validation failed for {}={}, value should {}",
-                       change.key, change.then, bound);
+                       change.key, change.proposed, bound);
 }
 
 std::string cleaner_change_error(Change const& change)
 {
-    if (change.then < 1)
+    if (change.proposed < 1)
         return "Log cleaner threads should be at least 1";
-    if (change.then < change.now / 2)
+    if (change.proposed < change.current / 2)
         return fmt::format("Log cleaner threads cannot be reduced to less than half the current "
                            "value {}",
-                           change.now);
-    if (change.then > change.now * 2)
+                           change.current);
+    if (change.proposed > change.current * 2)
         return fmt::format("Log cleaner threads cannot be increased to more than double the "
                            "current value {}",
-                           change.now);
+                           change.current);
     return {};
 }
 
@@ -64,10 +64,10 @@ ConfigMap without_dynamic_only(ConfigMap server)
     return server;
 }
 
-ConfigMap with_dynamic(KafkaVersion version, ConfigMap server, ConfigMap const& of_all,
-                       ConfigMap const& own)
+ConfigMap with_dynamic(KafkaVersion version, ConfigMap server, ConfigMap const& cluster_wide,
+                       ConfigMap const& per_broker)
 {
-    for (ConfigMap const* const altered : {&of_all, &own})
+    for (ConfigMap const* const altered : {&cluster_wide, &per_broker})
         for (auto const& [key, value] : *altered)
             if (ConfigKey const* const row = find_key(key, Scope::broker);
                 row != nullptr && row->dynamic.has(version))
@@ -75,15 +75,16 @@ ConfigMap with_dynamic(KafkaVersion version, ConfigMap server, ConfigMap const& 
     return server;
 }
 
-std::string objection_to_change(KafkaVersion version, ConfigMap const& now, ConfigMap const& then)
+std::string objection_to_change(KafkaVersion version, ConfigMap const& current,
+                                ConfigMap const& proposed)
 {
-    auto const refuses = [](std::string_view why) {
+    auto const rejection = [](std::string_view reason) {
         return fmt::format("Invalid value org.apache.kafka.common.config.ConfigException: {} for "
                            "configuration Invalid dynamic configuration",
-                           why);
+                           reason);
     };
-    ConfigValues const before{version, Scope::broker, now};
-    ConfigValues const after{version, Scope::broker, then};
+    ConfigValues const before{version, Scope::broker, current};
+    ConfigValues const after{version, Scope::broker, proposed};
     // Kafka validates the acceptor's threads before the broker's other pools.
     for (std::string_view const key :
          {std::string_view{"num.network.threads"}, std::string_view{"background.threads"},
@@ -91,25 +92,26 @@ std::string objection_to_change(KafkaVersion version, ConfigMap const& now, Conf
           std::string_view{"num.replica.fetchers"}, cleaner_threads}) {
         Change const change{key, before.number(key), after.number(key)};
         bool const is_cleaner = key == cleaner_threads;
-        if (change.now == change.then || (is_cleaner && !before.truth("log.cleaner.enable")))
+        if (change.current == change.proposed ||
+            (is_cleaner && !before.truth("log.cleaner.enable")))
             continue;
-        std::string const why =
+        std::string const reason =
             is_cleaner ? cleaner_change_error(change) : thread_pool_change_error(change);
-        if (!why.empty())
-            return refuses(why);
+        if (!reason.empty())
+            return rejection(reason);
     }
-    if (std::int64_t const most = after.number("max.connections"); most <= 0)
-        return refuses(fmt::format("Invalid max.connections {}", most));
-    if (std::string const why = check_storage_update(version, then); !why.empty())
-        return refuses(why);
+    if (std::int64_t const max_connections = after.number("max.connections"); max_connections <= 0)
+        return rejection(fmt::format("Invalid max.connections {}", max_connections));
+    if (std::string const reason = check_storage_update(version, proposed); !reason.empty())
+        return rejection(reason);
     if (!after.truth(tiered_storage_key))
         return {};
     for (std::string_view const key :
          {"remote.log.reader.threads", "remote.log.manager.copier.thread.pool.size",
           "remote.log.manager.expiration.thread.pool.size"}) {
         Change const change{key, before.number(key), after.number(key)};
-        if (change.now != change.then && !bound_of_pool(change).empty())
-            return refuses(thread_pool_change_error(change));
+        if (change.current != change.proposed && !violated_pool_bound(change).empty())
+            return rejection(thread_pool_change_error(change));
     }
     return {};
 }

@@ -20,11 +20,12 @@ ConfigMap without_dynamic_only(ConfigMap server);
 
 // Overrides server.properties with the cluster-wide and then the per-broker dynamic values. Kafka
 // also stores keys that a running broker does not apply.
-ConfigMap with_dynamic(KafkaVersion version, ConfigMap server, ConfigMap const& of_all,
-                       ConfigMap const& own);
+ConfigMap with_dynamic(KafkaVersion version, ConfigMap server, ConfigMap const& cluster_wide,
+                       ConfigMap const& per_broker);
 
-// Kafka's error message for a rejected change, or an empty string. `now` and `then` are the
+// Kafka's error message for a rejected change, or an empty string. `current` and `proposed` are the
 // broker's full configurations before and after the change, including dynamic values.
-std::string objection_to_change(KafkaVersion version, ConfigMap const& now, ConfigMap const& then);
+std::string objection_to_change(KafkaVersion version, ConfigMap const& current,
+                                ConfigMap const& proposed);
 
 }  // namespace odradek::kafka

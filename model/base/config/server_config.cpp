@@ -18,10 +18,10 @@ std::string on_own_disk(std::string_view path)
 
 namespace {
 
-std::vector<std::string> directories_of(ConfigValues const& v)
+std::vector<std::string> configured_log_dirs(ConfigValues const& values)
 {
     std::vector<std::string> directories;
-    std::string const list = v.is_set("log.dirs") ? v.text("log.dirs").value_or("") : "";
+    std::string const list = values.is_set("log.dirs") ? values.text("log.dirs").value_or("") : "";
     for (std::size_t at = 0; at < list.size();) {
         std::size_t const comma = std::min(list.find(',', at), list.size());
         directories.push_back(on_own_disk(std::string_view(list).substr(at, comma - at)));
@@ -32,23 +32,24 @@ std::vector<std::string> directories_of(ConfigValues const& v)
     return directories;
 }
 
-std::string metadata_directory(ConfigValues const& v)
+std::string metadata_directory(ConfigValues const& values)
 {
-    return v.is_set("metadata.log.dir") ? on_own_disk(v.text("metadata.log.dir").value_or(""))
-                                        : directories_of(v).front();
+    return values.is_set("metadata.log.dir")
+               ? on_own_disk(values.text("metadata.log.dir").value_or(""))
+               : configured_log_dirs(values).front();
 }
 
 // ConsumerGroupMigrationPolicy: one direction, or both.
-bool migrates(ConfigValues const& v, std::string_view direction)
+bool allows_group_migration(ConfigValues const& values, std::string_view direction)
 {
-    std::string const policy = lower(v.text("group.consumer.migration.policy").value_or(""));
+    std::string const policy = lower(values.text("group.consumer.migration.policy").value_or(""));
     return policy == "bidirectional" || policy == direction;
 }
 
 // Bytes per second; Kafka's default is the largest double.
-std::int64_t cleaner_rate(ConfigValues const& v)
+std::int64_t cleaner_rate(ConfigValues const& values)
 {
-    sim::Ratio const rate = v["log.cleaner.io.max.bytes.per.second"].decimal();
+    sim::Ratio const rate = values["log.cleaner.io.max.bytes.per.second"].decimal();
     std::uint64_t const bytes = rate.numerator / rate.denominator;
     return bytes >= std::uint64_t{1} << 62
                ? 0
@@ -57,12 +58,12 @@ std::int64_t cleaner_rate(ConfigValues const& v)
 
 // Sets the limits on record timestamps. In 3.9, one key is the fallback for both directions
 // (KafkaConfig.logMessageTimestampBeforeMaxMs). `prefix` is "log." for the broker's keys.
-void limit_timestamps(TopicKeys& config, ConfigValues const& v, std::string const& prefix)
+void limit_timestamps(TopicKeys& config, ConfigValues const& values, std::string const& prefix)
 {
     std::string const both = prefix + "message.timestamp.difference.max.ms";
     auto const limit = [&](std::string const& key, sim::Duration& field) {
-        if (v.is_set(key) || v.is_set(both))
-            field = v.time(v.time(key) == sim::Duration::forever() ? both : key);
+        if (values.is_set(key) || values.is_set(both))
+            field = values.time(values.time(key) == sim::Duration::forever() ? both : key);
     };
     limit(prefix + "message.timestamp.before.max.ms", config.message_timestamp_before_max);
     limit(prefix + "message.timestamp.after.max.ms", config.message_timestamp_after_max);
@@ -77,8 +78,8 @@ void fill_defaults(Keyed& config, ConfigValues const& server)
         if (key.broker_synonym.empty())
             return;
         for (std::string_view const name : server_synonyms(key.broker_synonym))
-            if (ConfigValue const said = server[name]; said.text())
-                return read(said, field);
+            if (ConfigValue const value = server[name]; value.text())
+                return read(value, field);
         read(server[key.broker_synonym], field);
     });
 }
@@ -92,52 +93,53 @@ void fill_overrides(Keyed& config, ConfigValues const& own)
     });
 }
 
-void fill_tiered_storage(BrokerConfig& config, ConfigValues const& v)
+void fill_tiered_storage(BrokerConfig& config, ConfigValues const& values)
 {
-    fill<Scope::broker, TieredKeys>(config, v);
+    fill<Scope::broker, TieredKeys>(config, values);
     if (!config.remote_log_storage_system_enable)
         return;
     for (std::int32_t* const size : {&config.remote_log_manager_copier_thread_pool_size,
                                      &config.remote_log_manager_expiration_thread_pool_size})
         if (*size < 1)  // The default of Kafka 3.9.
-            read(v["remote.log.manager.thread.pool.size"], *size);
-    if (!v.exists("remote.log.index.file.cache.ttl.ms"))
+            read(values["remote.log.manager.thread.pool.size"], *size);
+    if (!values.exists("remote.log.index.file.cache.ttl.ms"))
         config.remote_log_index_file_cache_ttl = sim::Duration::forever();
     std::string const prefix = "rlmm.config.remote.log.metadata.";
     RemoteLogMetadataConfig& metadata = config.remote_log_metadata;
-    read(v[prefix + "topic.num.partitions"], metadata.topic_num_partitions);
-    read(v[prefix + "topic.replication.factor"], metadata.topic_replication_factor);
-    metadata.consume_wait = v.time(prefix + "consume.wait.ms");
+    read(values[prefix + "topic.num.partitions"], metadata.topic_num_partitions);
+    read(values[prefix + "topic.replication.factor"], metadata.topic_replication_factor);
+    metadata.consume_wait = values.time(prefix + "consume.wait.ms");
     metadata.initialization_retry_max_timeout =
-        v.time(prefix + "initialization.retry.max.timeout.ms");
-    metadata.initialization_retry_interval = v.time(prefix + "initialization.retry.interval.ms");
+        values.time(prefix + "initialization.retry.max.timeout.ms");
+    metadata.initialization_retry_interval =
+        values.time(prefix + "initialization.retry.interval.ms");
     metadata.topic_config = {{"cleanup.policy", "delete"}, {"remote.storage.enable", "false"}};
-    read(v[prefix + "topic.retention.ms"], metadata.topic_config["retention.ms"]);
-    if (v.exists(prefix + "topic.min.isr"))
-        read(v[prefix + "topic.min.isr"], metadata.topic_config["min.insync.replicas"]);
+    read(values[prefix + "topic.retention.ms"], metadata.topic_config["retention.ms"]);
+    if (values.exists(prefix + "topic.min.isr"))
+        read(values[prefix + "topic.min.isr"], metadata.topic_config["min.insync.replicas"]);
 }
 
-void fill_share_groups(BrokerConfig& config, ConfigValues const& v)
+void fill_share_groups(BrokerConfig& config, ConfigValues const& values)
 {
-    fill<Scope::broker, ShareKeys>(config, v);
-    fill_defaults<Scope::group, ShareGroupKeys>(config.share_group, v);
-    if (!v.exists("group.share.assignment.interval.ms"))
+    fill<Scope::broker, ShareKeys>(config, values);
+    fill_defaults<Scope::group, ShareGroupKeys>(config.share_group, values);
+    if (!values.exists("group.share.assignment.interval.ms"))
         config.share_group.share_assignment_interval = {};
-    if (v.number("share.coordinator.append.linger.ms") < 0)
+    if (values.number("share.coordinator.append.linger.ms") < 0)
         config.share_coordinator_append_linger = {};
 }
 
-void fill_log_directories(BrokerConfig& config, ConfigValues const& v)
+void fill_log_directories(BrokerConfig& config, ConfigValues const& values)
 {
-    config.log_dirs = directories_of(v);
-    config.metadata_log_dir = metadata_directory(v);
+    config.log_dirs = configured_log_dirs(values);
+    config.metadata_log_dir = metadata_directory(values);
     if (config.num_replica_alter_log_dirs_threads < 1)
         config.num_replica_alter_log_dirs_threads =
             static_cast<std::int32_t>(config.log_dirs.size());
-    ConfigValue const cordoned = v["cordoned.log.dirs"];
+    ConfigValue const cordoned = values["cordoned.log.dirs"];
     if (cordoned.is(""))
         return;
-    if (cordoned.is("*") || !v.is_set("log.dirs"))
+    if (cordoned.is("*") || !values.is_set("log.dirs"))
         config.cordoned_log_dirs = config.log_dirs;
     else
         for (std::string const& path : cordoned.words())
@@ -148,63 +150,64 @@ void fill_log_directories(BrokerConfig& config, ConfigValues const& v)
 
 BrokerConfig resolve_broker_config(KafkaVersion version, ConfigMap const& overrides)
 {
-    ConfigValues const v{version, Scope::broker, overrides};
+    ConfigValues const values{version, Scope::broker, overrides};
     BrokerConfig config{};
-    fill<Scope::broker, ServerKeys>(config, v);
-    fill<Scope::broker, ReplicationKeys>(config, v);
-    fill<Scope::broker, LogKeys>(config, v);
-    fill<Scope::broker, TransactionKeys>(config, v);
-    fill<Scope::broker, GroupKeys>(config, v);
+    fill<Scope::broker, ServerKeys>(config, values);
+    fill<Scope::broker, ReplicationKeys>(config, values);
+    fill<Scope::broker, LogKeys>(config, values);
+    fill<Scope::broker, TransactionKeys>(config, values);
+    fill<Scope::broker, GroupKeys>(config, values);
     if (version < KafkaVersion{4, 0})
-        fill<Scope::broker, ZooKeeperKeys>(config, v);
+        fill<Scope::broker, ZooKeeperKeys>(config, values);
     auto& topic = sim::own(config.topic);
-    fill_defaults<Scope::topic, TopicKeys>(topic, v);
-    fill_defaults<Scope::topic, TieredTopicKeys>(topic, v);
+    fill_defaults<Scope::topic, TopicKeys>(topic, values);
+    fill_defaults<Scope::topic, TieredTopicKeys>(topic, values);
     if (version < KafkaVersion{4, 0})
-        limit_timestamps(topic, v, "log.");
-    fill_defaults<Scope::group>(config.group, v);
+        limit_timestamps(topic, values, "log.");
+    fill_defaults<Scope::group>(config.group, values);
     if (version < KafkaVersion{4, 3})
         config.group.consumer_assignment_interval = {};
 
     // AutoTopicCreationManager.creatableTopic: since 4.3, sends only explicit values (KIP-1211).
     auto const sends = [&](std::string_view key) {
-        return version < KafkaVersion{4, 3} || v.is_set(key);
+        return version < KafkaVersion{4, 3} || values.is_set(key);
     };
     config.asked_topic_partitions = sends("num.partitions") ? config.num_partitions : -1;
     config.asked_topic_replicas = static_cast<std::int16_t>(
         sends("default.replication.factor") ? config.default_replication_factor : -1);
-    fill_log_directories(config, v);
-    fill_tiered_storage(config, v);
-    fill_share_groups(config, v);
+    fill_log_directories(config, values);
+    fill_tiered_storage(config, values);
+    fill_share_groups(config, values);
     config.rack_aware_replica_selector =
-        v.text("replica.selector.class").value_or("").ends_with("RackAwareReplicaSelector");
-    config.log_cleaner_io_max_bytes_per_second = cleaner_rate(v);
+        values.text("replica.selector.class").value_or("").ends_with("RackAwareReplicaSelector");
+    config.log_cleaner_io_max_bytes_per_second = cleaner_rate(values);
     config.transaction_abort_interval =
-        v.time("transaction.abort.timed.out.transaction.cleanup.interval.ms");
+        values.time("transaction.abort.timed.out.transaction.cleanup.interval.ms");
     config.transaction_expiration_interval =
-        v.time("transaction.remove.expired.transaction.cleanup.interval.ms");
-    config.transaction_verification_enable = v.truth("transaction.partition.verification.enable");
+        values.time("transaction.remove.expired.transaction.cleanup.interval.ms");
+    config.transaction_verification_enable =
+        values.truth("transaction.partition.verification.enable");
     if (version >= KafkaVersion{4, 0}) {
-        config.add_partitions_retry_backoff = v.time("add.partitions.to.txn.retry.backoff.ms");
+        config.add_partitions_retry_backoff = values.time("add.partitions.to.txn.retry.backoff.ms");
         config.add_partitions_retry_backoff_max =
-            v.time("add.partitions.to.txn.retry.backoff.max.ms");
+            values.time("add.partitions.to.txn.retry.backoff.max.ms");
     }
     config.group_consumer_protocol =
-        v["group.coordinator.rebalance.protocols"].has_word("consumer");
-    for (std::string const& name : v["group.consumer.assignors"].words())
+        values["group.coordinator.rebalance.protocols"].has_word("consumer");
+    for (std::string const& name : values["group.consumer.assignors"].words())
         config.group_consumer_assignors.push_back(server_assignor(name));
-    config.group_consumer_upgrade = migrates(v, "upgrade");
-    config.group_consumer_downgrade = migrates(v, "downgrade");
-    config.group_consumer_regex_refresh = version >= KafkaVersion{4, 1}
-                                              ? v.time("group.consumer.regex.refresh.interval.ms")
-                                              : sim::Duration::forever();
+    config.group_consumer_upgrade = allows_group_migration(values, "upgrade");
+    config.group_consumer_downgrade = allows_group_migration(values, "downgrade");
+    config.group_consumer_regex_refresh =
+        version >= KafkaVersion{4, 1} ? values.time("group.consumer.regex.refresh.interval.ms")
+                                      : sim::Duration::forever();
     config.group_consumer_sees_racks = version != KafkaVersion{4, 0};
     // -1 lingers until the event queue is empty, which is immediate here (KIP-1224). Before 4.0,
     // only the KIP-848 coordinator batches writes; kafka.coordinator.group.GroupMetadataManager
     // does not.
-    if (v.number("group.coordinator.append.linger.ms") >= 0 &&
+    if (values.number("group.coordinator.append.linger.ms") >= 0 &&
         (version >= KafkaVersion{4, 0} || config.group_consumer_protocol))
-        config.group_append_linger = v.time("group.coordinator.append.linger.ms");
+        config.group_append_linger = values.time("group.coordinator.append.linger.ms");
     return config;
 }
 
@@ -303,14 +306,15 @@ GroupBounds resolve_group_bounds(KafkaVersion version, ConfigMap const& server)
 
 QuorumConfig resolve_quorum_config(KafkaVersion version, ConfigMap const& overrides)
 {
-    ConfigValues const v{version, Scope::controller, overrides};
+    ConfigValues const values{version, Scope::controller, overrides};
     constexpr std::int64_t fixed = 8 * 1024 * 1024;  // KafkaRaftClient.MAX_FETCH_SIZE_BYTES
     auto const limit = [&](std::string_view key) {
-        return static_cast<std::int32_t>(version >= KafkaVersion{4, 3} ? v.number(key) : fixed);
+        return static_cast<std::int32_t>(version >= KafkaVersion{4, 3} ? values.number(key)
+                                                                       : fixed);
     };
     QuorumConfig config{};
-    fill<Scope::controller, QuorumKeys>(config, v);
-    config.metadata_log_dir = metadata_directory(v);
+    fill<Scope::controller, QuorumKeys>(config, values);
+    config.metadata_log_dir = metadata_directory(values);
     config.fetch_max_bytes = limit("controller.quorum.fetch.max.bytes");
     config.fetch_snapshot_max_bytes = limit("controller.quorum.fetch.snapshot.max.bytes");
     return config;

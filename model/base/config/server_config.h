@@ -105,7 +105,7 @@ struct ReplicationKeys {
     std::int32_t replica_fetch_max_bytes;
     std::int32_t replica_fetch_response_max_bytes;
     sim::Duration replica_socket_timeout;
-    std::int32_t fetch_max_bytes;  // The most a broker puts in one fetch response to a client.
+    std::int32_t fetch_max_bytes;  // The size limit of a fetch response to a client.
     std::int32_t max_incremental_fetch_session_cache_slots;
     std::int64_t leader_replication_throttled_rate;  // Bytes per second.
     std::int64_t follower_replication_throttled_rate;

@@ -13,7 +13,7 @@ namespace odradek::kafka {
 
 namespace {
 
-std::string_view without_blanks(std::string_view text)
+std::string_view trimmed_config_text(std::string_view text)
 {
     constexpr std::string_view blank = " \t\r\n\f\v";
     std::size_t const begin = std::min(text.find_first_not_of(blank), text.size());
@@ -84,14 +84,14 @@ std::int64_t time_unit_of(std::string_view key)
 
 std::string as_kafka_reads(ConfigKey const& key, std::string_view value)
 {
-    value = without_blanks(value);
+    value = trimmed_config_text(value);
     if (key.type == ConfigType::boolean)
         return lower(value);
     if (key.type != ConfigType::list)
         return in_table_spelling(key, value);
     std::string list;
     for (std::string_view const item : split(value, ','))
-        list += in_table_spelling(key, without_blanks(item)) + ',';
+        list += in_table_spelling(key, trimmed_config_text(item)) + ',';
     list.pop_back();
     return list;
 }
@@ -139,13 +139,14 @@ std::string number_meant(ConfigKey const& key, std::string_view value)
         return {};
     if (unit.empty() || unit == "l")
         return std::to_string(*number);
-    std::int64_t const own = time_unit_of(key.name);
-    std::int64_t const size = own != 0 ? unit_size(time_units, unit) : unit_size(byte_units, unit);
+    std::int64_t const key_unit = time_unit_of(key.name);
+    std::int64_t const size =
+        key_unit != 0 ? unit_size(time_units, unit) : unit_size(byte_units, unit);
     std::int64_t total = 0;
     if (size == 0 || __builtin_mul_overflow(*number, size, &total) ||
-        total % std::max<std::int64_t>(own, 1) != 0)
+        total % std::max<std::int64_t>(key_unit, 1) != 0)
         return {};
-    return std::to_string(total / std::max<std::int64_t>(own, 1));
+    return std::to_string(total / std::max<std::int64_t>(key_unit, 1));
 }
 
 }  // namespace odradek::kafka

@@ -33,60 +33,60 @@
 
 namespace odradek::kafka {
 
-template <class... Each>
+template <class... Entries>
 struct Requests {
-    static bool holds(Message const& message) { return (is<Each>(message) || ...); }
+    static bool holds(Message const& message) { return (matches<Entries>(message) || ...); }
 
     template <class Handlers>
     static void answer(Message const& message, Handlers const& handlers)
     {
-        bool const answered = (give<Each>(message, handlers) || ...);
-        ENSURE(answered, "a request is dispatched to its handler");
+        bool const dispatched = (try_dispatch<Entries>(message, handlers) || ...);
+        ENSURE(dispatched, "a request is dispatched to its handler");
     }
 
-    static constexpr bool has(std::uint32_t kind) { return (is_kind<Each>(kind) || ...); }
+    static constexpr bool has(std::uint32_t kind) { return (is_kind<Entries>(kind) || ...); }
 
 private:
-    template <class One>
+    template <class Entry>
     static constexpr bool is_list = requires
     {
-        One::has(0);
+        Entry::has(0);
     };
 
-    template <class One>
-    static bool is(Message const& message)
+    template <class Entry>
+    static bool matches(Message const& message)
     {
-        if constexpr (is_list<One>)
-            return One::holds(message);
+        if constexpr (is_list<Entry>)
+            return Entry::holds(message);
         else
-            return holds_alternative<One>(message);
+            return holds_alternative<Entry>(message);
     }
-    template <class One, class Handlers>
-    static bool give(Message const& message, Handlers const& handlers)
+    template <class Entry, class Handlers>
+    static bool try_dispatch(Message const& message, Handlers const& handlers)
     {
-        if constexpr (is_list<One>) {
-            static_assert(std::is_invocable_v<Handlers const&, One, Message const&>,
+        if constexpr (is_list<Entry>) {
+            static_assert(std::is_invocable_v<Handlers const&, Entry, Message const&>,
                           "the requests in this list need a handler here");
-            if (!One::holds(message))
+            if (!Entry::holds(message))
                 return false;
-            handlers(One{}, message);
+            handlers(Entry{}, message);
         } else {
-            static_assert(std::is_invocable_v<Handlers const&, One const&>,
+            static_assert(std::is_invocable_v<Handlers const&, Entry const&>,
                           "this request needs a handler here");
-            One const* const request = get_if<One>(&message);
+            Entry const* const request = get_if<Entry>(&message);
             if (request == nullptr)
                 return false;
             handlers(*request);
         }
         return true;
     }
-    template <class One>
+    template <class Entry>
     static constexpr bool is_kind(std::uint32_t kind)
     {
-        if constexpr (is_list<One>)
-            return One::has(kind);
+        if constexpr (is_list<Entry>)
+            return Entry::has(kind);
         else
-            return sim::kind_id<One> == kind;
+            return sim::kind_id<Entry> == kind;
     }
 };
 

@@ -40,11 +40,12 @@ struct ReplicaMoveChanged {
 DESCRIBE(ReplicaMoveChanged, broker, partition, state, from, to, bytes, logs)
 
 // The log that a replica has after a startup or a move; null for other observations.
-inline LogRecovered const* loaded_log(Observation const& fact)
+inline LogRecovered const* loaded_log(Observation const& observation)
 {
-    auto const* const moved = get_if<ReplicaMoveChanged>(&fact);
-    return moved != nullptr && moved->state == MoveState::completed ? &moved->logs.back()
-                                                                    : get_if<LogRecovered>(&fact);
+    auto const* const moved = get_if<ReplicaMoveChanged>(&observation);
+    return moved != nullptr && moved->state == MoveState::completed
+               ? &moved->logs.back()
+               : get_if<LogRecovered>(&observation);
 }
 
 }  // namespace odradek::kafka

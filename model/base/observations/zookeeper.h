@@ -20,12 +20,12 @@ struct EnsembleLeaderEstablished {
     std::vector<sim::Ref<sim::Blob>> history;  // zookeeper::Transaction
 };
 template <class Visit>
-void describe_fields(EnsembleLeaderEstablished const& is, Visit&& visit)
+void describe_fields(EnsembleLeaderEstablished const& observation, Visit&& visit)
 {
-    visit("server", is.server);
-    visit("epoch", is.epoch);
-    visit("after", is.after);
-    visit("history", is.history.size());
+    visit("server", observation.server);
+    visit("epoch", observation.epoch);
+    visit("after", observation.after);
+    visit("history", observation.history.size());
 }
 constexpr char const* describe_name(EnsembleLeaderEstablished const*)
 {
@@ -47,11 +47,11 @@ struct ZnodesCommitted {
     sim::Ref<sim::Blob> transaction;  // zookeeper::Transaction
 };
 template <class Visit>
-void describe_fields(ZnodesCommitted const& is, Visit&& visit)
+void describe_fields(ZnodesCommitted const& observation, Visit&& visit)
 {
-    visit("server", is.server);
-    visit("as_leader", is.as_leader);
-    visit("zxid", is.zxid);
+    visit("server", observation.server);
+    visit("as_leader", observation.as_leader);
+    visit("zxid", observation.zxid);
 }
 constexpr char const* describe_name(ZnodesCommitted const*) { return "ZnodesCommitted"; }
 

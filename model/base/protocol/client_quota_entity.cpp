@@ -47,30 +47,30 @@ std::string desanitized(std::string_view text)
 }
 
 // "<first>USER<between><second>CLIENT" with either part.
-std::string joined(ClientQuotaEntity const& entity, std::string_view first, char between,
-                   std::string_view second)
+std::string format_quota_entity(ClientQuotaEntity const& entity, std::string_view user_prefix,
+                                char separator, std::string_view client_prefix)
 {
     std::string text;
     if (!entity.user.empty())
-        text += std::string(first) + sanitized(entity.user);
+        text += std::string(user_prefix) + sanitized(entity.user);
     if (!entity.client_id.empty())
-        text += (text.empty() ? "" : std::string(1, between)) + std::string(second) +
+        text += (text.empty() ? "" : std::string(1, separator)) + std::string(client_prefix) +
                 sanitized(entity.client_id);
     return text;
 }
 
-ClientQuotaEntity parted(std::string_view text, std::string_view first, char between,
-                         std::string_view second)
+ClientQuotaEntity parse_quota_entity(std::string_view text, std::string_view user_prefix,
+                                     char separator, std::string_view client_prefix)
 {
     ClientQuotaEntity entity;
-    if (text.starts_with(first)) {
-        text.remove_prefix(first.size());
-        std::size_t const end = std::min(text.find(between), text.size());
+    if (text.starts_with(user_prefix)) {
+        text.remove_prefix(user_prefix.size());
+        std::size_t const end = std::min(text.find(separator), text.size());
         entity.user = desanitized(text.substr(0, end));
         text.remove_prefix(std::min(end + 1, text.size()));
     }
-    if (text.starts_with(second))
-        entity.client_id = desanitized(text.substr(second.size()));
+    if (text.starts_with(client_prefix))
+        entity.client_id = desanitized(text.substr(client_prefix.size()));
     return entity;
 }
 
@@ -78,7 +78,7 @@ ClientQuotaEntity parted(std::string_view text, std::string_view first, char bet
 
 std::string resource_of(ClientQuotaEntity const& entity)
 {
-    return joined(entity, user_word, ' ', client_word);
+    return format_quota_entity(entity, user_word, ' ', client_word);
 }
 
 bool is_quota_resource(std::string_view resource)
@@ -88,17 +88,17 @@ bool is_quota_resource(std::string_view resource)
 
 ClientQuotaEntity quota_entity_of(std::string_view resource)
 {
-    return parted(resource, user_word, ' ', client_word);
+    return parse_quota_entity(resource, user_word, ' ', client_word);
 }
 
 std::string zk_entity_of(ClientQuotaEntity const& entity)
 {
-    return joined(entity, users, '/', clients);
+    return format_quota_entity(entity, users, '/', clients);
 }
 
 ClientQuotaEntity quota_entity_in_zk(std::string_view path)
 {
-    return parted(path, users, '/', clients);
+    return parse_quota_entity(path, users, '/', clients);
 }
 
 }  // namespace odradek::kafka

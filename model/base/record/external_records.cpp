@@ -48,9 +48,10 @@ BatchRef external_without_payload(RecordBatch const& batch)
     if (!records.payload)
         return BatchRef(&batch);
     // Batches that share their contents differ only in these fields.
-    auto const stamp = [](RecordBatch const& one) {
-        return std::tie(one.base_offset, one.leader_epoch, one.timestamp_type, one.max_timestamp,
-                        one.damaged, one.client, one.first_number);
+    auto const stamp = [](RecordBatch const& stamped) {
+        return std::tie(stamped.base_offset, stamped.leader_epoch, stamped.timestamp_type,
+                        stamped.max_timestamp, stamped.damaged, stamped.client,
+                        stamped.first_number);
     };
     if (records.stripped && stamp(*records.stripped) == stamp(batch))
         return records.stripped;

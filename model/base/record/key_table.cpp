@@ -25,7 +25,8 @@ void KeyTable::Builder::add(std::optional<std::string_view> key, bool tombstone)
 
 sim::Ref<KeyTable> KeyTable::Builder::finish() const
 {
-    if (std::all_of(entries_.begin(), entries_.end(), [](std::uint32_t one) { return one == 0; }))
+    if (std::all_of(entries_.begin(), entries_.end(),
+                    [](std::uint32_t entry) { return entry == 0; }))
         return {};
     std::size_t const keys_at = entries_.size() * key_entry_bytes;
     std::string bytes(keys_at + keys_.size(), '\0');

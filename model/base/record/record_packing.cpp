@@ -23,27 +23,27 @@ enum PackedPart : std::uint8_t {
     packed_header = 8,
     packed_kept = 16,
     packed_horizon = 32,
-    packed_sequel = 64,  // Excludes the other flags.
+    packed_compact = 64,  // Excludes the other flags.
     packed_external = 128,
 };
 
 // The compact form of a batch that closely follows the previous one in offsets, sequences and time.
-struct Sequel {
+struct CompactBatch {
     std::uint32_t size_bytes;
-    std::uint32_t later_ns;  // Relative to the previous batch.
+    std::uint32_t time_delta_ns;  // Relative to the previous batch.
     std::uint32_t span_ns;
     std::uint16_t record_count;
-    std::uint16_t numbers_later;
+    std::uint16_t first_number_delta;
 };
-struct SequelTime {
+struct CompactBatchTime {
     std::uint16_t offset_delta;
-    std::uint16_t later_ms;  // Relative to the first record.
+    std::uint16_t time_delta_ms;  // Relative to the first record.
 };
-constexpr std::size_t sequel_times_max = 63;  // Counted in the bits below packed_sequel.
+constexpr std::size_t compact_times_max = 63;  // Counted in the bits below packed_compact.
 
 // The fields that rarely change between batches.
 template <class Batch>
-auto steady_fields(Batch& batch)
+auto stable_header_fields(Batch& batch)
 {
     return std::tie(batch.leader_epoch.value, batch.producer_id.value, batch.producer_epoch,
                     batch.codec, batch.timestamp_type, batch.transactional, batch.control,
@@ -81,31 +81,32 @@ bool has_rare_parts(RecordBatch const& batch)
     return batch.keys || batch.numbers || batch.kept || batch.delete_horizon || batch.external();
 }
 
-// Returns false, and packs nothing, if the batch does not fit the Sequel form.
-bool pack_sequel(RecordBatch const& batch, RecordBatch const& last, sim::Packer& packer)
+// Returns false, and packs nothing, if the batch does not fit the compact form.
+bool pack_compact_batch(RecordBatch const& batch, RecordBatch const& last, sim::Packer& packer)
 {
-    auto const later = static_cast<std::uint64_t>((batch.base_timestamp - last.base_timestamp).ns);
+    auto const time_delta =
+        static_cast<std::uint64_t>((batch.base_timestamp - last.base_timestamp).ns);
     auto const span = static_cast<std::uint64_t>((batch.max_timestamp - batch.base_timestamp).ns);
     auto const count = static_cast<std::uint64_t>(batch.record_count);
     std::uint64_t const numbers = batch.first_number - last.first_number;
     std::span<TimeRun const> const runs =
         batch.times ? batch.times->runs : std::span<TimeRun const>{};
     std::int64_t const base_ms = batch.base_timestamp.ms();
-    if (has_rare_parts(batch) || has_rare_parts(last) || (later | span) > UINT32_MAX ||
-        (count | numbers) > UINT16_MAX || runs.size() > sequel_times_max ||
+    if (has_rare_parts(batch) || has_rare_parts(last) || (time_delta | span) > UINT32_MAX ||
+        (count | numbers) > UINT16_MAX || runs.size() > compact_times_max ||
         batch.base_offset != last.base_offset + last.record_count ||
         batch.base_sequence != sequence_after_batch(last))
         return false;
     for (TimeRun const& run : runs)
         if (static_cast<std::uint64_t>(run.offset_delta | (run.ms - base_ms)) > UINT16_MAX)
             return false;
-    packer.plain(static_cast<std::uint8_t>(packed_sequel | runs.size()));
-    packer.plain(Sequel{batch.size_bytes, static_cast<std::uint32_t>(later),
-                        static_cast<std::uint32_t>(span), static_cast<std::uint16_t>(count),
-                        static_cast<std::uint16_t>(numbers)});
+    packer.plain(static_cast<std::uint8_t>(packed_compact | runs.size()));
+    packer.plain(CompactBatch{batch.size_bytes, static_cast<std::uint32_t>(time_delta),
+                              static_cast<std::uint32_t>(span), static_cast<std::uint16_t>(count),
+                              static_cast<std::uint16_t>(numbers)});
     for (TimeRun const& run : runs)
-        packer.plain(SequelTime{static_cast<std::uint16_t>(run.offset_delta),
-                                static_cast<std::uint16_t>(run.ms - base_ms)});
+        packer.plain(CompactBatchTime{static_cast<std::uint16_t>(run.offset_delta),
+                                      static_cast<std::uint16_t>(run.ms - base_ms)});
     return true;
 }
 
@@ -117,16 +118,16 @@ std::vector<TimeRun>& own_times(RecordBatch& batch)
     return const_cast<RecordTimes&>(*batch.times).runs;
 }
 
-void become_sequel(RecordBatch& batch, std::size_t times, sim::Unpacker& unpacker)
+void unpack_compact_batch(RecordBatch& batch, std::size_t times, sim::Unpacker& unpacker)
 {
-    auto const sequel = unpacker.plain<Sequel>();
+    auto const compact = unpacker.plain<CompactBatch>();
     batch.base_offset += batch.record_count;
     batch.base_sequence = sequence_after_batch(batch);
-    batch.record_count = sequel.record_count;
-    batch.size_bytes = sequel.size_bytes;
-    batch.first_number += sequel.numbers_later;
-    batch.base_timestamp.ns += sequel.later_ns;
-    batch.max_timestamp.ns = batch.base_timestamp.ns + sequel.span_ns;
+    batch.record_count = compact.record_count;
+    batch.size_bytes = compact.size_bytes;
+    batch.first_number += compact.first_number_delta;
+    batch.base_timestamp.ns += compact.time_delta_ns;
+    batch.max_timestamp.ns = batch.base_timestamp.ns + compact.span_ns;
     if (times == 0) {
         batch.times = {};
         return;
@@ -135,8 +136,8 @@ void become_sequel(RecordBatch& batch, std::size_t times, sim::Unpacker& unpacke
     runs.resize(times);
     std::int64_t const base_ms = batch.base_timestamp.ms();
     for (TimeRun& run : runs) {
-        auto const time = unpacker.plain<SequelTime>();
-        run = {time.offset_delta, base_ms + time.later_ms};
+        auto const time = unpacker.plain<CompactBatchTime>();
+        run = {time.offset_delta, base_ms + time.time_delta_ms};
     }
 }
 
@@ -207,12 +208,13 @@ void RecordBatch::prefetch_parts() const
 void RecordBatch::pack_after(sim::Blob const& before, sim::Packer& packer) const
 {
     auto const& last = static_cast<RecordBatch const&>(before);
-    bool const other_header = steady_fields(*this) != steady_fields(last) || shape != last.shape;
-    if (!other_header && pack_sequel(*this, last, packer))
+    bool const header_differs =
+        stable_header_fields(*this) != stable_header_fields(last) || shape != last.shape;
+    if (!header_differs && pack_compact_batch(*this, last, packer))
         return;
     packer.plain(static_cast<std::uint8_t>(
         (times ? packed_times : 0) | (keys ? packed_keys : 0) | (numbers ? packed_numbers : 0) |
-        (other_header ? packed_header : 0) | (kept ? packed_kept : 0) |
+        (header_differs ? packed_header : 0) | (kept ? packed_kept : 0) |
         (delete_horizon ? packed_horizon : 0) | (external() ? packed_external : 0)));
     packer.difference(base_offset.value, last.base_offset.value);
     packer.number(record_count);
@@ -221,9 +223,9 @@ void RecordBatch::pack_after(sim::Blob const& before, sim::Packer& packer) const
     packer.number(static_cast<std::int64_t>(first_number - last.first_number));
     packer.difference(base_timestamp.ns, last.base_timestamp.ns);
     packer.difference(max_timestamp.ns, base_timestamp.ns);
-    if (other_header) {
+    if (header_differs) {
         std::apply([&](auto... field) { (packer.number(static_cast<std::int64_t>(field)), ...); },
-                   steady_fields(*this));
+                   stable_header_fields(*this));
         packer.thing(shape.get());
     }
     if (times)
@@ -250,8 +252,8 @@ sim::Ref<sim::Blob> RecordBatch::copy() const
 void RecordBatch::become_next(sim::Unpacker& unpacker)
 {
     auto const parts = unpacker.plain<std::uint8_t>();
-    if ((parts & packed_sequel) != 0)
-        return become_sequel(*this, parts & sequel_times_max, unpacker);
+    if ((parts & packed_compact) != 0)
+        return unpack_compact_batch(*this, parts & compact_times_max, unpacker);
     base_offset.value = unpacker.sum(base_offset.value);
     record_count = static_cast<std::int32_t>(unpacker.number());
     size_bytes = static_cast<std::uint32_t>(unpacker.sum(size_bytes));
@@ -262,7 +264,7 @@ void RecordBatch::become_next(sim::Unpacker& unpacker)
     if ((parts & packed_header) != 0) {
         std::apply([&]<class... Field>(
                        Field&... field) { ((field = static_cast<Field>(unpacker.number())), ...); },
-                   steady_fields(*this));
+                   stable_header_fields(*this));
         shape = ShapeRef(static_cast<RecordShape const*>(unpacker.thing()));
     }
     if ((parts & packed_times) != 0)

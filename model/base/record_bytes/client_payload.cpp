@@ -86,12 +86,12 @@ BatchRef ClientPayload::rewrite(RecordBatch const& batch,
         header.attributes &= ~(codec_attribute_mask | delete_horizon_attribute);
 
     BatchRef result = encode_client_batch(header, records);
-    RecordBatch& made = sim::own(result);
-    made.base_offset = batch.base_offset;
-    made.leader_epoch = batch.leader_epoch;
-    made.damaged = batch.damaged;
-    made.client = batch.client;
-    made.first_number = batch.first_number;
+    RecordBatch& rewritten = sim::own(result);
+    rewritten.base_offset = batch.base_offset;
+    rewritten.leader_epoch = batch.leader_epoch;
+    rewritten.damaged = batch.damaged;
+    rewritten.client = batch.client;
+    rewritten.first_number = batch.first_number;
     return result;
 }
 

@@ -11,15 +11,15 @@ namespace odradek::kafka {
 
 namespace {
 
-// Calls `look` with the remaining text at each token. An escape sequence is one token, and so is
+// Calls `visit` with the remaining text at each token. An escape sequence is one token, and so is
 // the text between \Q and \E.
-template <class Look>
-void for_each_pattern_token(std::string_view text, Look look)
+template <class Visit>
+void for_each_pattern_token(std::string_view text, Visit visit)
 {
     bool in_class = false;
     for (std::size_t at = 0; at < text.size();) {
         std::string_view const rest = text.substr(at);
-        look(rest, in_class);
+        visit(rest, in_class);
         if (rest.starts_with("\\Q")) {
             at = std::min(text.find("\\E", at), text.size());
         } else if (rest.front() == '\\') {
@@ -36,7 +36,7 @@ void for_each_pattern_token(std::string_view text, Look look)
 }
 
 struct Construct {
-    std::string_view begins;
+    std::string_view prefix;
     std::string_view name;
 };
 
@@ -51,54 +51,54 @@ constexpr std::array only_in_java{
     Construct{"?+", "possessive repetition"},
     Construct{"}+", "possessive repetition"},
 };
-constexpr std::array only_in_classes_of_java{
+constexpr std::array only_in_java_character_classes{
     Construct{"[", "a nested character class"},
     Construct{"&&", "a character class intersection"},
 };
-constexpr std::string_view escapes_of_both = "dDsSwWbBAzQEtnrfax";
+constexpr std::string_view escapes_in_both_dialects = "dDsSwWbBAzQEtnrfax";
 
 // Describes the first construct that RE2 lacks or reads differently from java.util.regex, if any.
-std::string foreign_to_re2(std::string_view text)
+std::string unsupported_java_construct(std::string_view text)
 {
     std::string found;
     for_each_pattern_token(text, [&found](std::string_view rest, bool in_class) {
         if (!found.empty())
             return;
         auto const search = [&](auto const& constructs) {
-            for (Construct const& one : constructs)
-                if (rest.starts_with(one.begins))
-                    found = one.name;
+            for (Construct const& construct : constructs)
+                if (rest.starts_with(construct.prefix))
+                    found = construct.name;
         };
         if (in_class)
-            search(only_in_classes_of_java);
+            search(only_in_java_character_classes);
         else
             search(only_in_java);
         bool const is_word = rest.size() > 1 && std::isalnum(static_cast<unsigned char>(rest[1]));
         if (rest.front() == '\\' && is_word &&
-            escapes_of_both.find(rest[1]) == std::string_view::npos)
+            escapes_in_both_dialects.find(rest[1]) == std::string_view::npos)
             found = rest.substr(0, 2);
     });
     return found;
 }
 
 // Translates from RE2/J, which lacks \C and accepts "(?<name>x)", unlike older releases of RE2.
-std::string as_re2_reads_it(std::string_view text)
+std::string translate_to_re2(std::string_view text)
 {
-    std::string read;
-    std::size_t taken = 0;
+    std::string translated;
+    std::size_t copied = 0;
     for_each_pattern_token(text, [&](std::string_view rest, bool in_class) {
         std::size_t const at = text.size() - rest.size();
         if (!in_class && rest.starts_with("(?<")) {
-            read += text.substr(taken, at - taken);
-            read += "(?P";
-            taken = at + 2;
+            translated += text.substr(copied, at - copied);
+            translated += "(?P";
+            copied = at + 2;
         } else if (rest.starts_with("\\C")) {
-            read += text.substr(taken, at - taken);
-            read += "\\y";  // An invalid escape in both dialects.
-            taken = at + 2;
+            translated += text.substr(copied, at - copied);
+            translated += "\\y";  // An invalid escape in both dialects.
+            copied = at + 2;
         }
     });
-    return read += text.substr(taken);
+    return translated += text.substr(copied);
 }
 
 // RE2's own error messages vary between releases.
@@ -141,7 +141,7 @@ std::string_view re2j_error_text(re2::RE2::ErrorCode code)
 NamePattern::NamePattern(std::string_view text, ReadBy by)
 {
     if (by == ReadBy::client)
-        problem_ = foreign_to_re2(text);
+        problem_ = unsupported_java_construct(text);
     if (!problem_.empty()) {
         problem_ += " is specific to java.util.regex and is not simulated";
         return;
@@ -151,7 +151,7 @@ NamePattern::NamePattern(std::string_view text, ReadBy by)
     // 256 KiB are about 20,000 instructions, depending on RE2's release. A few counted repetitions
     // make millions, which would stall a server for seconds.
     options.set_max_mem(by == ReadBy::wire ? 256 << 10 : 64 << 20);
-    compiled_ = std::make_unique<re2::RE2 const>(as_re2_reads_it(text), options);
+    compiled_ = std::make_unique<re2::RE2 const>(translate_to_re2(text), options);
     problem_ = re2j_error_text(compiled_->error_code());
 }
 

@@ -10,7 +10,7 @@ namespace odradek::kafka {
 namespace {
 
 struct Feature {
-    std::string_view what;
+    std::string_view description;
     std::string_view source;
     std::vector<std::string_view> names;  // Whole names or prefixes.
 };
@@ -39,8 +39,8 @@ std::string missing_feature(std::string_view name)
 {
     for (Feature const& feature : features())
         if (std::any_of(feature.names.begin(), feature.names.end(),
-                        [&](std::string_view begin) { return name.starts_with(begin); }))
-            return fmt::format("{}: {}", feature.what, feature.source);
+                        [&](std::string_view prefix) { return name.starts_with(prefix); }))
+            return fmt::format("{}: {}", feature.description, feature.source);
     return {};
 }
 

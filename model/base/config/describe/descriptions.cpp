@@ -33,16 +33,16 @@ std::vector<ConfigSynonym> synonyms_of(ServerConfigs const& configs, std::string
     std::vector<std::string_view> const names = server_synonyms(name);
     std::vector<ConfigSynonym> synonyms;
     auto const add = [&](ConfigMap const& map, ConfigSource source) {
-        for (std::string_view const each : names)
-            if (auto const found = map.find(each); found != map.end())
-                synonyms.push_back({source, std::string{each}, found->second});
+        for (std::string_view const synonym_name : names)
+            if (auto const found = map.find(synonym_name); found != map.end())
+                synonyms.push_back({source, std::string{synonym_name}, found->second});
     };
     add(configs.dynamic, ConfigSource::dynamic_broker);
     add(configs.dynamic_defaults, ConfigSource::dynamic_default_broker);
     add(configs.properties, ConfigSource::static_broker);
-    for (std::string_view const each : names)
-        if (std::optional<std::string> const value = configs.built_in(each))
-            synonyms.push_back({ConfigSource::built_in, std::string{each}, *value});
+    for (std::string_view const synonym_name : names)
+        if (std::optional<std::string> const value = configs.built_in(synonym_name))
+            synonyms.push_back({ConfigSource::built_in, std::string{synonym_name}, *value});
     auto const first =
         std::find_if(synonyms.begin(), synonyms.end(),
                      [&](ConfigSynonym const& synonym) { return synonym.name == name; });
@@ -54,15 +54,15 @@ std::vector<ConfigSynonym> synonyms_of(ServerConfigs const& configs, std::string
 // (KafkaConfig.extractLogConfigMap).
 std::optional<std::string> inherited_value(ServerConfigs const& configs, std::string_view name)
 {
-    for (std::string_view const each : server_synonyms(name)) {
-        std::optional<std::string> value = configs.built_in(each);
+    for (std::string_view const synonym_name : server_synonyms(name)) {
+        std::optional<std::string> value = configs.built_in(synonym_name);
         for (ConfigMap const* const map :
              {&configs.properties, &configs.dynamic_defaults, &configs.dynamic})
-            if (auto const found = map->find(each); found != map->end())
+            if (auto const found = map->find(synonym_name); found != map->end())
                 value = found->second;
-        std::int64_t const unit = each.ends_with(".hours")     ? 3'600'000
-                                  : each.ends_with(".minutes") ? 60'000
-                                                               : 1;
+        std::int64_t const unit = synonym_name.ends_with(".hours")     ? 3'600'000
+                                  : synonym_name.ends_with(".minutes") ? 60'000
+                                                                       : 1;
         if (value && unit != 1)
             value = std::to_string(std::max<std::int64_t>(std::stoll(*value) * unit, -1));
         if (value)

@@ -8,21 +8,21 @@ namespace odradek::kafka {
 
 std::string java_double(std::string_view decimal)
 {
-    std::size_t const mark = std::min(decimal.find_first_of("eE"), decimal.size());
+    std::size_t const exponent_at = std::min(decimal.find_first_of("eE"), decimal.size());
     std::string digits;
     long point = 0;  // The position of the decimal point, counted from the first digit.
-    bool is_behind = false;
-    for (char const c : decimal.substr(0, mark)) {
-        is_behind = is_behind || c == '.';
+    bool is_fraction = false;
+    for (char const c : decimal.substr(0, exponent_at)) {
+        is_fraction = is_fraction || c == '.';
         if (c < '0' || c > '9' || (digits.empty() && c == '0')) {
-            point -= digits.empty() && is_behind && c == '0' ? 1 : 0;
+            point -= digits.empty() && is_fraction && c == '0' ? 1 : 0;
             continue;
         }
         digits += c;
-        point += is_behind ? 0 : 1;
+        point += is_fraction ? 0 : 1;
     }
-    if (mark != decimal.size())
-        point += std::stol(std::string(decimal.substr(mark + 1)));
+    if (exponent_at != decimal.size())
+        point += std::stol(std::string(decimal.substr(exponent_at + 1)));
     while (digits.ends_with('0'))
         digits.pop_back();
     if (digits.empty())

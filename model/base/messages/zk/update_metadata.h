@@ -33,12 +33,12 @@ DESCRIBE(UpdateMetadataPartition, partition, controller_epoch, leader, leader_ep
          partition_epoch, replicas)
 
 // A cached result that later recipients of the same message can reuse. A copy starts empty.
-struct WhatCameOfIt {
+struct CachedUpdateResult {
     sim::Ref<sim::Shared> is;
 
-    WhatCameOfIt() = default;
-    WhatCameOfIt(WhatCameOfIt const&) {}
-    WhatCameOfIt& operator=(WhatCameOfIt const&) = delete;
+    CachedUpdateResult() = default;
+    CachedUpdateResult(CachedUpdateResult const&) {}
+    CachedUpdateResult& operator=(CachedUpdateResult const&) = delete;
 };
 
 // Built once and shared by the requests to all brokers.
@@ -52,7 +52,7 @@ struct MetadataUpdate final : sim::Shared {
     std::vector<TopicPartition> last_internal_partitions{};
 
     // Caches the result of MetadataImage::apply_update. It affects only performance.
-    mutable WhatCameOfIt applied{};
+    mutable CachedUpdateResult applied{};
 };
 template <class Visit>
 void describe_fields(MetadataUpdate const& update, Visit&& visit)

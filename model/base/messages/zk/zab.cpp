@@ -9,9 +9,9 @@ namespace odradek::zookeeper {
 namespace {
 
 // ZooDefs.OpCode
-std::int32_t number_of(OpCode verb)
+std::int32_t number_of(OpCode operation)
 {
-    switch (verb) {
+    switch (operation) {
     case OpCode::create:
         return 1;
     case OpCode::remove:
@@ -79,29 +79,29 @@ std::uint64_t length_of(ZnodeChange const& change)
 }
 
 template <class Jute>
-void write_body(Jute& jute, Transaction::Is const& is)
+void write_body(Jute& jute, Transaction::Is const& fields)
 {
     using Kind = Transaction::Kind;
-    bool const one = is.kind == Kind::changes && !is.multi;
-    jute.number(is.session);
-    jute.number(is.xid);
-    jute.number(is.zxid);
-    jute.number(is.time.ns / 1'000'000);
-    jute.number(is.kind == Kind::create_session  ? std::int32_t{-10}
-                : is.kind == Kind::close_session ? std::int32_t{-11}
-                : is.kind == Kind::error         ? std::int32_t{-1}
-                : one                            ? number_of(is.changes.front().verb)
-                                                 : multi_number);
-    if (is.kind == Kind::create_session)
-        jute.number(static_cast<std::int32_t>(is.timeout.ns / 1'000'000));
-    else if (is.kind == Kind::error)
-        jute.number(number_of(is.code));
-    else if (one)
-        write_change(jute, is.changes.front());
+    bool const is_single_change = fields.kind == Kind::changes && !fields.multi;
+    jute.number(fields.session);
+    jute.number(fields.xid);
+    jute.number(fields.zxid);
+    jute.number(fields.time.ns / 1'000'000);
+    jute.number(fields.kind == Kind::create_session  ? std::int32_t{-10}
+                : fields.kind == Kind::close_session ? std::int32_t{-11}
+                : fields.kind == Kind::error         ? std::int32_t{-1}
+                : is_single_change                   ? number_of(fields.changes.front().verb)
+                                                     : multi_number);
+    if (fields.kind == Kind::create_session)
+        jute.number(static_cast<std::int32_t>(fields.timeout.ns / 1'000'000));
+    else if (fields.kind == Kind::error)
+        jute.number(number_of(fields.code));
+    else if (is_single_change)
+        write_change(jute, fields.changes.front());
     else {
-        jute.number(static_cast<std::int32_t>(is.changes.size()));
-        for (ZnodeChange const& change : is.changes) {
-            if (is.kind == Kind::close_session) {
+        jute.number(static_cast<std::int32_t>(fields.changes.size()));
+        for (ZnodeChange const& change : fields.changes) {
+            if (fields.kind == Kind::close_session) {
                 jute.text(change.path);
                 continue;
             }
@@ -116,10 +116,10 @@ constexpr std::uint64_t frame = 8 + 4 + 1;  // Checksum, length and end-of-recor
 
 }  // namespace
 
-Transaction::Transaction(Is is) : is_(std::move(is)), size_(frame)
+Transaction::Transaction(Is fields) : fields_(std::move(fields)), size_(frame)
 {
     JuteLength length;
-    write_body(length, is_);
+    write_body(length, fields_);
     size_ += length.bytes;
 }
 
@@ -127,7 +127,7 @@ void Transaction::write_to(std::string& bytes) const
 {
     std::string body;
     JuteText jute(body);
-    write_body(jute, is_);
+    write_body(jute, fields_);
     JuteText framed(bytes);
     framed.number(jute_checksum(body));
     framed.text(body);

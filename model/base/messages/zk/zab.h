@@ -51,15 +51,15 @@ public:
         std::vector<ZnodeChange> changes;  // For close_session, the ephemeral nodes to delete.
     };
 
-    explicit Transaction(Is is);
-    Is const* operator->() const { return &is_; }
-    Is const& operator*() const { return is_; }
+    explicit Transaction(Is fields);
+    Is const* operator->() const { return &fields_; }
+    Is const& operator*() const { return fields_; }
     // In the format of ZooKeeper's log, including the checksum (FileTxnLog).
     std::uint64_t size() const final { return size_; }
     void write_to(std::string& bytes) const final;
 
 private:
-    Is is_;
+    Is fields_;
     std::uint64_t size_;
 };
 char const* to_string(Transaction::Kind kind);
@@ -166,18 +166,18 @@ struct Synchronization {
     std::vector<TransactionRef> transactions;
 };
 template <class Visit>
-void describe_fields(Synchronization const& is, Visit&& visit)
+void describe_fields(Synchronization const& synchronization, Visit&& visit)
 {
-    visit("epoch", is.epoch);
-    visit("common", is.common);
-    visit("snapshot", is.snapshot ? is.snapshot->size() : 0);
-    visit("transactions", is.transactions);
+    visit("epoch", synchronization.epoch);
+    visit("common", synchronization.common);
+    visit("snapshot", synchronization.snapshot ? synchronization.snapshot->size() : 0);
+    visit("transactions", synchronization.transactions);
 }
 constexpr char const* describe_name(Synchronization const*) { return "Synchronization"; }
-inline std::uint64_t wire_size_of(Synchronization const& is)
+inline std::uint64_t wire_size_of(Synchronization const& synchronization)
 {
-    std::uint64_t bytes = 40 + (is.snapshot ? is.snapshot->size() : 0);
-    for (TransactionRef const& transaction : is.transactions)
+    std::uint64_t bytes = 40 + (synchronization.snapshot ? synchronization.snapshot->size() : 0);
+    for (TransactionRef const& transaction : synchronization.transactions)
         bytes += transaction->size();
     return bytes;
 }

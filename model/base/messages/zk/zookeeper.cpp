@@ -28,9 +28,9 @@ char const* to_string(Code code)
     return "?";
 }
 
-char const* to_string(OpCode verb)
+char const* to_string(OpCode operation)
 {
-    switch (verb) {
+    switch (operation) {
     case OpCode::create:
         return "create";
     case OpCode::remove:

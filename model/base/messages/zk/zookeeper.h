@@ -75,7 +75,7 @@ enum class OpCode : std::uint8_t {
     exists,
     get_children,
 };
-char const* to_string(OpCode verb);
+char const* to_string(OpCode operation);
 
 struct Operation {
     OpCode verb{};
