@@ -72,13 +72,13 @@ void check_broker_storage(Decoder& decoder)
 
 void warn_of_static_throttles(Decoder& decoder)
 {
-    std::vector<std::string> places{"/cluster/config"};
+    std::vector<std::string> pointers{"/cluster/config"};
     for (auto const& [id, config] : decoder.scenario().cluster.broker_config)
-        places.push_back(fmt::format("/cluster/nodeConfig/broker:{}", id));
-    for (std::string const& place : places)
+        pointers.push_back(fmt::format("/cluster/nodeConfig/broker:{}", id));
+    for (std::string const& pointer : pointers)
         for (char const* const key : dynamic_only_keys)
             if (Node const* const value =
-                    value_at(decoder.root(), fmt::format("{}/{}", place, key)))
+                    value_at(decoder.root(), fmt::format("{}/{}", pointer, key)))
                 decoder.warning(*value, fmt::format("Kafka ignores a static {}", key),
                                 "set it with a \"config\" step");
 }
@@ -246,12 +246,12 @@ void Decoder::add_internal_topic(Topic topic, std::string_view key_prefix, bool 
 void Decoder::add_coordinator_topic(std::string const& name, std::int32_t partitions,
                                     std::int32_t replicas)
 {
-    auto const names_it = [&](auto const& use) { return use.first == name; };
-    bool const used = std::any_of(used_topics_.begin(), used_topics_.end(), names_it) ||
+    auto const has_name = [&](auto const& use) { return use.first == name; };
+    bool const used = std::any_of(used_topics_.begin(), used_topics_.end(), has_name) ||
                       std::any_of(used_selectors_.begin(), used_selectors_.end(),
                                   [&](auto const& use) { return use.first.name == name; });
     if (used && topic_named(name) == nullptr &&
-        std::none_of(asked_topics_.begin(), asked_topics_.end(), names_it))
+        std::none_of(asked_topics_.begin(), asked_topics_.end(), has_name))
         topics_by_asking_.push_back({name, partitions, replicas, {}, {}, {}});
 }
 

@@ -70,7 +70,7 @@ private:
     void check_applies(std::string const& metric, Member const& label);
     void check_name(Member const& label);
     void check_partition(Node const& labels);
-    std::int32_t most_partitions(Topic const& topic) const;
+    std::int32_t max_partition_count(Topic const& topic) const;
 
     Decoder& decoder_;
     Scenario const& scenario_;
@@ -143,23 +143,23 @@ void LabelChecker::check_name(Member const& label)
         decoder_.error(label.value, message, hint);
 }
 
-std::int32_t LabelChecker::most_partitions(Topic const& topic) const
+std::int32_t LabelChecker::max_partition_count(Topic const& topic) const
 {
-    std::int32_t most = topic.partitions;
+    std::int32_t maximum = topic.partitions;
     auto const consider = [&](auto const& step) {
         auto const& details = step.action.with;
         if (auto const* added = std::get_if<AddPartitionsDetails>(&details))
-            most = std::max(most, added->topic == topic.name ? added->partitions : 0);
+            maximum = std::max(maximum, added->topic == topic.name ? added->partitions : 0);
         else if (auto const* created = std::get_if<CreateTopicDetails>(&details))
-            most =
-                std::max(most, created->topic.name == topic.name ? created->topic.partitions : 0);
+            maximum = std::max(maximum,
+                               created->topic.name == topic.name ? created->topic.partitions : 0);
         else if (std::holds_alternative<DeleteTopicDetails>(details))  // A client may recreate it.
-            most = std::max(most, decoder_.broker_config()->num_partitions);
+            maximum = std::max(maximum, decoder_.broker_config()->num_partitions);
     };
     std::ranges::for_each(scenario_.timeline, consider);
     if (scenario_.chaos)
         std::ranges::for_each(scenario_.chaos->faults, consider);
-    return most;
+    return maximum;
 }
 
 void LabelChecker::check_partition(Node const& labels)
@@ -169,7 +169,7 @@ void LabelChecker::check_partition(Node const& labels)
     Topic const* const topic = name != nullptr ? decoder_.topic_named(name->value.text) : nullptr;
     if (partition == nullptr || topic == nullptr || scenario_.has_external_workload())
         return;
-    if (std::int32_t const count = most_partitions(*topic);
+    if (std::int32_t const count = max_partition_count(*topic);
         !is_number_in(partition->value.text, 0, count))
         decoder_.error(
             partition->value,

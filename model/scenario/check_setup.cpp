@@ -15,7 +15,7 @@ namespace {
 
 // The limit for one controller operation, in which the topic, each partition and each configuration
 // entry is a record (QuorumController.MAX_RECORDS_PER_USER_OP).
-constexpr std::size_t most_records_at_once = 10'000;
+constexpr std::size_t topic_creation_record_limit = 10'000;
 
 // The topic's name as it appears in metric names (Topic.unifyCollisionChars).
 std::string metric_name(std::string topic)
@@ -30,9 +30,9 @@ std::string metric_name(std::string topic)
 bool Decoder::expects(std::string_view notice) const
 {
     Expect const& expect = scenario_.expect;
-    auto const is_it = [&](auto const& one) { return one.violation == notice; };
-    return std::any_of(expect.allow.begin(), expect.allow.end(), is_it) ||
-           std::any_of(expect.require.begin(), expect.require.end(), is_it) ||
+    auto const matches = [&](auto const& entry) { return entry.violation == notice; };
+    return std::any_of(expect.allow.begin(), expect.allow.end(), matches) ||
+           std::any_of(expect.require.begin(), expect.require.end(), matches) ||
            std::find(expect.skip.begin(), expect.skip.end(), notice) != expect.skip.end();
 }
 
@@ -50,12 +50,12 @@ void Decoder::check_creation(Topic const& topic, Node const& at)
                                        ? static_cast<std::size_t>(std::max(topic.partitions, 0))
                                        : topic.assignment.size();
     Member const* const count = at.member("partitions");
-    if (1 + topic.config.size() + partitions > most_records_at_once)
+    if (1 + topic.config.size() + partitions > topic_creation_record_limit)
         later_error(count == nullptr ? at : count->value,
                     fmt::format("Kafka cannot create a topic with {} partitions in one request",
                                 partitions),
                     fmt::format("create at most {}, then use an \"add-partitions\" step",
-                                most_records_at_once - 1 - topic.config.size()));
+                                topic_creation_record_limit - 1 - topic.config.size()));
 }
 
 void Decoder::check_collisions()
@@ -116,10 +116,10 @@ void Decoder::check_keys()
 {
     if (expects("nothing-acknowledged"))
         return;
-    auto const changes = [&](std::string const& topic) {
+    auto const is_reconfigured = [&](std::string const& topic) {
         return std::any_of(
-            scenario_.timeline.begin(), scenario_.timeline.end(), [&](Step const& s) {
-                auto const* const config = std::get_if<ConfigDetails>(&s.action.with);
+            scenario_.timeline.begin(), scenario_.timeline.end(), [&](Step const& step) {
+                auto const* const config = std::get_if<ConfigDetails>(&step.action.with);
                 return config != nullptr && (config->topic.empty() || config->topic == topic);
             });
     };
@@ -129,7 +129,7 @@ void Decoder::check_keys()
             continue;
         for (std::string const& name : producer->topics) {
             Topic const* const topic = topic_named(name);
-            if (topic == nullptr || changes(name) ||
+            if (topic == nullptr || is_reconfigured(name) ||
                 !resolve_topic_config(scenario_.run.kafka, topic->config, *broker_config())
                      ->cleanup_policy.compacts)
                 continue;

@@ -71,14 +71,14 @@ void check_repetitions(Decoder& decoder, Scenario const& scenario)
             ? sim::Duration{3'600'000'000'000}
             : scenario.run.duration;
     auto const add = [&](DurationSpec const& every, sim::Duration from, sim::Duration until,
-                         std::optional<std::int64_t> most, Source const& source) {
+                         std::optional<std::int64_t> max_count, Source const& source) {
         std::int64_t const interval = typical_interval(every);
         if (interval == 0 && every.kind == DurationSpec::Kind::constant)
             return;  // Reported already.
         std::int64_t const times =
             std::min(std::min(until, scenario.run.duration) - from, duration).ns /
             std::max<std::int64_t>(interval, 1);
-        total.add(std::min(times, most.value_or(times)), source.pointer + "/every");
+        total.add(std::min(times, max_count.value_or(times)), source.pointer + "/every");
     };
     for (Step const& step : scenario.timeline)
         if (auto const* const every = std::get_if<Every>(&step.trigger))

@@ -23,15 +23,15 @@ void warn_of_unused_field(Decoder& decoder, Workload const& workload, std::strin
 
 void check_client_machine(Decoder& decoder, Workload const& workload, MachineSpec const& machine)
 {
-    MachineSpec const usual;
+    MachineSpec const defaults;
     auto const differs = [&](std::int64_t Sysctl::*key) {
-        return machine.sysctl.*key != usual.sysctl.*key;
+        return machine.sysctl.*key != defaults.sysctl.*key;
     };
     for (auto const& [path, is_set] :
-         {std::pair{"memory", machine.memory_bytes != usual.memory_bytes &&
-                                  machine.heap_bytes < usual.memory_bytes},
+         {std::pair{"memory", machine.memory_bytes != defaults.memory_bytes &&
+                                  machine.heap_bytes < defaults.memory_bytes},
           {"exitOnOutOfMemoryError", machine.exit_on_out_of_memory},
-          {"nofile", machine.open_files != usual.open_files},
+          {"nofile", machine.open_files != defaults.open_files},
           {"sysctl/vm.dirty_background_ratio", differs(&Sysctl::dirty_background_ratio)},
           {"sysctl/vm.dirty_ratio", differs(&Sysctl::dirty_ratio)},
           {"sysctl/vm.dirty_expire_centisecs", differs(&Sysctl::dirty_expire_centisecs)},

@@ -108,7 +108,7 @@ bool Decoder::read(Fields& fields, Shape const& shape, void* object)
 {
     if (!shape.ways.empty())
         return read_one_way(fields, shape, object);
-    bool counts = true;
+    bool is_valid = true;
     std::uint64_t kind = ~0ULL;
     for (FieldRow const& field : shape.fields) {
         if ((field.kinds & kind) == 0)
@@ -118,25 +118,25 @@ bool Decoder::read(Fields& fields, Shape const& shape, void* object)
             continue;
         }
         if (field.name.empty()) {
-            counts = read(fields, *field.shape, field.in(object)) && counts;
+            is_valid = read(fields, *field.shape, field.in(object)) && is_valid;
             continue;
         }
         Node const* const given = field.hint == nullptr
                                       ? fields.get(field.name)
                                       : fields.need(field.name, hint_of(field, shape, object));
-        bool const is_wrong =
+        bool const is_invalid =
             given == nullptr ? field.hint != nullptr : !read(*given, field, field.in(object));
-        if (is_wrong)
+        if (is_invalid)
             fields.spoil(field.name);
         if (!shape.by_kind || &field != &shape.fields.front())
             continue;
-        if (is_wrong) {
+        if (is_invalid) {
             fields.forgive();
             return false;
         }
         kind = shape.kind_of(object);
     }
-    return counts && (shape.check == nullptr || shape.check(*this, fields, object));
+    return is_valid && (shape.check == nullptr || shape.check(*this, fields, object));
 }
 
 bool Decoder::read(Node const& node, FieldRow const& field, void* member)
@@ -150,26 +150,28 @@ bool Decoder::read(Node const& node, FieldRow const& field, void* member)
         return read_into(node, member);
     if (holder->many && !is_array(node, field.name))
         return false;
-    bool all = true;
+    bool all_valid = true;
     for (Node const& value : holder->many ? std::span{node.items} : std::span{&node, 1}) {
         if (read_into(value, holder->add(member)))
             continue;
         holder->drop(member);
-        all = false;
+        all_valid = false;
     }
-    return all;
+    return all_valid;
 }
 
 // Reads exactly one alternative of a variant. Each alternative is identified by its first field.
 bool Decoder::read_one_way(Fields& fields, Shape const& shape, void* variant)
 {
-    auto const head = [](Alternative const& way) { return way.shape->fields.front().name; };
+    auto const first_field = [](Alternative const& alternative) {
+        return alternative.shape->fields.front().name;
+    };
     std::vector<std::string_view> given;
     Alternative const* chosen = nullptr;
-    for (Alternative const& way : shape.ways)
-        if (fields.get(head(way)) != nullptr) {
-            given.push_back(head(way));
-            chosen = &way;
+    for (Alternative const& alternative : shape.ways)
+        if (fields.get(first_field(alternative)) != nullptr) {
+            given.push_back(first_field(alternative));
+            chosen = &alternative;
         }
     if (given.size() > 1)
         error(fields.node(), fmt::format("{} are mutually exclusive", quoted_list(given, "and")),
@@ -178,21 +180,22 @@ bool Decoder::read_one_way(Fields& fields, Shape const& shape, void* variant)
         error(fields.node(), std::string{shape.none}, std::string{shape.example});
 
     std::vector<std::string_view> seen;
-    for (Alternative const& way : shape.ways)
-        for (FieldRow const& field : way.shape->fields.subspan(1)) {
-            std::vector<std::string_view> heads;  // The alternatives that have this field.
+    for (Alternative const& alternative : shape.ways)
+        for (FieldRow const& field : alternative.shape->fields.subspan(1)) {
+            std::vector<std::string_view> first_fields;  // The alternatives that have this field.
             for (Alternative const& other : shape.ways)
                 for (FieldRow const& same : other.shape->fields)
                     if (same.name == field.name)
-                        heads.push_back(head(other));
+                        first_fields.push_back(first_field(other));
             bool const is_new = std::find(seen.begin(), seen.end(), field.name) == seen.end();
             seen.push_back(field.name);
             Node const* const value = fields.get(field.name);
             if (value != nullptr && is_new && given.size() == 1 &&
-                std::find(heads.begin(), heads.end(), given.front()) == heads.end())
+                std::find(first_fields.begin(), first_fields.end(), given.front()) ==
+                    first_fields.end())
                 error(*value,
                       fmt::format("\"{}\" cannot be used with \"{}\"", field.name, given.front()),
-                      fmt::format("it applies only to {}", quoted_list(heads, "and")));
+                      fmt::format("it applies only to {}", quoted_list(first_fields, "and")));
         }
     return given.size() == 1 && read(fields, *chosen->shape, chosen->make(variant));
 }

@@ -25,6 +25,6 @@ std::span<DetailsRow const> details_of_storage();  // The remote store and repli
 DetailsRow const* details_of(Verb verb);
 
 // Reports an error for a step whose `with` is empty.
-void refuse_no_change(Decoder& decoder, Fields& fields, char const* step, char const* example);
+void require_some_change(Decoder& decoder, Fields& fields, char const* step, char const* example);
 
 }  // namespace odradek::kafka

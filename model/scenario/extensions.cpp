@@ -37,7 +37,9 @@ bool uses_replica_moves(Scenario const& scenario)
 
 bool tracks_log_directories(Scenario const& scenario)
 {
-    auto const measures = [](MetricBound const& is) { return is.metric.starts_with("directory."); };
+    auto const measures = [](MetricBound const& bound) {
+        return bound.metric.starts_with("directory.");
+    };
     return uses_replica_moves(scenario) || !scenario.storage.directories.empty() ||
            scenario.has_external_workload() || scenario.storage.moves_added_later ||
            std::any_of(scenario.expect.metrics.begin(), scenario.expect.metrics.end(), measures);

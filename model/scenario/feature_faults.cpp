@@ -116,9 +116,9 @@ constexpr FeatureFault optional_faults[] = {
 std::string feature_faults(std::string_view profile, Node const& scenario)
 {
     std::string text;
-    for (FeatureFault const& one : optional_faults)
-        if (one.profiles.find(profile) != std::string_view::npos && one.applies(scenario))
-            text.append(text.empty() ? "[" : ",").append(one.fault);
+    for (FeatureFault const& row : optional_faults)
+        if (row.profiles.find(profile) != std::string_view::npos && row.applies(scenario))
+            text.append(text.empty() ? "[" : ",").append(row.fault);
     return text.empty() ? text : text + "\n]";
 }
 

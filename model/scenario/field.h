@@ -63,22 +63,22 @@ struct FieldRow {
     bool has_default{true};      // Whether the schema can state a default.
     bool has_effect{true};       // False: an obsolete field, ignored with a warning.
 
-    constexpr FieldRow as(FieldType const& is) const
+    constexpr FieldRow as(FieldType const& value_type) const
     {
         FieldRow row = *this;
-        row.type = &is;
+        row.type = &value_type;
         return row;
     }
-    constexpr FieldRow as(Shape const& is) const
+    constexpr FieldRow as(Shape const& nested) const
     {
         FieldRow row = *this;
-        row.shape = &is;
+        row.shape = &nested;
         return row;
     }
     // The type parses the whole member, even an optional or a vector.
-    constexpr FieldRow whole(FieldType const& is) const
+    constexpr FieldRow whole(FieldType const& value_type) const
     {
-        FieldRow row = as(is);
+        FieldRow row = as(value_type);
         row.holder = nullptr;
         return row;
     }
@@ -90,13 +90,16 @@ struct FieldRow {
         return row;
     }
     constexpr FieldRow from(std::int64_t smallest) const { return within(smallest, most); }
-    constexpr FieldRow words(std::string_view in_order) const;
+    // Makes the field a choice. The names are separated by spaces, in enum order.
+    constexpr FieldRow words(std::string_view choice_names) const;
+    // Makes the field required. `example` is the hint if it is missing.
     constexpr FieldRow needed(char const* example) const
     {
         FieldRow row = *this;
         row.hint = example;
         return row;
     }
+    // Omits the field from the output while it has its default value.
     constexpr FieldRow quiet() const
     {
         FieldRow row = *this;
@@ -110,6 +113,7 @@ struct FieldRow {
         row.has_default = false;
         return row;
     }
+    // Restricts the field to objects of these kinds (see Shape::by_kind).
     template <class... Kind>
     constexpr FieldRow only(Kind... of) const
     {
@@ -117,6 +121,7 @@ struct FieldRow {
         row.kinds = ((std::uint64_t{1} << static_cast<unsigned>(of)) | ...);
         return row;
     }
+    // Restricts the field to objects of all other kinds.
     template <class... Kind>
     constexpr FieldRow but(Kind... of) const
     {
@@ -154,37 +159,37 @@ struct Shape {
 
     constexpr Shape kinds() const
     {
-        Shape made = *this;
-        made.by_kind = true;
-        return made;
+        Shape result = *this;
+        result.by_kind = true;
+        return result;
     }
     // Takes the defaults from this object.
     constexpr Shape like(void const* (*object)()) const
     {
-        Shape made = *this;
-        made.fresh = object;
-        return made;
+        Shape result = *this;
+        result.fresh = object;
+        return result;
     }
     constexpr Shape notes() const
     {
-        Shape made = *this;
-        made.has_notes = true;
-        return made;
+        Shape result = *this;
+        result.has_notes = true;
+        return result;
     }
-    constexpr Shape schema(std::string_view also) const
+    constexpr Shape schema(std::string_view extra_rules) const
     {
-        Shape made = *this;
-        made.rules = also;
-        return made;
+        Shape result = *this;
+        result.rules = extra_rules;
+        return result;
     }
     template <class T, void (*Tidy)(T const&, Node&)>
     constexpr Shape tidied() const
     {
-        Shape made = *this;
-        made.tidy = [](void const* object, Node& written) {
+        Shape result = *this;
+        result.tidy = [](void const* object, Node& written) {
             Tidy(*static_cast<T const*>(object), written);
         };
-        return made;
+        return result;
     }
 };
 
@@ -229,7 +234,7 @@ extern FieldType const brokers;  // std::vector<std::int32_t>: the replicas of o
 
 // The default field type for a member of type T.
 template <class T>
-constexpr FieldType const* usual_type()
+constexpr FieldType const* default_field_type()
 {
     if constexpr (std::is_same_v<T, std::string>)
         return &types::text;
@@ -263,10 +268,10 @@ std::vector<std::string_view> names_of_choice(FieldRow const& field);
 
 // ---- Row builders
 
-constexpr FieldRow FieldRow::words(std::string_view in_order) const
+constexpr FieldRow FieldRow::words(std::string_view choice_names) const
 {
     FieldRow row = as(types::choice);
-    row.names = in_order;
+    row.names = choice_names;
     return row;
 }
 
@@ -338,12 +343,12 @@ template <auto... Path>
 constexpr FieldRow field(std::string_view name, std::string_view doc)
 {
     using Values = std::tuple<typename MemberOf<decltype(Path)>::value...>;
-    using Holds = HolderOf<std::tuple_element_t<sizeof...(Path) - 1, Values>>;
+    using Traits = HolderOf<std::tuple_element_t<sizeof...(Path) - 1, Values>>;
     return {.name = name,
             .doc = doc,
             .in = &member_at<Path...>,
-            .type = usual_type<typename Holds::value>(),
-            .holder = Holds::is};
+            .type = default_field_type<typename Traits::value>(),
+            .holder = Traits::is};
 }
 
 // A field that sets several members. Its type reads and writes the whole object.
@@ -367,22 +372,22 @@ constexpr FieldRow without_effect(std::string_view name)
 template <class T>
 constexpr Shape shape(std::string_view what, std::span<FieldRow const> fields)
 {
-    Shape made{.what = what, .fields = fields};
-    made.fresh = []() -> void const* {
-        static T const one{};
-        return &one;
+    Shape result{.what = what, .fields = fields};
+    result.fresh = []() -> void const* {
+        static T const defaults{};
+        return &defaults;
     };
-    return made;
+    return result;
 }
 
 template <class T, bool (*Check)(Decoder&, Fields&, T&)>
 constexpr Shape shape(std::string_view what, std::span<FieldRow const> fields)
 {
-    Shape made = shape<T>(what, fields);
-    made.check = [](Decoder& decoder, Fields& of, void* object) {
-        return Check(decoder, of, *static_cast<T*>(object));
+    Shape result = shape<T>(what, fields);
+    result.check = [](Decoder& decoder, Fields& values, void* object) {
+        return Check(decoder, values, *static_cast<T*>(object));
     };
-    return made;
+    return result;
 }
 
 template <class Variant, class T>

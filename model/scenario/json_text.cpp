@@ -110,9 +110,9 @@ void append_json(std::string& text, Node const& node, std::optional<std::size_t>
     }
     bool const is_object = node.kind == Node::Kind::object;
     std::size_t const parts = is_object ? node.members.size() : node.items.size();
-    auto const line = [&](std::size_t further) {
+    auto const line = [&](std::size_t extra_indent) {
         if (indent && parts != 0)
-            text += '\n' + std::string(*indent + further, ' ');
+            text += '\n' + std::string(*indent + extra_indent, ' ');
     };
     text += is_object ? '{' : '[';
     for (std::size_t i = 0; i < parts; ++i) {

@@ -22,9 +22,9 @@ std::optional<Diagnostic> first_error(Node const& root, std::string_view file,
     put_profile(whole, diagnostics);
     assign_pointers(whole, "");
     Decoder{diagnostics, whole, options}.decode();
-    for (Diagnostic& one : diagnostics.sorted())
-        if (one.severity == Severity::error && one.file == file)
-            return std::move(one);
+    for (Diagnostic& diagnostic : diagnostics.sorted())
+        if (diagnostic.severity == Severity::error && diagnostic.file == file)
+            return std::move(diagnostic);
     return std::nullopt;
 }
 
@@ -51,18 +51,18 @@ void leave_out_unknown(Node& root, std::string_view file, ReadOptions const& opt
                        Diagnostics& diagnostics)
 {
     Node rest = root;
-    Diagnostics said = diagnostics;
+    Diagnostics reported = diagnostics;
     for (int i = 0; i < max_omitted_fields; ++i) {
         std::optional<Diagnostic> const error = first_error(rest, file, options, diagnostics);
         if (!error) {
             root = std::move(rest);
-            diagnostics = std::move(said);
+            diagnostics = std::move(reported);
             return;
         }
         std::optional<Place> const place = remove_value(rest, error->pointer);
         if (!place)
             return;
-        said.add_left_out(*place, *error);
+        reported.add_left_out(*place, *error);
     }
 }
 

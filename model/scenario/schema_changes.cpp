@@ -13,7 +13,7 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr std::string_view to_definitions = "#/definitions/";
+constexpr std::string_view definitions_prefix = "#/definitions/";
 
 class Changes {
 public:
@@ -30,8 +30,8 @@ public:
         if (!has_fields(whole))
             return name;
         member_named(definitions_, changed) = object_node();  // A placeholder that ends recursion.
-        Node made = of(whole, std::string{to_definitions} + name);
-        member_named(definitions_, changed) = std::move(made);
+        Node derived = relaxed(whole, std::string{definitions_prefix} + name);
+        member_named(definitions_, changed) = std::move(derived);
         return changed;
     }
 
@@ -53,29 +53,29 @@ private:
     }
 
     // `pointer` is the schema's location, or empty if it cannot be referenced.
-    Node of(Node const& schema, std::string const& pointer)
+    Node relaxed(Node const& schema, std::string const& pointer)
     {
         if (schema.kind != Node::Kind::object)
             return schema;
         Node changed = object_node();
-        for (auto const& [word, place, value] : schema.members) {
-            if (word == "$ref")
-                member_named(changed, word) =
-                    text_node(std::string{to_definitions} +
-                              definition(value.text.substr(to_definitions.size())));
-            else if (word == "properties" || word == "patternProperties")
+        for (auto const& [keyword, place, value] : schema.members) {
+            if (keyword == "$ref")
+                member_named(changed, keyword) =
+                    text_node(std::string{definitions_prefix} +
+                              definition(value.text.substr(definitions_prefix.size())));
+            else if (keyword == "properties" || keyword == "patternProperties")
                 for (Member const& field : value.members)
-                    member_named(member_named(changed, word), field.name) =
-                        field_of(field.value, word == "properties" && !pointer.empty()
-                                                  ? pointer + "/properties/" + field.name
-                                                  : "");
-            else if (word == "additionalProperties")
-                member_named(changed, word) = field_of(value, "");
-            else if (word == "anyOf" || word == "oneOf" || word == "allOf")
+                    member_named(member_named(changed, keyword), field.name) =
+                        relaxed_field(field.value, keyword == "properties" && !pointer.empty()
+                                                       ? pointer + "/properties/" + field.name
+                                                       : "");
+            else if (keyword == "additionalProperties")
+                member_named(changed, keyword) = relaxed_field(value, "");
+            else if (keyword == "anyOf" || keyword == "oneOf" || keyword == "allOf")
                 add_choice(changed, value);
-            else if (std::find(of_whole_objects.begin(), of_whole_objects.end(), word) ==
-                     of_whole_objects.end())
-                member_named(changed, word) = value;
+            else if (std::find(whole_object_keywords.begin(), whole_object_keywords.end(),
+                               keyword) == whole_object_keywords.end())
+                member_named(changed, keyword) = value;
         }
         return changed;
     }
@@ -86,30 +86,30 @@ private:
         Node any = array_node();
         for (Node const& choice : choices.items) {
             Member const* const then = choice.member("then");
-            any.items.push_back(of(then == nullptr ? choice : then->value, ""));
+            any.items.push_back(relaxed(then == nullptr ? choice : then->value, ""));
         }
         Node& all = member_named(changed, "allOf");
         all.kind = Node::Kind::array;
         all.items.push_back(object_node({{"anyOf", std::move(any)}}));
     }
 
-    Node field_of(Node const& field, std::string const& pointer)
+    Node relaxed_field(Node const& field, std::string const& pointer)
     {
         if (field.kind != Node::Kind::object)
             return field;
-        constexpr std::size_t worth_a_reference = 100;
+        constexpr std::size_t min_referenced_size = 100;
         bool const is_plain = !has_fields(field) && field.member("$ref") == nullptr;
         bool const is_referred = is_plain && !pointer.empty() &&
                                  pointer.find_first_of("~%^ ") == std::string::npos &&
-                                 to_json_text(field).size() > worth_a_reference;
+                                 to_json_text(field).size() > min_referenced_size;
         Node changed =
-            is_referred ? object_node({{"$ref", text_node(pointer)}}) : of(field, pointer);
+            is_referred ? object_node({{"$ref", text_node(pointer)}}) : relaxed(field, pointer);
         return object_node(
             {{"anyOf", array_node({node_of(R"({"type": "null"})"), std::move(changed)})}});
     }
 
-    static constexpr std::array<std::string_view, 5> of_whole_objects{"required", "minProperties",
-                                                                      "not", "dependencies", "if"};
+    static constexpr std::array<std::string_view, 5> whole_object_keywords{
+        "required", "minProperties", "not", "dependencies", "if"};
 
     Node& definitions_;
 };
@@ -119,13 +119,13 @@ private:
 void allow_changes(Node& schema)
 {
     Node whole = schema;
-    for (char const* const word : {"$schema", "title", "definitions"})
-        leave_out(whole, word);
+    for (char const* const keyword : {"$schema", "title", "definitions"})
+        leave_out(whole, keyword);
     Node definitions = std::move(member_named(schema, "definitions"));
     member_named(definitions, "scenario") = std::move(whole);
     std::string const changed = Changes{definitions}.definition("scenario");
     auto const reference = [](std::string const& name) {
-        return object_node({{"$ref", text_node(std::string{to_definitions} + name)}});
+        return object_node({{"$ref", text_node(std::string{definitions_prefix} + name)}});
     };
     schema = object_node({{"$schema", member_named(schema, "$schema")},
                           {"title", member_named(schema, "title")},

@@ -29,13 +29,13 @@ Node number_type(ConfigKey const& key)
     if (key.type == ConfigType::integer)
         member_named(number, "maximum") = number_node(2147483647);
     // Accept a value that is valid in any Kafka version.
-    auto const widest = [&](char const* name, std::string_view RangeSince::*end, bool least) {
+    auto const widest = [&](char const* name, std::string_view RangeSince::*end, bool is_minimum) {
         std::optional<std::int64_t> limit;
         for (RangeSince const& range : key.ranges) {
             auto const own = to_number(range.*end);
             if (!own)
                 return;
-            limit = !limit ? *own : least ? std::min(*limit, *own) : std::max(*limit, *own);
+            limit = !limit ? *own : is_minimum ? std::min(*limit, *own) : std::max(*limit, *own);
         }
         if (limit && key.ranges.front().since == KafkaVersion{0, 0})
             member_named(number, name) = number_node(*limit);

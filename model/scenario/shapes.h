@@ -87,16 +87,16 @@ void check_member_config(Decoder& decoder, Node const& given, ConfigMap const& c
 void finish_transform(Decoder& decoder, Fields& fields, Workload& workload);
 // These two handle "processing" and "processingPerRecord", which share one member.
 bool is_per_record(Decoder& decoder, Fields& fields);
-void keep_one_processing(bool per_record, Node& json);
-void check_topics_read(Decoder& decoder, Fields& fields);
+void omit_unused_processing_field(bool per_record, Node& json);
+void check_consumed_topics(Decoder& decoder, Fields& fields);
 void tidy_reader(ReaderWorkload const& reader, Node& json);
 bool uses_placeholder(RecordTemplate const& record, TextTemplate::Fill fill);
-ConfigMap quotas_in(Decoder& decoder, Node const& node);
+ConfigMap read_quota_config(Decoder& decoder, Node const& node);
 // The brokers' limits on per-group settings.
 GroupBounds group_bounds(Decoder& decoder);
 // Reports each problem at its key in `config`.
-void refuse_values(Decoder& decoder, Node const& config,
-                   std::vector<ConfigProblem> const& problems);
+void report_value_problems(Decoder& decoder, Node const& config,
+                           std::vector<ConfigProblem> const& problems);
 // The names that a verdict can report: anomalies, invariants and notices.
 std::vector<Word> const& known_violations();
 std::vector<Word> const& metric_words();

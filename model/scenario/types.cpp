@@ -132,12 +132,12 @@ bool read_poll_timeout(Decoder& decoder, Node const& node, FieldRow const&, void
 
 bool read_value_size(Decoder& decoder, Node const& node, FieldRow const&, void* into)
 {
-    constexpr std::int64_t most = 1'000'000'000;
+    constexpr std::int64_t max_bytes = 1'000'000'000;
     auto const bytes =
-        node.kind == Node::Kind::number ? decoder.integer(node, 0, most) : decoder.size(node);
+        node.kind == Node::Kind::number ? decoder.integer(node, 0, max_bytes) : decoder.size(node);
     if (!bytes)
         return false;
-    if (*bytes > most) {
+    if (*bytes > max_bytes) {
         decoder.error(node, fmt::format("values of {} bytes are too large", *bytes),
                       "the limit is 1 GB");
         return false;
@@ -180,9 +180,9 @@ bool read_seek(Decoder& decoder, Node const& node, FieldRow const&, void* into)
 {
     auto& offset = static_cast<SeekTo*>(into)->offset;
     if (node.kind == Node::Kind::string) {
-        auto const place = decoder.choice(node, {"beginning", "end"});
-        offset = place == 1 ? SeekTo::end : SeekTo::beginning;
-        return place.has_value();
+        auto const choice = decoder.choice(node, {"beginning", "end"});
+        offset = choice == 1 ? SeekTo::end : SeekTo::beginning;
+        return choice.has_value();
     }
     auto const number = decoder.integer(node, 0, std::numeric_limits<std::int64_t>::max());
     offset = number.value_or(SeekTo::beginning);
@@ -232,8 +232,8 @@ bool read_topic_range(Decoder& decoder, Node const& node, FieldRow const&, void*
     if (!names)
         return false;
     for (std::string const& name : *names) {
-        if (std::string const wrong = wrong_topic_name(name); !wrong.empty())
-            decoder.error(node, wrong, "Kafka allows letters, digits, '.', '_' and '-'");
+        if (std::string const problem = wrong_topic_name(name); !problem.empty())
+            decoder.error(node, problem, "Kafka allows letters, digits, '.', '_' and '-'");
         else
             decoder.asks_for_topic(name, node);
         topics.push_back(name);

@@ -17,9 +17,9 @@ namespace odradek::kafka {
 std::optional<std::string> Decoder::string(Node const& node)
 {
     // On the command line, a number is accepted as a string: --set /run/kafka=3.9.
-    bool const typed = node.kind == Node::Kind::number && node.place.text >= 0 &&
-                       diagnostics_.name_of(node.place.text) == "--set";
-    if (node.kind == Node::Kind::string || typed)
+    bool const is_from_command_line = node.kind == Node::Kind::number && node.place.text >= 0 &&
+                                      diagnostics_.name_of(node.place.text) == "--set";
+    if (node.kind == Node::Kind::string || is_from_command_line)
         return node.text;
     error(node, fmt::format("expected a string, not {}", kind_name(node.kind)),
           node.kind == Node::Kind::number ? fmt::format("write it as \"{}\"", node.text) : "");
@@ -256,7 +256,7 @@ ConfigMap Decoder::config(Node const& node, std::vector<Scope> const& scopes)
                     "ignored, because --lenient-config was given");
             continue;
         }
-        bool good = true;
+        bool is_accepted = true;
         for (ConfigProblem& problem :
              check_config(scopes, scenario_.run.kafka, member.name, *value)) {
             if (problem.needs_machine && has_machine_)
@@ -264,19 +264,19 @@ ConfigMap Decoder::config(Node const& node, std::vector<Scope> const& scopes)
             if (problem.not_simulated && options_.lenient_config) {
                 problem.severity = Severity::warning;
                 problem.suggestion = "ignored, because --lenient-config was given";
-                good = false;
+                is_accepted = false;
             }
             if (tolerate(problem, *value) && value->empty())
-                good = false;
+                is_accepted = false;
             if (problem.suggestion.starts_with("run.kafka is") &&
                 value_at(root_, "/run/kafka") == nullptr)
                 problem.suggestion += " by default, so select another version or remove the key";
-            good = good && (problem.severity == Severity::warning);
+            is_accepted = is_accepted && (problem.severity == Severity::warning);
             diagnostics_.add(
                 problem.severity, problem.about_key ? member.place : member.value.place,
                 member.value.pointer, problem.message, problem.suggestion, problem.not_simulated);
         }
-        if (!good)
+        if (!is_accepted)
             continue;
         ConfigKey const* key = nullptr;
         for (Scope const scope : scopes)

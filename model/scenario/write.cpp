@@ -12,28 +12,28 @@ Node write(FieldRow const& field, void const* object)
 {
     // The accessor is shared with the decoder, so it is not const. Nothing is modified here.
     void const* const member = field.in(const_cast<void*>(object));
-    auto const one = [&](void const* value) {
+    auto const write_value = [&](void const* value) {
         return field.shape != nullptr ? write(*field.shape, value)
                                       : field.type->write(field, value);
     };
     if (field.holder == nullptr)
-        return one(member);
+        return write_value(member);
     if (!field.holder->many) {
         void const* const value = field.holder->at(member, 0);
-        return value == nullptr ? Node{} : one(value);
+        return value == nullptr ? Node{} : write_value(value);
     }
-    std::vector<Node> all;
-    while (void const* const value = field.holder->at(member, all.size()))
+    std::vector<Node> items;
+    while (void const* const value = field.holder->at(member, items.size()))
         // An empty string is omitted as a field, but keeps its place in a list.
-        all.push_back(field.type == &types::text ? name_node(field, value) : one(value));
-    return array_node(std::move(all));
+        items.push_back(field.type == &types::text ? name_node(field, value) : write_value(value));
+    return array_node(std::move(items));
 }
 
 Node write(Shape const& shape, void const* object)
 {
-    for (Alternative const& way : shape.ways)
-        if (void const* const is = way.in(object))
-            return write(*way.shape, is);
+    for (Alternative const& alternative : shape.ways)
+        if (void const* const active = alternative.in(object))
+            return write(*alternative.shape, active);
     Node json = object_node();
     std::uint64_t const kind = shape.by_kind ? shape.kind_of(object) : ~0ULL;
     for (FieldRow const& field : shape.fields) {

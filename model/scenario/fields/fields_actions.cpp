@@ -17,7 +17,7 @@ namespace odradek::kafka {
 
 namespace {
 
-using Wanted = VerbTargets::Field;
+using TargetPresence = VerbTargets::Field;
 using ActionTargetKind = VerbTargets::Kind;
 
 // -- The fields
@@ -93,27 +93,28 @@ void check_target(Decoder& decoder, Fields& fields, VerbRow const& row, std::str
 {
     Node const* const target = fields.get("target");
     Node const* const between = fields.get("between");
-    if (target != nullptr && row.targets.target == Wanted::forbidden)
+    if (target != nullptr && row.targets.target == TargetPresence::forbidden)
         decoder.error(*target, fmt::format("\"{}\" does not take a \"target\"", verb),
-                      row.targets.between == Wanted::required
+                      row.targets.between == TargetPresence::required
                           ? "list the sides in \"between\", such as [\"rack:a\", \"rack:b\"]"
                           : "");
-    else if (target == nullptr && row.targets.target == Wanted::required)
+    else if (target == nullptr && row.targets.target == TargetPresence::required)
         decoder.error(fields.node(), fmt::format("\"{}\" needs a \"target\"", verb),
                       row.targets.kind == ActionTargetKind::clients
                           ? "for example, \"client:shop[0]\""
                       : row.targets.kind == ActionTargetKind::controllers
                           ? "for example, \"controller:3\""
                           : "for example, \"broker:1\" or \"leader:orders-0\"");
-    if (between != nullptr && row.targets.between == Wanted::forbidden)
+    if (between != nullptr && row.targets.between == TargetPresence::forbidden)
         decoder.error(*between, fmt::format("\"{}\" does not take \"between\"", verb),
                       "use \"target\"");
     else if (between != nullptr && between->kind == Node::Kind::array && between->items.size() < 2)
         decoder.error(*between, "\"between\" needs at least two selectors");
-    else if (between == nullptr && row.targets.between == Wanted::required)
+    else if (between == nullptr && row.targets.between == TargetPresence::required)
         decoder.error(fields.node(), fmt::format("\"{}\" needs \"between\"", verb),
                       "for example, [\"rack:a\", \"rack:b\"]");
-    if (row.targets.target != Wanted::optional || row.targets.between != Wanted::optional)
+    if (row.targets.target != TargetPresence::optional ||
+        row.targets.between != TargetPresence::optional)
         return;
     if (target != nullptr && between != nullptr)
         decoder.error(*between, "\"target\" and \"between\" are mutually exclusive");
@@ -210,11 +211,11 @@ void check_directory_target(Decoder& decoder, Node const& target, Verb verb,
 }
 
 void check_action_target(Decoder& decoder, Node const& target, Action const& action,
-                         ActionTargetKind whom)
+                         ActionTargetKind target_kind)
 {
     auto const& features = decoder.scenario().cluster.features;
     auto const version = features.find("kraft.version");
-    if (whom == ActionTargetKind::controllers &&
+    if (target_kind == ActionTargetKind::controllers &&
         (version == features.end() || version->second != "1"))
         decoder.error(target, "voters cannot be added to or removed from a static quorum",
                       "set \"cluster.features\": { \"kraft.version\": 1 } (KIP-853)");
@@ -234,21 +235,21 @@ void check_action_target(Decoder& decoder, Node const& target, Action const& act
             term.kind == SelectorKind::controller || term.kind == SelectorKind::controllers;
         if (term.kind == SelectorKind::directory)
             check_directory_target(decoder, target, action.verb, term);
-        if (whom == ActionTargetKind::brokers && !term.negated &&
+        if (target_kind == ActionTargetKind::brokers && !term.negated &&
             (client || (controller && !decoder.scenario().cluster.controllers.combined)))
             decoder.error(target, fmt::format("\"{}\" can target only brokers", verb),
                           "for example, \"broker:1\" or \"leader:orders-0\"");
-        if (whom == ActionTargetKind::servers && client)
+        if (target_kind == ActionTargetKind::servers && client)
             decoder.error(target,
                           fmt::format("\"{}\" can target only brokers and controllers, not {}",
                                       verb, program ? "programs" : "clients"),
                           program ? R"(use "crash", "shutdown", "restart" or "bounce")"
                           : action.verb == Verb::crash ? "use \"kill-client\""
                                                        : "");
-        if (whom == ActionTargetKind::controllers && !controller)
+        if (target_kind == ActionTargetKind::controllers && !controller)
             decoder.error(target, fmt::format("\"{}\" can target only controllers", verb),
                           "for example, \"controller:3\"");
-        if (whom == ActionTargetKind::clients && !client)
+        if (target_kind == ActionTargetKind::clients && !client)
             decoder.error(target, fmt::format("\"{}\" can target only clients", verb),
                           "for brokers and controllers use \"crash\"");
     }
@@ -331,11 +332,11 @@ bool check_action(Decoder& decoder, Fields& fields, Action& action)
     Node const* const symmetric = fields.get("symmetric");
     if (symmetric != nullptr && row.mechanism != Mechanism::links)
         decoder.error(*symmetric, fmt::format("\"{}\" does not take \"symmetric\"", verb));
-    Node const* const lasts = fields.get("for");
-    if (lasts != nullptr && !row.has(VerbRow::undoable))
-        decoder.error(*lasts, fmt::format("\"{}\" cannot be undone automatically", verb),
+    Node const* const duration = fields.get("for");
+    if (duration != nullptr && !row.has(VerbRow::undoable))
+        decoder.error(*duration, fmt::format("\"{}\" cannot be undone automatically", verb),
                       "remove \"for\"");
-    if (lasts == nullptr && action.verb == Verb::disk_wipe)
+    if (duration == nullptr && action.verb == Verb::disk_wipe)
         action.lasts = DurationSpec::constant(sim::Duration{1'000'000'000});
     read_details(decoder, fields, action, verb);
     if (auto const* const restart = std::get_if<CleanRestartDetails>(&action.with);
@@ -349,12 +350,12 @@ bool check_action(Decoder& decoder, Fields& fields, Action& action)
 }
 
 // The names of the actions that satisfy the predicate.
-template <class Is>
-Node verbs_that(Is is)
+template <class Predicate>
+Node action_names_where(Predicate predicate)
 {
     Node names = array_node();
     for (VerbRow const& row : verb_rows())
-        if (is(row))
+        if (predicate(row))
             names.items.push_back(text_node(std::string{row.name}));
     return names;
 }
@@ -379,21 +380,25 @@ DetailsRow const* details_of(Verb verb)
 Node schema_of_actions()
 {
     Node all = array_node();
-    auto const rule = [&](Node of, std::string_view then) {
+    auto const rule = [&](Node actions, std::string_view then) {
         all.items.push_back(object_node(
-            {{"if", object_node({{"properties",
-                                  object_node({{"do", object_node({{"enum", std::move(of)}})}})}})},
+            {{"if",
+              object_node({{"properties",
+                            object_node({{"do", object_node({{"enum", std::move(actions)}})}})}})},
              {"then", node_of(then)}}));
     };
-    rule(verbs_that([](VerbRow const& row) { return row.targets.target == Wanted::required; }),
+    rule(action_names_where(
+             [](VerbRow const& row) { return row.targets.target == TargetPresence::required; }),
          R"({"required": ["target"]})");
-    rule(verbs_that([](VerbRow const& row) { return row.targets.target == Wanted::forbidden; }),
+    rule(action_names_where(
+             [](VerbRow const& row) { return row.targets.target == TargetPresence::forbidden; }),
          R"({"not": {"required": ["target"]}})");
-    rule(verbs_that([](VerbRow const& row) { return row.targets.between == Wanted::required; }),
+    rule(action_names_where(
+             [](VerbRow const& row) { return row.targets.between == TargetPresence::required; }),
          R"({"required": ["between"]})");
-    rule(verbs_that([](VerbRow const& row) { return !row.has(VerbRow::undoable); }),
+    rule(action_names_where([](VerbRow const& row) { return !row.has(VerbRow::undoable); }),
          R"({"not": {"required": ["for"]}})");
-    rule(verbs_that([](VerbRow const& row) {
+    rule(action_names_where([](VerbRow const& row) {
              DetailsRow const* const details = details_of(row.verb);
              return details != nullptr && details->hint != nullptr && !is_drop(row.verb);
          }),

@@ -46,7 +46,7 @@ bool read_changes(Decoder& decoder, Node const& node, FieldRow const& field, voi
     Scope const scope = scope_of(details);
     ConfigMap& changes = changes_named(details, field.name);
     if (scope == Scope::quota && field.name == "set") {
-        changes = quotas_in(decoder, node);
+        changes = read_quota_config(decoder, node);
         return true;
     }
     decoder.has_machine(decoder.scenario().cluster.has_machines());
@@ -57,7 +57,7 @@ bool read_changes(Decoder& decoder, Node const& node, FieldRow const& field, voi
                           fmt::format("{} cannot be changed on a running broker", key),
                           "set it in cluster.config");
     if (scope == Scope::group)
-        refuse_values(decoder, node, check_group_values(changes, group_bounds(decoder)));
+        report_value_problems(decoder, node, check_group_values(changes, group_bounds(decoder)));
     for (Member const& member : field.name == "set" ? std::vector<Member>{} : node.members) {
         ConfigKey const* const key = find_key(member.name, scope);
         if (key != nullptr && key->type != ConfigType::list)

@@ -46,9 +46,9 @@ constexpr std::array set_workload_fields{
 
 void check_set_producer(Decoder& decoder, Fields& fields, std::string const& name)
 {
-    for (char const* const of_readers :
+    for (char const* const reader_field :
          {"members", "processing", "processingPerRecord", "paused", "member"})
-        if (Node const* const given = fields.get(of_readers))
+        if (Node const* const given = fields.get(reader_field))
             decoder.error(*given, fmt::format("{} is a producer workload", name),
                           "only its \"rate\" can be changed");
     if (fields.get("rate") == nullptr)
@@ -59,21 +59,21 @@ void check_set_producer(Decoder& decoder, Fields& fields, std::string const& nam
 bool check_set_workload(Decoder& decoder, Fields& fields, SetWorkloadDetails& details)
 {
     details.per_record = is_per_record(decoder, fields);
-    Workload* const of = decoder.workload_named(details.workload);
-    if (of == nullptr)
+    Workload* const workload = decoder.workload_named(details.workload);
+    if (workload == nullptr)
         return true;
-    if (std::holds_alternative<ProducerWorkload>(of->is)) {
+    if (std::holds_alternative<ProducerWorkload>(workload->is)) {
         check_set_producer(decoder, fields, details.workload);
         return true;
     }
-    if (std::holds_alternative<ExternalWorkload>(of->is)) {
+    if (std::holds_alternative<ExternalWorkload>(workload->is)) {
         decoder.error(fields.node(),
                       fmt::format("{} is {} workload, which set-workload cannot change",
                                   details.workload,
-                                  of->is_program() ? "a program" : "an external"));
+                                  workload->is_program() ? "a program" : "an external"));
         return true;
     }
-    if (std::holds_alternative<TransformWorkload>(of->is)) {
+    if (std::holds_alternative<TransformWorkload>(workload->is)) {
         decoder.error(fields.node(),
                       fmt::format("{} is a transform workload, which set-workload cannot change",
                                   details.workload),
@@ -90,16 +90,16 @@ bool check_set_workload(Decoder& decoder, Fields& fields, SetWorkloadDetails& de
     if (fields.get("members") != nullptr && fields.get("member") != nullptr)
         decoder.error(*fields.get("member"), "\"members\" and \"member\" are mutually exclusive",
                       "remove one of them");
-    if (std::get<ReaderWorkload>(of->is).share)
+    if (std::get<ReaderWorkload>(workload->is).share)
         fields.refuse("paused", "a share consumer has no pause()",
                       "change \"members\" or \"processing\" instead");
-    of->later = std::max(of->later, details.members.value_or(0) - of->count);
+    workload->later = std::max(workload->later, details.members.value_or(0) - workload->count);
     return true;
 }
 
 void tidy_set_workload(SetWorkloadDetails const& details, Node& json)
 {
-    keep_one_processing(details.per_record, json);
+    omit_unused_processing_field(details.per_record, json);
     if (details.members || details.processing || details.paused)
         leave_out(json, "rate");
 }
@@ -144,7 +144,7 @@ constexpr Shape bounce_shape = shape<BounceDetails>("a bounce step", bounce_fiel
 
 // -- reset-offsets: one of four fields gives the target
 
-using WhereTo = NewOffsets::Kind;
+using ResetKind = NewOffsets::Kind;
 
 constexpr std::int64_t offset_max = std::numeric_limits<std::int64_t>::max();
 
@@ -153,20 +153,20 @@ constexpr FieldType to_offset{
         auto& to = *static_cast<NewOffsets*>(into);
         if (node.kind == Node::Kind::string) {
             auto const name = decoder.choice(node, {"earliest", "latest", "current"});
-            to.kind = static_cast<WhereTo>(name.value_or(0));
+            to.kind = static_cast<ResetKind>(name.value_or(0));
             return name.has_value();
         }
         auto const offset = decoder.integer(node, 0, offset_max);
-        to = {WhereTo::offset, offset.value_or(0)};
+        to = {ResetKind::offset, offset.value_or(0)};
         return offset.has_value();
     },
     [](FieldRow const&, void const* from) {
         auto const& to = *static_cast<NewOffsets const*>(from);
-        return to.kind == WhereTo::earliest  ? text_node("earliest")
-               : to.kind == WhereTo::latest  ? text_node("latest")
-               : to.kind == WhereTo::current ? text_node("current")
-               : to.kind == WhereTo::offset  ? number_node(to.value)
-                                             : Node{};
+        return to.kind == ResetKind::earliest  ? text_node("earliest")
+               : to.kind == ResetKind::latest  ? text_node("latest")
+               : to.kind == ResetKind::current ? text_node("current")
+               : to.kind == ResetKind::offset  ? number_node(to.value)
+                                               : Node{};
     },
     R"({"anyOf": [ {"enum": ["earliest", "latest", "current"]}, {"type": "integer", "minimum": 0} ]})"};
 
@@ -176,25 +176,25 @@ constexpr FieldType to_datetime{
         if (!ms)
             decoder.error(node, "invalid date and time",
                           "for example, \"2024-01-01T00:00:30.000\"");
-        *static_cast<NewOffsets*>(into) = {WhereTo::time, ms.value_or(0)};
+        *static_cast<NewOffsets*>(into) = {ResetKind::time, ms.value_or(0)};
         return ms.has_value();
     },
     [](FieldRow const&, void const* from) {
         auto const& to = *static_cast<NewOffsets const*>(from);
-        return to.kind == WhereTo::time ? text_node(datetime_text(to.value)) : Node{};
+        return to.kind == ResetKind::time ? text_node(datetime_text(to.value)) : Node{};
     },
     R"({"type": "string"})"};
 
 constexpr FieldType by_duration{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
         auto const ago = decoder.duration(node);
-        *static_cast<NewOffsets*>(into) = {WhereTo::ago,
+        *static_cast<NewOffsets*>(into) = {ResetKind::ago,
                                            ago.value_or(sim::Duration{}).ns / 1'000'000};
         return ago.has_value();
     },
     [](FieldRow const&, void const* from) {
         auto const& to = *static_cast<NewOffsets const*>(from);
-        return to.kind == WhereTo::ago
+        return to.kind == ResetKind::ago
                    ? text_node(duration_text(sim::Duration{to.value * 1'000'000}))
                    : Node{};
     },
@@ -203,12 +203,12 @@ constexpr FieldType by_duration{
 constexpr FieldType shift_by{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
         auto const by = decoder.integer(node, -offset_max, offset_max);
-        *static_cast<NewOffsets*>(into) = {WhereTo::shift_by, by.value_or(0)};
+        *static_cast<NewOffsets*>(into) = {ResetKind::shift_by, by.value_or(0)};
         return by.has_value();
     },
     [](FieldRow const&, void const* from) {
         auto const& to = *static_cast<NewOffsets const*>(from);
-        return to.kind == WhereTo::shift_by ? number_node(to.value) : Node{};
+        return to.kind == ResetKind::shift_by ? number_node(to.value) : Node{};
     },
     R"({"type": "integer"})"};
 
@@ -242,8 +242,8 @@ constexpr std::array reset_offsets_fields{
 bool check_reset_offsets(Decoder& decoder, Fields& fields, ResetOffsetsDetails&)
 {
     int given = 0;
-    for (char const* const way : {"to", "toDatetime", "byDuration", "shiftBy"})
-        given += fields.get(way) != nullptr ? 1 : 0;
+    for (char const* const name : {"to", "toDatetime", "byDuration", "shiftBy"})
+        given += fields.get(name) != nullptr ? 1 : 0;
     if (given != 1)
         decoder.error(fields.node(),
                       given == 0 ? "the new offsets are not specified"
@@ -314,11 +314,12 @@ bool read_topics_of_group(Decoder& decoder, Node const& node, FieldRow const& fi
     if (!decoder.is_array(node, field.name))
         return false;
     for (Node const& item : node.items) {
-        PartitionsOfTopic& one = static_cast<std::vector<PartitionsOfTopic>*>(into)->emplace_back();
+        PartitionsOfTopic& entry =
+            static_cast<std::vector<PartitionsOfTopic>*>(into)->emplace_back();
         if (item.kind == Node::Kind::string)
-            types::used_topic.read(decoder, item, field, &one.topic);
+            types::used_topic.read(decoder, item, field, &entry.topic);
         else
-            decoder.read(item, some_partitions_shape, &one);
+            decoder.read(item, some_partitions_shape, &entry);
     }
     return true;
 }
@@ -326,9 +327,9 @@ bool read_topics_of_group(Decoder& decoder, Node const& node, FieldRow const& fi
 Node write_topics_of_group(FieldRow const&, void const* from)
 {
     std::vector<Node> list;
-    for (auto const& one : *static_cast<std::vector<PartitionsOfTopic> const*>(from))
-        list.push_back(one.partitions.empty() ? text_node(one.topic)
-                                              : write(some_partitions_shape, &one));
+    for (auto const& entry : *static_cast<std::vector<PartitionsOfTopic> const*>(from))
+        list.push_back(entry.partitions.empty() ? text_node(entry.topic)
+                                                : write(some_partitions_shape, &entry));
     return array_node(std::move(list));
 }
 

@@ -152,8 +152,8 @@ bool read_node_configs(Decoder& decoder, Node const& node, FieldRow const&, void
                 continue;
             }
             bool const is_broker = name->kind == SelectorKind::broker;
-            auto& place = is_broker ? cluster.broker_config : cluster.controller_config;
-            place[name->id] =
+            auto& configs = is_broker ? cluster.broker_config : cluster.controller_config;
+            configs[name->id] =
                 decoder.config(member.value, {is_broker ? Scope::broker : Scope::controller,
                                               is_broker ? Scope::controller : Scope::broker});
         }
@@ -191,8 +191,8 @@ bool read_node_machines(Decoder& decoder, Node const& node, FieldRow const&, voi
                                   "write it as \"broker:2\" or \"controller:0\"");
                 continue;
             }
-            auto& place = is_broker ? cluster.broker_machines : cluster.controller_machines;
-            MachineSpec& machine = place[name->id];
+            auto& machines = is_broker ? cluster.broker_machines : cluster.controller_machines;
+            MachineSpec& machine = machines[name->id];
             machine = (is_broker ? cluster.brokers.machine : cluster.controllers.machine)
                           .value_or(MachineSpec{});
             decoder.read(member.value, machine_shape, &machine);
@@ -259,17 +259,17 @@ void check_cleaner_buffer(Decoder& decoder, Node const& config, ClusterSpec cons
 {
     constexpr std::string_view key = "log.cleaner.dedupe.buffer.size";
     Member const* const given = config.member(key);
-    auto const told = cluster.config.find(std::string{key});
-    if (given == nullptr || told == cluster.config.end() || !cluster.brokers.machine)
+    auto const setting = cluster.config.find(std::string{key});
+    if (given == nullptr || setting == cluster.config.end() || !cluster.brokers.machine)
         return;
     std::int64_t const heap = cluster.brokers.machine->heap_bytes;
-    if (std::strtoll(told->second.c_str(), nullptr, 10) < heap)
+    if (std::strtoll(setting->second.c_str(), nullptr, 10) < heap)
         return;
     decoder.error(
         given->value,
         fmt::format(
             "a broker with {} = {} cannot start with a heap of {}: java.lang.OutOfMemoryError", key,
-            told->second, size_text(heap)),
+            setting->second, size_text(heap)),
         "reduce the buffer, or increase cluster.brokers.machine.heap");
 }
 
@@ -302,7 +302,7 @@ bool check_cluster(Decoder& decoder, Fields& fields, ClusterSpec& cluster)
 
 // -- cluster.features
 
-bool is_good_feature(Decoder& decoder, Member const& member, std::string const& value)
+bool check_feature_entry(Decoder& decoder, Member const& member, std::string const& value)
 {
     Word const* const known = find_word(known_features(), member.name);
     if (known == nullptr)
@@ -331,7 +331,7 @@ bool read_features(Decoder& decoder, Node const& node, FieldRow const&, void* in
         return false;
     for (Member const& member : node.members)
         if (auto const value = decoder.scalar_text(member.value);
-            value && is_good_feature(decoder, member, *value))
+            value && check_feature_entry(decoder, member, *value))
             features[member.name] = *value;
     // One feature level may require another (KIP-584).
     FeatureLevels const levels = feature_levels(decoder.kafka(), features);
@@ -404,9 +404,10 @@ bool read_switches(Decoder& decoder, Node const& node, FieldRow const&, void* in
 Node write_switches(FieldRow const&, void const* from)
 {
     Node json = object_node();
-    for (Switch const& each : all_switches())
-        member_named(json, each.name) = text_node(
-            std::string{each.values[each.get(*static_cast<ProtocolSwitches const*>(from))].name});
+    for (Switch const& protocol_switch : all_switches())
+        member_named(json, protocol_switch.name) = text_node(std::string{
+            protocol_switch.values[protocol_switch.get(*static_cast<ProtocolSwitches const*>(from))]
+                .name});
     return json;
 }
 

@@ -15,12 +15,12 @@ namespace odradek::kafka {
 
 namespace {
 
-using Is = decltype(Condition::is);
+using ConditionVariant = decltype(Condition::is);
 
 // -- all, any, not
 
 template <class T>
-bool check_several(Decoder& decoder, Fields& fields, T& condition)
+bool check_condition_list(Decoder& decoder, Fields& fields, T& condition)
 {
     Node const* const list = fields.get(std::is_same_v<T, AllOf> ? "all" : "any");
     if (list->kind == Node::Kind::array && list->items.empty())
@@ -35,8 +35,8 @@ constexpr std::array any_fields{
 
 constexpr FieldType one_condition{
     [](Decoder& decoder, Node const& node, FieldRow const& field, void* into) {
-        auto& of = *static_cast<std::vector<Condition>*>(into);
-        return types::condition.read(decoder, node, field, &of.emplace_back());
+        auto& operands = *static_cast<std::vector<Condition>*>(into);
+        return types::condition.read(decoder, node, field, &operands.emplace_back());
     },
     [](FieldRow const& field, void const* from) {
         return types::condition.write(field,
@@ -47,8 +47,8 @@ constexpr FieldType one_condition{
 constexpr std::array not_fields{
     field<&NoneOf::of>("not", "Condition that must be false.").whole(one_condition).needed("")};
 
-constexpr Shape all_shape = shape<AllOf, check_several<AllOf>>("a condition", all_fields);
-constexpr Shape any_shape = shape<AnyOf, check_several<AnyOf>>("a condition", any_fields);
+constexpr Shape all_shape = shape<AllOf, check_condition_list<AllOf>>("a condition", all_fields);
+constexpr Shape any_shape = shape<AnyOf, check_condition_list<AnyOf>>("a condition", any_fields);
 constexpr Shape not_shape = shape<NoneOf>("a condition", not_fields);
 
 // -- An event
@@ -90,7 +90,7 @@ constexpr Shape event_shape =
 
 // -- A metric
 
-constexpr FieldType compared_with{
+constexpr FieldType compared_quantity_type{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
         auto& condition = *static_cast<MetricCondition*>(into);
         return read_quantity(decoder, node, condition.metric, condition.value);
@@ -113,7 +113,7 @@ constexpr std::array metric_condition_fields{
         .needed("for example, \"==\""),
     several("value",
             "Value to compare the metric with: an integer or a duration, depending on the metric.",
-            compared_with)
+            compared_quantity_type)
         .needed(""),
     field<&MetricCondition::holds>(
         "holds",
@@ -138,11 +138,11 @@ constexpr Shape metric_shape =
 // -- Any of them
 
 constexpr std::array conditions{
-    alternative<Is, AllOf>(all_shape),
-    alternative<Is, AnyOf>(any_shape),
-    alternative<Is, NoneOf>(not_shape),
-    alternative<Is, EventCondition>(event_shape),
-    alternative<Is, MetricCondition>(metric_shape),
+    alternative<ConditionVariant, AllOf>(all_shape),
+    alternative<ConditionVariant, AnyOf>(any_shape),
+    alternative<ConditionVariant, NoneOf>(not_shape),
+    alternative<ConditionVariant, EventCondition>(event_shape),
+    alternative<ConditionVariant, MetricCondition>(metric_shape),
 };
 
 }  // namespace
@@ -196,8 +196,9 @@ std::vector<Word> const& metric_words()
 
 bool read_quantity(Decoder& decoder, Node const& node, std::string_view metric, Quantity& into)
 {
-    auto const known = std::find_if(known_metrics().begin(), known_metrics().end(),
-                                    [&](MetricWord const& one) { return one.name == metric; });
+    auto const known =
+        std::find_if(known_metrics().begin(), known_metrics().end(),
+                     [&](MetricWord const& candidate) { return candidate.name == metric; });
     if (known == known_metrics().end())
         return false;  // Already reported.
     if (known->is_duration) {
@@ -244,23 +245,23 @@ std::optional<Selector> Decoder::selector(Node const& node)
         texts.push_back(&node);
     }
     Selector result;
-    bool good = true;
+    bool is_valid = true;
     for (Node const* item : texts) {
         auto const text = string(*item);
         auto const term = text ? taken(*item, parse_selector_term(*text)) : std::nullopt;
         if (!term) {
-            good = false;
+            is_valid = false;
             continue;
         }
         used_selectors_.emplace_back(*term, item);
         result.terms.push_back(*term);
     }
-    if (good && result.terms.front().negated) {
+    if (is_valid && result.terms.front().negated) {
         error(*texts.front(), "the first selector cannot be an exclusion",
               "\"!x\" removes x from the preceding selectors, as in [\"all\", \"!x\"]");
-        good = false;
+        is_valid = false;
     }
-    return good ? std::optional{result} : std::nullopt;
+    return is_valid ? std::optional{result} : std::nullopt;
 }
 
 }  // namespace odradek::kafka

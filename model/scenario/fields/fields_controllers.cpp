@@ -68,8 +68,8 @@ void check_zookeeper_mode(Decoder& decoder, Fields& fields, ControllersSpec& con
                         to_string(decoder.kafka()),
                         value_at(decoder.root(), "/run/kafka") == nullptr ? " by default" : ""),
             R"(set "run": { "kafka": "3.9" }, or use "kraft")");
-    for (char const* const of_kraft : {"count", "combined", "racks", "initialVoters", "machine"})
-        fields.refuse(of_kraft, "in ZooKeeper mode, one of the brokers acts as the controller",
+    for (char const* const kraft_field : {"count", "combined", "racks", "initialVoters", "machine"})
+        fields.refuse(kraft_field, "in ZooKeeper mode, one of the brokers acts as the controller",
                       "remove this field, and configure the ensemble in cluster.zookeeper");
 }
 
@@ -111,7 +111,7 @@ bool check_controllers(Decoder& decoder, Fields& fields, ControllersSpec& contro
 
 // -- cluster.zookeeper
 
-constexpr std::array zoo_fields{
+constexpr std::array zoo_cfg_fields{
     field<&ZooKeeperSpec::Config::tick_time>(
         "tickTime", "Length of a tick, ZooKeeper's basic unit of time, in milliseconds.")
         .within(10, 600'000),
@@ -136,29 +136,30 @@ constexpr std::array zoo_fields{
         .within(1, 1'000'000'000),
 };
 
-bool check_zoo(Decoder& decoder, Fields& fields, ZooKeeperSpec::Config& config)
+bool check_zoo_cfg(Decoder& decoder, Fields& fields, ZooKeeperSpec::Config& config)
 {
     std::int64_t const tick = config.tick_time;
-    std::int64_t const least = config.min_session_timeout.value_or(2 * tick);
-    std::int64_t const most = config.max_session_timeout.value_or(20 * tick);
-    if (least <= most)
+    std::int64_t const min_timeout = config.min_session_timeout.value_or(2 * tick);
+    std::int64_t const max_timeout = config.max_session_timeout.value_or(20 * tick);
+    if (min_timeout <= max_timeout)
         return true;
     Node const* const given = fields.get("minSessionTimeout");
     decoder.error(given != nullptr ? *given : *fields.get("maxSessionTimeout"),
-                  fmt::format("minSessionTimeout ({}) exceeds maxSessionTimeout ({})", least, most),
+                  fmt::format("minSessionTimeout ({}) exceeds maxSessionTimeout ({})", min_timeout,
+                              max_timeout),
                   "ZooKeeper does not start with these settings");
     return false;
 }
 
-constexpr Shape zoo_shape =
-    shape<ZooKeeperSpec::Config, check_zoo>("cluster.zookeeper.config", zoo_fields);
+constexpr Shape zoo_cfg_shape =
+    shape<ZooKeeperSpec::Config, check_zoo_cfg>("cluster.zookeeper.config", zoo_cfg_fields);
 
 constexpr std::array zookeeper_fields{
     field<&ZooKeeperSpec::count>("count", "Number of ZooKeeper servers.").within(1, 9),
     field<&ZooKeeperSpec::racks>(
         "racks", "Rack names, assigned to the ZooKeeper servers round-robin. Default: no racks."),
     field<&ZooKeeperSpec::config>("config", "Configuration (zoo.cfg) of all ZooKeeper servers.")
-        .as(zoo_shape),
+        .as(zoo_cfg_shape),
     field<&ZooKeeperSpec::machine>("machine", "Hardware and JVM settings of each ZooKeeper server. "
                                               "If omitted, processing takes no simulated time.")
         .as(machine_shape),
@@ -188,20 +189,20 @@ Shape const zookeeper_shape =
 // Warns about keys of the other metadata mode, which Kafka accepts but ignores.
 static void check_keys_of_mode(Decoder& decoder, Node const& config, ClusterSpec const& cluster)
 {
-    static constexpr std::array of_zookeeper{
+    static constexpr std::array zookeeper_prefixes{
         std::string_view{"zookeeper."}, std::string_view{"controlled.shutdown.max.retries"},
         std::string_view{"controlled.shutdown.retry.backoff.ms"},
         std::string_view{"leader.imbalance.per.broker.percentage"}};
-    static constexpr std::array of_kraft{
+    static constexpr std::array kraft_prefixes{
         std::string_view{"broker.heartbeat."}, std::string_view{"broker.session."},
         std::string_view{"initial.broker.registration."}, std::string_view{"controller.quorum."},
         std::string_view{"metadata."}};
     std::vector<ConfigProblem> problems;
-    auto const warn = [&](auto const& beginnings, std::string_view where) {
+    auto const warn = [&](auto const& prefixes, std::string_view where) {
         for (auto const& setting : cluster.config) {
             std::string const& key = setting.first;
-            if (std::any_of(beginnings.begin(), beginnings.end(),
-                            [&](std::string_view begin) { return key.starts_with(begin); }))
+            if (std::any_of(prefixes.begin(), prefixes.end(),
+                            [&](std::string_view prefix) { return key.starts_with(prefix); }))
                 problems.push_back(
                     {.severity = Severity::warning,
                      .key = key,
@@ -210,9 +211,9 @@ static void check_keys_of_mode(Decoder& decoder, Node const& config, ClusterSpec
         }
     };
     if (!cluster.zookeeper) {
-        warn(of_zookeeper, "ZooKeeper");
+        warn(zookeeper_prefixes, "ZooKeeper");
     } else {
-        warn(of_kraft, "KRaft");
+        warn(kraft_prefixes, "KRaft");
         if (decoder.kafka() < KafkaVersion{4, 0} &&
             decoder.broker_config(cluster.config)->group_consumer_protocol)
             problems.push_back(

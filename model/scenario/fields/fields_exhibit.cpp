@@ -57,7 +57,7 @@ std::string derived_name(Exhibit const& exhibit)
 
 // -- The change that enables the bug
 
-bool read_switch_flaw(Decoder& decoder, Node const& name, Node const* value, Exhibit& exhibit)
+bool read_switch_bug(Decoder& decoder, Node const& name, Node const* value, Exhibit& exhibit)
 {
     auto const text = decoder.string(name);
     if (!text)
@@ -75,8 +75,8 @@ bool read_switch_flaw(Decoder& decoder, Node const& name, Node const* value, Exh
         return false;
     }
     std::vector<std::string_view> values;
-    for (SwitchValue const& each : found->values)
-        values.push_back(each.name);
+    for (SwitchValue const& choice : found->values)
+        values.push_back(choice.name);
     bool const is_fix = values.size() == 2 && values.front() == "off";
     if (value == nullptr && !is_fix) {
         decoder.error(name, fmt::format("{} is not an on/off switch", *text),
@@ -101,7 +101,7 @@ bool read_switch_flaw(Decoder& decoder, Node const& name, Node const* value, Exh
     return true;
 }
 
-bool read_feature_flaw(Decoder& decoder, Node const& name, Node const& value, Exhibit& exhibit)
+bool read_feature_bug(Decoder& decoder, Node const& name, Node const& value, Exhibit& exhibit)
 {
     auto const feature = decoder.word(name, known_features(), "feature");
     if (!feature || !decoder.scalar_text(value))
@@ -111,8 +111,8 @@ bool read_feature_flaw(Decoder& decoder, Node const& name, Node const& value, Ex
     return true;
 }
 
-bool read_config_flaw(Decoder& decoder, Node const& name, Node const& value, Node const* topic,
-                      Exhibit& exhibit)
+bool read_config_bug(Decoder& decoder, Node const& name, Node const& value, Node const* topic,
+                     Exhibit& exhibit)
 {
     auto const key = decoder.string(name);
     if (!key)
@@ -136,7 +136,7 @@ bool read_config_flaw(Decoder& decoder, Node const& name, Node const& value, Nod
     return !decoder.config(map, scopes).empty();
 }
 
-bool read_field_flaw(Decoder& decoder, Node const& pointer, Node const& value, Exhibit& exhibit)
+bool read_field_bug(Decoder& decoder, Node const& pointer, Node const& value, Exhibit& exhibit)
 {
     auto const text = decoder.string(pointer);
     if (!text)
@@ -152,10 +152,10 @@ bool read_field_flaw(Decoder& decoder, Node const& pointer, Node const& value, E
     return true;
 }
 
-bool read_flaw(Decoder& decoder, Fields& fields, Exhibit& exhibit)
+bool read_exhibit_bug(Decoder& decoder, Fields& fields, Exhibit& exhibit)
 {
     constexpr std::array kinds{"switch", "feature", "config", "set"};
-    Node const* const switched = fields.get("switch");
+    Node const* const switch_name = fields.get("switch");
     Node const* const feature = fields.get("feature");
     Node const* const key = fields.get("config");
     Node const* const topic = fields.get("topic");
@@ -169,22 +169,22 @@ bool read_flaw(Decoder& decoder, Fields& fields, Exhibit& exhibit)
     if (topic != nullptr && key == nullptr)
         decoder.error(*topic, "\"topic\" can be used only with \"config\"");
     exhibit.source = decoder.source_of(value == nullptr ? fields.node() : *value);
-    if (switched != nullptr)
-        return read_switch_flaw(decoder, *switched, value, exhibit);
+    if (switch_name != nullptr)
+        return read_switch_bug(decoder, *switch_name, value, exhibit);
     if (value == nullptr) {
         fields.need("value", "specify the value that enables the bug");
         return false;
     }
     exhibit.value = to_json_text(*value);
     if (feature != nullptr)
-        return read_feature_flaw(decoder, *feature, *value, exhibit);
-    return key != nullptr ? read_config_flaw(decoder, *key, *value, topic, exhibit)
-                          : read_field_flaw(decoder, *fields.get("set"), *value, exhibit);
+        return read_feature_bug(decoder, *feature, *value, exhibit);
+    return key != nullptr ? read_config_bug(decoder, *key, *value, topic, exhibit)
+                          : read_field_bug(decoder, *fields.get("set"), *value, exhibit);
 }
 
 // An exhibit must change the scenario, so a sweep variant that already has the bug is not an
 // exhibit. A Kafka version with the bug is allowed: the run shows whether it is affected.
-bool is_flaw(Decoder& decoder, Node const& at, Exhibit const& exhibit)
+bool bug_changes_scenario(Decoder& decoder, Node const& at, Exhibit const& exhibit)
 {
     std::string const pointer = exhibit.pointer();
     std::string before;
@@ -216,7 +216,7 @@ bool is_flaw(Decoder& decoder, Node const& at, Exhibit const& exhibit)
 // -- The checks that must fail
 
 // The scenario must enable the check, or it could never fail.
-void read_judge(Decoder& decoder, Node const& node, std::vector<std::string>& judges)
+void read_exhibit_check(Decoder& decoder, Node const& node, std::vector<std::string>& checks)
 {
     auto const name = decoder.word(node, known_judges(), "invariant, final state or metric");
     if (!name)
@@ -238,10 +238,10 @@ void read_judge(Decoder& decoder, Node const& node, std::vector<std::string>& ju
         decoder.error(node, fmt::format("the invariant {} is not checked in this scenario", *name),
                       "remove it from expect.skip, or add it to expect.invariants");
     }
-    judges.push_back(*name);
+    checks.push_back(*name);
 }
 
-constexpr FieldType judges_of_exhibit{
+constexpr FieldType exhibit_checks_type{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
         if (node.kind == Node::Kind::array && node.items.empty())
             decoder.error(
@@ -249,24 +249,24 @@ constexpr FieldType judges_of_exhibit{
                 "name at least one invariant, final state or metric that detects the bug");
         for (Node const& item :
              node.kind == Node::Kind::array ? std::span{node.items} : std::span{&node, 1})
-            read_judge(decoder, item, *static_cast<std::vector<std::string>*>(into));
+            read_exhibit_check(decoder, item, *static_cast<std::vector<std::string>*>(into));
         return true;
     },
     [](FieldRow const&, void const* from) {
-        Node judges = array_node();
+        Node checks = array_node();
         for (std::string const& name : *static_cast<std::vector<std::string> const*>(from))
-            judges.items.push_back(text_node(name));
-        return judges;
+            checks.items.push_back(text_node(name));
+        return checks;
     },
     R"({"anyOf": [ {"$ref": "#/definitions/judge"},
     {"type": "array", "minItems": 1, "items": {"$ref": "#/definitions/judge"}} ]})"};
 
 // -- An exhibit
 
-bool read_with_flaw(Decoder&, Node const&, FieldRow const&, void*)
+bool defer_bug_field(Decoder&, Node const&, FieldRow const&, void*)
 {
     return true;
-}  // By read_flaw().
+}  // By read_exhibit_bug().
 
 template <Exhibit::Flaw Kind>
 Node write_changed(FieldRow const&, void const* from)
@@ -275,34 +275,36 @@ Node write_changed(FieldRow const&, void const* from)
     return exhibit.flaw == Kind ? text_node(exhibit.changed) : Node{};
 }
 
-constexpr FieldType switch_flaw{read_with_flaw, write_changed<Exhibit::Flaw::protocol>, "#switch"};
-constexpr FieldType feature_flaw{read_with_flaw, write_changed<Exhibit::Flaw::feature>, "#feature"};
-constexpr FieldType config_flaw{read_with_flaw, write_changed<Exhibit::Flaw::config>,
-                                R"({"type": "string"})"};
-constexpr FieldType field_flaw{read_with_flaw, write_changed<Exhibit::Flaw::field>,
-                               R"({"type": "string", "pattern": "^/"})"};
-constexpr FieldType topic_of_flaw{read_with_flaw,
-                                  [](FieldRow const&, void const* from) {
-                                      auto const& topic = *static_cast<std::string const*>(from);
-                                      return topic.empty() ? Node{} : text_node(topic);
-                                  },
-                                  R"({"type": "string"})"};
-constexpr FieldType value_of_flaw{read_with_flaw,
-                                  [](FieldRow const&, void const* from) {
-                                      return node_of(*static_cast<std::string const*>(from));
-                                  },
-                                  "true"};
+constexpr FieldType switch_bug_type{defer_bug_field, write_changed<Exhibit::Flaw::protocol>,
+                                    "#switch"};
+constexpr FieldType feature_bug_type{defer_bug_field, write_changed<Exhibit::Flaw::feature>,
+                                     "#feature"};
+constexpr FieldType config_bug_type{defer_bug_field, write_changed<Exhibit::Flaw::config>,
+                                    R"({"type": "string"})"};
+constexpr FieldType field_bug_type{defer_bug_field, write_changed<Exhibit::Flaw::field>,
+                                   R"({"type": "string", "pattern": "^/"})"};
+constexpr FieldType bug_topic_type{defer_bug_field,
+                                   [](FieldRow const&, void const* from) {
+                                       auto const& topic = *static_cast<std::string const*>(from);
+                                       return topic.empty() ? Node{} : text_node(topic);
+                                   },
+                                   R"({"type": "string"})"};
+constexpr FieldType bug_value_type{defer_bug_field,
+                                   [](FieldRow const&, void const* from) {
+                                       return node_of(*static_cast<std::string const*>(from));
+                                   },
+                                   "true"};
 
 constexpr FieldType ticket_type{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
         auto& ticket = *static_cast<std::string*>(into);
         ticket = decoder.string(node).value_or("");
-        bool const good = is_ticket(ticket);
-        if (node.kind == Node::Kind::string && !good)
+        bool const is_valid = is_ticket(ticket);
+        if (node.kind == Node::Kind::string && !is_valid)
             decoder.error(node, fmt::format("invalid ticket \"{}\"", ticket),
                           "use a KIP or Kafka issue, such as \"KIP-101\" or \"KAFKA-1211\", or "
                           "\"open\" if there is none");
-        return good;
+        return is_valid;
     },
     name_node, R"({"type": "string", "pattern": "^((KIP|KAFKA)-[0-9]+|open)$"})"};
 
@@ -310,12 +312,12 @@ constexpr FieldType exhibit_name{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
         auto& name = *static_cast<std::string*>(into);
         name = decoder.string(node).value_or("");
-        bool const good = is_kebab(name);
-        if (node.kind == Node::Kind::string && !good)
+        bool const is_valid = is_kebab(name);
+        if (node.kind == Node::Kind::string && !is_valid)
             decoder.error(
                 node, fmt::format("invalid exhibit name \"{}\"", name),
                 "use lowercase letters, digits and hyphens, such as \"truncation-high-watermark\"");
-        return good;
+        return is_valid;
     },
     name_node, R"({"type": "string", "pattern": "^[a-z0-9][a-z0-9-]*$"})"};
 
@@ -327,26 +329,26 @@ constexpr std::array exhibit_fields{
     several("switch",
             "Protocol switch that the exhibit changes to enable the bug. `odradek switches` lists "
             "the switches.",
-            switch_flaw)
+            switch_bug_type)
         .varies(),
     several("feature", "Kafka feature whose level the exhibit changes to enable the bug.",
-            feature_flaw),
+            feature_bug_type),
     several("config",
             "Kafka configuration key that the exhibit changes to enable the bug. It applies to all "
             "servers unless `topic` is set.",
-            config_flaw),
+            config_bug_type),
     several("set", "JSON pointer to the scenario field that the exhibit changes to enable the bug.",
-            field_flaw),
+            field_bug_type),
     field<&Exhibit::topic>("topic", "Topic to which the exhibit's `config` key applies.")
-        .as(topic_of_flaw),
+        .as(bug_topic_type),
     field<&Exhibit::value>(
         "value",
         "Value of the changed setting that enables the bug. Default for an on/off switch: \"off\".")
-        .as(value_of_flaw)
+        .as(bug_value_type)
         .varies(),
     field<&Exhibit::judges>("judge", "Invariants, anomalies, final states or bounded metrics that "
                                      "are expected to detect the bug.")
-        .whole(judges_of_exhibit)
+        .whole(exhibit_checks_type)
         .needed("name the invariant that detects the bug, such as \"lost-write\""),
     field<&Exhibit::ticket>("ticket", "KIP or Kafka issue that describes the bug, such as "
                                       "\"KAFKA-1211\", or \"open\" if there is none.")
@@ -362,7 +364,7 @@ constexpr std::array exhibit_fields{
 
 bool check_exhibit(Decoder& decoder, Fields& fields, Exhibit& exhibit)
 {
-    if (!read_flaw(decoder, fields, exhibit))
+    if (!read_exhibit_bug(decoder, fields, exhibit))
         return false;
     if (fields.get("name") == nullptr)
         exhibit.name = derived_name(exhibit);
@@ -372,7 +374,7 @@ bool check_exhibit(Decoder& decoder, Fields& fields, Exhibit& exhibit)
         }))
         decoder.error(fields.node(), fmt::format("duplicate exhibit name \"{}\"", exhibit.name),
                       "give each exhibit a unique \"name\"");
-    return is_flaw(decoder, fields.node(), exhibit);
+    return bug_changes_scenario(decoder, fields.node(), exhibit);
 }
 
 // Accepts one exhibit or an array.

@@ -51,12 +51,12 @@ constexpr FieldType final_state{
     name_node, "#finalState"};
 
 // Whether `onlyIf` holds in this variant: every pointer gives that value.
-bool applies(Decoder& decoder, Node const& only)
+bool applies_to_variant(Decoder& decoder, Node const& only_if_node)
 {
-    if (!decoder.is_object(only, "onlyIf"))
+    if (!decoder.is_object(only_if_node, "onlyIf"))
         return true;
-    bool holds = true;
-    for (Member const& member : only.members) {
+    bool matches = true;
+    for (Member const& member : only_if_node.members) {
         auto const wanted = decoder.scalar_text(member.value);
         Node const* const found = value_at(decoder.root(), member.name);
         if (found == nullptr) {
@@ -69,15 +69,15 @@ bool applies(Decoder& decoder, Node const& only)
                             found->kind == Node::Kind::number || found->kind == Node::Kind::boolean;
         std::string const text =
             found->kind == Node::Kind::boolean ? (found->truth ? "true" : "false") : found->text;
-        holds = holds && wanted && scalar && text == *wanted;
+        matches = matches && wanted && scalar && text == *wanted;
     }
-    return holds;
+    return matches;
 }
 
 // Evaluated during decoding. Entries that do not apply to this variant are dropped, and `onlyIf` is
 // not written back.
 constexpr FieldType condition_of_variant{[](Decoder& decoder, Node const& node, FieldRow const&,
-                                            void*) { return applies(decoder, node); },
+                                            void*) { return applies_to_variant(decoder, node); },
                                          [](FieldRow const&, void const*) { return Node{}; },
                                          "#onlyIf"};
 
@@ -243,17 +243,18 @@ constexpr std::array statistics{Statistic::avg,  Statistic::min,   Statistic::ma
 
 bool read_bound(Decoder& decoder, Node const& node, FieldRow const& field, void* into)
 {
-    auto& of = *static_cast<MetricBound*>(into);
+    auto& metric_bound = *static_cast<MetricBound*>(into);
     Fields limits{decoder, node, "a bound"};
-    Bound& bound = of.bounds.emplace_back();
-    bound.of = *std::find_if(statistics.begin(), statistics.end(),
-                             [&](Statistic one) { return to_string(one) == field.name; });
+    Bound& bound = metric_bound.bounds.emplace_back();
+    bound.of = *std::find_if(statistics.begin(), statistics.end(), [&](Statistic statistic) {
+        return to_string(statistic) == field.name;
+    });
     Node const* const min = limits.get("min");
     Node const* const max = limits.get("max");
     if (min == nullptr && max == nullptr && limits.good())
         decoder.error(node, "a bound needs \"min\" or \"max\"");
     auto const limit = [&](Node const* given, std::optional<Quantity>& end) {
-        if (given != nullptr && !read_quantity(decoder, *given, of.metric, end.emplace()))
+        if (given != nullptr && !read_quantity(decoder, *given, metric_bound.metric, end.emplace()))
             end.reset();
     };
     limit(min, bound.min);
@@ -352,7 +353,7 @@ bool check_bounds(Decoder& decoder, Fields& fields, MetricBound& bound)
     return fields.is_sound("metric") && !bound.bounds.empty();
 }
 
-constexpr Shape metric_shape_of_expect =
+constexpr Shape metric_bound_shape =
     shape<MetricBound, check_bounds>("a metric bound", metric_fields)
         .schema(R"({"anyOf": [ {"required": ["avg"]}, {"required": ["min"]}, {"required": ["max"]},
     {"required": ["p50"]}, {"required": ["p95"]}, {"required": ["p99"]}, {"required": ["p999"]},
@@ -375,7 +376,7 @@ constexpr std::array expect_fields{
                      "that the scenario reaches the situation it is meant to test.")
         .as(sometimes_shape),
     field<&Expect::metrics>("metrics", "Bounds on metrics such as latency and unavailability.")
-        .as(metric_shape_of_expect),
+        .as(metric_bound_shape),
     field<&Expect::final_states>(
         "final",
         "States that the cluster must have reached at the end of the run, such as \"isr-full\".")

@@ -30,7 +30,7 @@ constexpr std::array power_loss_fields{
 constexpr Shape power_loss_shape = shape<PowerLossDetails>("a power-loss step", power_loss_fields);
 
 // Reads a server's new Kafka version, and checks the existing configuration against it.
-bool read_other_kafka(Decoder& decoder, Node const& node, FieldRow const&, void* into)
+bool read_restart_version(Decoder& decoder, Node const& node, FieldRow const&, void* into)
 {
     std::optional<KafkaVersion> const version = decoder.kafka_version(node);
     if (!version)
@@ -55,12 +55,12 @@ bool read_other_kafka(Decoder& decoder, Node const& node, FieldRow const&, void*
     return true;
 }
 
-constexpr FieldType other_kafka{read_other_kafka,
-                                [](FieldRow const&, void const* from) {
-                                    return text_node(
-                                        to_string(*static_cast<KafkaVersion const*>(from)));
-                                },
-                                "#kafkaVersion"};
+constexpr FieldType restart_version_type{
+    read_restart_version,
+    [](FieldRow const&, void const* from) {
+        return text_node(to_string(*static_cast<KafkaVersion const*>(from)));
+    },
+    "#kafkaVersion"};
 
 constexpr std::array restart_fields{
     field<&CleanRestartDetails::down>(
@@ -68,7 +68,7 @@ constexpr std::array restart_fields{
     field<&CleanRestartDetails::kafka>("kafka",
                                        "Kafka version to upgrade or downgrade the restarted "
                                        "servers to. Default: the version does not change.")
-        .as(other_kafka),
+        .as(restart_version_type),
 };
 constexpr Shape clean_restart_shape =
     shape<CleanRestartDetails>("a clean-restart step", restart_fields);
@@ -123,8 +123,8 @@ constexpr std::array link_step_fields{among<&LinkDetails::is>(link_shape)};
 
 bool check_link_step(Decoder& decoder, Fields& fields, LinkDetails&)
 {
-    refuse_no_change(decoder, fields, "a link step",
-                     "\"latency\", \"bandwidth\", \"loss\" or \"reset\"");
+    require_some_change(decoder, fields, "a link step",
+                        "\"latency\", \"bandwidth\", \"loss\" or \"reset\"");
     return true;
 }
 
@@ -171,9 +171,9 @@ bool check_disk_step(Decoder& decoder, Fields& fields, DiskDetails& details)
         decoder.error(
             *files, "\"files\" applies only to I/O errors and \"fsyncLies\"",
             "use a separate step for latencies, \"bandwidth\", \"stall\" and \"loseNewFiles\"");
-    refuse_no_change(decoder, fields, "a disk step",
-                     "a field such as \"read\", \"write\", \"fsync\", \"bandwidth\", \"stall\", "
-                     "\"writeErrors\" or \"fsyncLies\"");
+    require_some_change(decoder, fields, "a disk step",
+                        "a field such as \"read\", \"write\", \"fsync\", \"bandwidth\", \"stall\", "
+                        "\"writeErrors\" or \"fsyncLies\"");
     return true;
 }
 
@@ -215,7 +215,7 @@ constexpr std::array clock_fields{
 
 bool check_clock_step(Decoder& decoder, Fields& fields, ClockDetails&)
 {
-    refuse_no_change(decoder, fields, "a clock step", "\"skew\", \"driftPpm\" or \"freeze\"");
+    require_some_change(decoder, fields, "a clock step", "\"skew\", \"driftPpm\" or \"freeze\"");
     return true;
 }
 
@@ -252,7 +252,7 @@ constexpr std::array fault_rows{
 
 std::span<DetailsRow const> details_of_faults() { return fault_rows; }
 
-void refuse_no_change(Decoder& decoder, Fields& fields, char const* step, char const* example)
+void require_some_change(Decoder& decoder, Fields& fields, char const* step, char const* example)
 {
     if (fields.node().members.empty())
         decoder.error(fields.node(), fmt::format("{} must change at least one setting", step),

@@ -72,8 +72,9 @@ public:
             check_dependencies(*host, at("/dependsOn"));
             if (!process.port && !host->is_registry() &&
                 (!process.ready_path.empty() ||
-                 std::ranges::any_of(process.aliases,
-                                     [](HostAlias const& one) { return one.port.has_value(); })))
+                 std::ranges::any_of(process.aliases, [](HostAlias const& alias) {
+                     return alias.port.has_value();
+                 })))
                 decoder_.error(at(""), R"("readyPath" and an alias with a port need a "port")",
                                "specify the TCP port on which it listens");
             if (std::string const& path = process.ready_path;

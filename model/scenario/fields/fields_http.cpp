@@ -15,9 +15,9 @@ namespace {
 
 using HttpCaptures = decltype(HttpStep::captures);
 
-bool is_same_header(std::string_view one, std::string_view other)
+bool is_same_header(std::string_view name, std::string_view other)
 {
-    return one.size() == other.size() && request_contains(one, other);
+    return name.size() == other.size() && request_contains(name, other);
 }
 
 bool is_capture_location(std::string_view location)
@@ -186,8 +186,9 @@ bool check_http(Decoder& decoder, Fields& fields, HttpSpec& http)
 void omit_replaced_request(HttpSpec const& http, Node& json)
 {
     if (!http.steps.empty())
-        std::erase_if(json.members,
-                      [](Member const& one) { return one.name == "method" || one.name == "path"; });
+        std::erase_if(json.members, [](Member const& member) {
+            return member.name == "method" || member.name == "path";
+        });
 }
 
 }  // namespace

@@ -33,8 +33,8 @@ bool read_file_version(Decoder& decoder, Node const& node, std::string_view file
 }
 
 template <class Row>
-void refuse_twice(Decoder& decoder, Node const* given, std::vector<Row> const& rows,
-                  std::string_view what)
+void refuse_duplicate_partitions(Decoder& decoder, Node const* given, std::vector<Row> const& rows,
+                                 std::string_view verb)
 {
     for (std::size_t i = 0; given != nullptr && i < rows.size() && i < given->items.size(); ++i)
         if (std::any_of(
@@ -42,7 +42,7 @@ void refuse_twice(Decoder& decoder, Node const* given, std::vector<Row> const& r
                     return other.topic == rows[i].topic && other.partition == rows[i].partition;
                 }))
             decoder.error(given->items[i],
-                          fmt::format("{}-{} is {} twice", rows[i].topic, rows[i].partition, what));
+                          fmt::format("{}-{} is {} twice", rows[i].topic, rows[i].partition, verb));
 }
 
 // -- create-topic, delete-topic, add-partitions
@@ -151,8 +151,8 @@ Node write_deleted_partitions(FieldRow const& field, void const* from)
     if (!details.partitions.empty())
         return types::brokers.write(field, &details.partitions);  // As numbers.
     std::vector<Node> list;
-    for (DeletedPartition const& one : details.list)
-        list.push_back(write(deleted_partition_shape, &one));
+    for (DeletedPartition const& entry : details.list)
+        list.push_back(write(deleted_partition_shape, &entry));
     return list.empty() ? Node{} : array_node(std::move(list));
 }
 
@@ -219,14 +219,14 @@ bool check_delete_records(Decoder& decoder, Fields& fields, DeleteRecordsDetails
         return true;
     }
     Node const* const numbers = details.partitions.empty() ? nullptr : partitions;
-    for (Node const* const without : {offset, partition, numbers})
-        if (without != nullptr)
-            decoder.error(*without, "this field requires a topic", "add \"topic\"");
+    for (Node const* const needs_topic : {offset, partition, numbers})
+        if (needs_topic != nullptr)
+            decoder.error(*needs_topic, "this field requires a topic", "add \"topic\"");
     if (partitions == nullptr)
         decoder.error(fields.node(), "the records to delete are not specified",
                       "set \"topic\" and \"offset\", or \"partitions\" as in the offset file of "
                       "kafka-delete-records.sh");
-    refuse_twice(decoder, partitions, details.list, "named");
+    refuse_duplicate_partitions(decoder, partitions, details.list, "named");
     return true;
 }
 
@@ -300,15 +300,15 @@ bool moves_at_random(ReassignDetails const& details)
     return details.partitions.empty() && !details.cancel;
 }
 
-constexpr FieldType at_random{[](Decoder& decoder, Node const& node, FieldRow const&, void*) {
-                                  return decoder.boolean(node).has_value();
-                              },
-                              [](FieldRow const&, void const* from) {
-                                  return moves_at_random(*static_cast<ReassignDetails const*>(from))
-                                             ? truth_node(true)
-                                             : Node{};
-                              },
-                              R"({"type": "boolean"})"};
+constexpr FieldType random_placement_type{
+    [](Decoder& decoder, Node const& node, FieldRow const&, void*) {
+        return decoder.boolean(node).has_value();
+    },
+    [](FieldRow const&, void const* from) {
+        return moves_at_random(*static_cast<ReassignDetails const*>(from)) ? truth_node(true)
+                                                                           : Node{};
+    },
+    R"({"type": "boolean"})"};
 
 constexpr FieldType version_of_reassignment{
     [](Decoder& decoder, Node const& node, FieldRow const&, void*) {
@@ -334,7 +334,7 @@ constexpr std::array reassign_fields{
         "Partition of `topic` to which `random` or `cancel` applies. Default: all partitions.")
         .within(0, partition_max),
     several("random", "If true, move the replicas to brokers chosen at random when the step fires.",
-            at_random),
+            random_placement_type),
     field<&ReassignDetails::cancel>(
         "cancel", "If true, cancel ongoing reassignments and restore the original replicas.")
         .quiet(),
@@ -352,12 +352,12 @@ bool check_reassign(Decoder& decoder, Fields& fields, ReassignDetails& details)
                 "\"partitions\" cannot be combined with \"topic\", \"random\" or \"cancel\"");
         if (partitions->kind == Node::Kind::array && partitions->items.empty())
             decoder.error(*partitions, "\"partitions\" must not be empty");
-        refuse_twice(decoder, partitions, details.partitions, "reassigned");
+        refuse_duplicate_partitions(decoder, partitions, details.partitions, "reassigned");
         return true;
     }
     check_partition_has_topic(decoder, fields);
-    bool const draws = random != nullptr && random->truth;
-    if (draws == details.cancel)
+    bool const is_random = random != nullptr && random->truth;
+    if (is_random == details.cancel)
         decoder.error(fields.node(),
                       "a reassign step must specify the new replicas in exactly one way",
                       "set \"partitions\" as in Kafka's reassignment file, \"random\": true, or "
@@ -406,9 +406,9 @@ bool check_scaling_plan(Decoder& decoder, Fields& fields, ScalingDetails& detail
         return true;
     if (partitions->kind == Node::Kind::array && partitions->items.empty())
         decoder.error(*partitions, "\"partitions\" must not be empty");
-    refuse_twice(decoder, partitions, details.partitions, "reassigned");
+    refuse_duplicate_partitions(decoder, partitions, details.partitions, "reassigned");
     if (std::ranges::any_of(details.partitions,
-                            [](MovedPartition const& one) { return !one.log_dirs.empty(); }))
+                            [](MovedPartition const& entry) { return !entry.log_dirs.empty(); }))
         decoder.error(*partitions, "this step cannot choose log directories",
                       R"(use "any" in "log_dirs", or a separate "reassign" step)");
     return true;

@@ -150,12 +150,12 @@ bool check_producer(Decoder& decoder, Fields& fields, ProducerWorkload& producer
     if (transactions != nullptr && resolved.transactional_id.empty())
         decoder.error(*transactions, "\"transactions\" requires a transactional.id",
                       "for example, \"config\": { \"transactional.id\": \"biller\" }");
-    std::int64_t const least = producer.value.size.distribution().lowest();
-    if (least <= resolved.max_request_size || producer.value.tombstones.ppb != 0)
+    std::int64_t const min_value_size = producer.value.size.distribution().lowest();
+    if (min_value_size <= resolved.max_request_size || producer.value.tombstones.ppb != 0)
         return true;
     Node const* const value = fields.get("value");
     decoder.warning(value == nullptr ? fields.node() : *value,
-                    fmt::format("records of {} bytes exceed max.request.size ({})", least,
+                    fmt::format("records of {} bytes exceed max.request.size ({})", min_value_size,
                                 resolved.max_request_size),
                     "every send fails with RecordTooLargeException");
     return true;

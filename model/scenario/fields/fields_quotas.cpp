@@ -17,7 +17,7 @@ namespace {
 
 bool read_quotas(Decoder& decoder, Node const& node, FieldRow const&, void* into)
 {
-    *static_cast<ConfigMap*>(into) = quotas_in(decoder, node);
+    *static_cast<ConfigMap*>(into) = read_quota_config(decoder, node);
     return true;
 }
 
@@ -58,7 +58,7 @@ Shape const quota_shape = shape<QuotaSpec, check_quota>("a quota", quota_fields)
                               .schema(R"({"anyOf": [ {"required": ["user"]},
     {"required": ["clientId"]} ]})");
 
-ConfigMap quotas_in(Decoder& decoder, Node const& node)
+ConfigMap read_quota_config(Decoder& decoder, Node const& node)
 {
     decoder.has_machine(decoder.scenario().cluster.has_machines());
     ConfigMap quotas = decoder.config(node, {Scope::quota});
@@ -79,8 +79,8 @@ void Decoder::check_quotas()
         clients.push_back(workload.producer_id());
         clients.push_back(workload.consumer_id());
     }
-    auto const look = [&](std::string const& pointer, std::string_view what,
-                          std::string const& name, std::vector<std::string> known) {
+    auto const warn_if_unknown = [&](std::string const& pointer, std::string_view noun,
+                                     std::string const& name, std::vector<std::string> known) {
         if (name.empty() || name == default_quota_entity || known.empty() ||
             std::find(known.begin(), known.end(), name) != known.end())
             return;
@@ -89,23 +89,23 @@ void Decoder::check_quotas()
         std::vector<std::string_view> const names{known.begin(), known.end()};
         std::string const hint = did_you_mean(nearest_names(name, names));
         Node const* const at = value_at(root_, pointer);
-        warning(at == nullptr ? root_ : *at, fmt::format("no client has the {} \"{}\"", what, name),
+        warning(at == nullptr ? root_ : *at, fmt::format("no client has the {} \"{}\"", noun, name),
                 !hint.empty()
                     ? hint
                     : listed(names.size() == 1 ? "the only valid value" : "valid values", names));
     };
-    auto const look_at = [&](std::string const& pointer, std::string const& user,
-                             std::string const& client_id) {
-        look(pointer + "/user", "user", user, users);
-        look(pointer + "/clientId", "client.id", client_id, clients);
+    auto const check_entity = [&](std::string const& pointer, std::string const& user,
+                                  std::string const& client_id) {
+        warn_if_unknown(pointer + "/user", "user", user, users);
+        warn_if_unknown(pointer + "/clientId", "client.id", client_id, clients);
     };
     for (std::size_t i = 0; i < scenario_.quotas.size(); ++i)
-        look_at(fmt::format("/quotas/{}", i), scenario_.quotas[i].user,
-                scenario_.quotas[i].client_id);
+        check_entity(fmt::format("/quotas/{}", i), scenario_.quotas[i].user,
+                     scenario_.quotas[i].client_id);
     bool has_any = !scenario_.quotas.empty();
     for (Step const& step : scenario_.timeline)
         if (auto const* const config = std::get_if<ConfigDetails>(&step.action.with)) {
-            look_at(step.source.pointer + "/with", config->user, config->client_id);
+            check_entity(step.source.pointer + "/with", config->user, config->client_id);
             has_any = has_any || !config->user.empty() || !config->client_id.empty();
         }
     for (Step const& step : scenario_.timeline)

@@ -15,7 +15,7 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr char const* automatic_commits = "enable.auto.commit";
+constexpr char const* auto_commit_config_key = "enable.auto.commit";
 
 constexpr FieldRow topics_row =
     field<&ReaderWorkload::topics>(
@@ -48,11 +48,11 @@ constexpr std::array reader_fields{
 
 bool check_reader(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
 {
-    check_topics_read(decoder, fields);
+    check_consumed_topics(decoder, fields);
     reader.per_record = is_per_record(decoder, fields);
-    auto const commits = reader.config.find(automatic_commits);
+    auto const commits = reader.config.find(auto_commit_config_key);
     if (commits != reader.config.end() && commits->second == "true")
-        decoder.error(fields.get("config")->member(automatic_commits)->value,
+        decoder.error(fields.get("config")->member(auto_commit_config_key)->value,
                       "a \"reader\" has no consumer group and cannot commit offsets",
                       "remove this key, or use the type \"consumer-group\"");
     return true;
@@ -103,22 +103,22 @@ constexpr std::array group_fields{
 };
 
 // Derives enable.auto.commit from "commit", and rejects a contradicting value.
-void settle_commits(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
+void resolve_auto_commit(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
 {
-    bool const by_clock = reader.group->commit == GroupSpec::Commit::automatic;
+    bool const is_automatic = reader.group->commit == GroupSpec::Commit::automatic;
     Node const* const given = fields.get("config");
-    auto const said = reader.config.find(automatic_commits);
+    auto const configured = reader.config.find(auto_commit_config_key);
     Node const* const commit = fields.get("commit");
-    if (said != reader.config.end() && (lower(said->second) == "true") != by_clock &&
-        fields.is_sound("commit"))
+    if (configured != reader.config.end() &&
+        (lower(configured->second) == "true") != is_automatic && fields.is_sound("commit"))
         decoder.error(
-            given->member(automatic_commits)->value,
+            given->member(auto_commit_config_key)->value,
             commit == nullptr
                 ? R"(enable.auto.commit contradicts "pattern": "at-most-once")"
                 : fmt::format(R"(enable.auto.commit contradicts "commit": "{}")", commit->text),
             "remove one of them");
     check_member_config(decoder, given != nullptr ? *given : fields.node(), reader.config);
-    reader.config[automatic_commits] = by_clock ? "true" : "false";
+    reader.config[auto_commit_config_key] = is_automatic ? "true" : "false";
 }
 
 // The syntax is that of subscribe(SubscriptionPattern) if the brokers support it, and otherwise
@@ -146,18 +146,18 @@ bool check_group(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
                       "remove one of them");
     else
         fields.need("topics", "specify an array of topic names, such as [\"orders\"]");
-    check_topics_read(decoder, fields);
+    check_consumed_topics(decoder, fields);
     reader.per_record = is_per_record(decoder, fields);
     Node const* const commit = fields.get("commit");
     Node const* const work = fields.get("work");
     bool const at_most_once = group.pattern == GroupSpec::Pattern::at_most_once;
     if (at_most_once && commit == nullptr)
         group.commit = Commit::synchronous;
-    auto const automatic = reader.config.find(automatic_commits);
+    auto const automatic = reader.config.find(auto_commit_config_key);
     if (!at_most_once && commit == nullptr && automatic != reader.config.end() &&
         lower(automatic->second) == "false") {
         group.commit = Commit::synchronous;
-        decoder.warning(fields.get("config")->member(automatic_commits)->value,
+        decoder.warning(fields.get("config")->member(auto_commit_config_key)->value,
                         "with enable.auto.commit=false, the consumers call commitSync() after each "
                         "poll by default",
                         R"(set "commit" explicitly to "sync", "async" or "none")");
@@ -173,13 +173,13 @@ bool check_group(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
                         "auto-commit can commit records that the worker thread has not processed "
                         "yet, so a crash can lose them",
                         "set \"commit\": \"sync\"");
-    settle_commits(decoder, fields, reader);
+    resolve_auto_commit(decoder, fields, reader);
     if (pattern != nullptr)
         check_pattern(decoder, *pattern, reader);
     return true;
 }
 
-void const* fresh_member()
+void const* default_group_member()
 {
     static ReaderWorkload const member = [] {
         ReaderWorkload reader;
@@ -195,11 +195,11 @@ Shape const reader_shape = shape<ReaderWorkload, check_reader>("a reader", reade
                                .tidied<ReaderWorkload, tidy_reader>();
 Shape const group_shape =
     shape<ReaderWorkload, check_group>("a consumer group", group_fields)
-        .like(fresh_member)
+        .like(default_group_member)
         .tidied<ReaderWorkload, tidy_reader>()
         .schema(R"({"oneOf": [ {"required": ["topics"]}, {"required": ["topicPattern"]} ]})");
 
-void check_topics_read(Decoder& decoder, Fields& fields)
+void check_consumed_topics(Decoder& decoder, Fields& fields)
 {
     Node const* const topics = fields.get("topics");
     if (topics != nullptr && topics->kind == Node::Kind::array && topics->items.empty())
@@ -210,19 +210,20 @@ void check_topics_read(Decoder& decoder, Fields& fields)
 
 void tidy_reader(ReaderWorkload const& reader, Node& json)
 {
-    keep_one_processing(reader.per_record, json);
+    omit_unused_processing_field(reader.per_record, json);
 }
 
 bool is_per_record(Decoder& decoder, Fields& fields)
 {
-    Node const* const each = fields.get("processingPerRecord");
-    if (each != nullptr && fields.get("processing") != nullptr)
-        decoder.error(*each, "\"processing\" and \"processingPerRecord\" are mutually exclusive",
+    Node const* const per_record = fields.get("processingPerRecord");
+    if (per_record != nullptr && fields.get("processing") != nullptr)
+        decoder.error(*per_record,
+                      "\"processing\" and \"processingPerRecord\" are mutually exclusive",
                       "remove one of them");
-    return each != nullptr;
+    return per_record != nullptr;
 }
 
-void keep_one_processing(bool per_record, Node& json)
+void omit_unused_processing_field(bool per_record, Node& json)
 {
     leave_out(json, per_record ? "processing" : "processingPerRecord");
 }

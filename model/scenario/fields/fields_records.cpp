@@ -55,7 +55,7 @@ bool check_key(Decoder& decoder, Fields& fields, KeySpec& key)
 
 using SizeKind = SizeSpec::Kind;
 
-constexpr char const* sizes_need_it = "it is a required parameter of the {} distribution";
+constexpr char const* size_parameter_hint = "it is a required parameter of the {} distribution";
 
 constexpr std::array size_fields{
     field<&SizeSpec::kind>("dist", "Type of the size distribution: \"uniform\" requires `min` and "
@@ -64,21 +64,21 @@ constexpr std::array size_fields{
         .needed("for example, { \"dist\": \"uniform\", \"min\": 100, \"max\": \"4KB\" }"),
     field<&SizeSpec::min>("min", "Minimum size, in bytes or with a unit.")
         .as(types::value_size)
-        .needed(sizes_need_it)
+        .needed(size_parameter_hint)
         .only(SizeKind::uniform),
     field<&SizeSpec::max>("max", "Maximum size, in bytes or with a unit.")
         .as(types::value_size)
-        .needed(sizes_need_it)
+        .needed(size_parameter_hint)
         .only(SizeKind::uniform),
     field<&SizeSpec::median>("median",
                              "Median of a lognormal size distribution, in bytes or with a unit.")
         .as(types::value_size)
-        .needed(sizes_need_it)
+        .needed(size_parameter_hint)
         .only(SizeKind::lognormal),
     field<&SizeSpec::p99>(
         "p99", "99th percentile of a lognormal size distribution, in bytes or with a unit.")
         .as(types::value_size)
-        .needed(sizes_need_it)
+        .needed(size_parameter_hint)
         .only(SizeKind::lognormal),
     field<&SizeSpec::min>("min", "Minimum size, in bytes or with a unit.")
         .as(types::value_size)
@@ -110,12 +110,12 @@ constexpr Shape size_shape =
 bool read_size(Decoder& decoder, Node const& node, FieldRow const& field, void* into)
 {
     SizeSpec spec;
-    bool const good = node.kind == Node::Kind::object
-                          ? decoder.read(node, size_shape, &spec)
-                          : types::value_size.read(decoder, node, field, &spec.value);
-    if (good)
+    bool const is_valid = node.kind == Node::Kind::object
+                              ? decoder.read(node, size_shape, &spec)
+                              : types::value_size.read(decoder, node, field, &spec.value);
+    if (is_valid)
         *static_cast<SizeSpec*>(into) = spec;
-    return good;
+    return is_valid;
 }
 
 Node write_size(FieldRow const&, void const* from)
@@ -263,8 +263,8 @@ bool check_value(Decoder& decoder, Fields& fields, ValueSpec& value)
         return true;
     value.gen = ValueSpec::Gen::text;
     for (char const* const other : {"gen", "size", is_text ? "json" : "text"})
-        if (Node const* const also = fields.get(other))
-            decoder.error(*also,
+        if (Node const* const conflicting = fields.get(other))
+            decoder.error(*conflicting,
                           "this field cannot be combined with a \"text\" or \"json\" template",
                           "remove one of them");
     return true;

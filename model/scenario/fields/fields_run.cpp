@@ -17,11 +17,11 @@ namespace {
 
 // -- The whole file
 
-bool read_before(Decoder&, Node const&, FieldRow const&, void*) { return true; }
+bool skip_preprocessed_field(Decoder&, Node const&, FieldRow const&, void*) { return true; }
 Node never_written(FieldRow const&, void const*) { return {}; }
 
-constexpr FieldType schema_path{read_before, never_written, R"({"type": "string"})"};
-constexpr FieldType sweep_axes{read_before, never_written,
+constexpr FieldType schema_path{skip_preprocessed_field, never_written, R"({"type": "string"})"};
+constexpr FieldType sweep_axes{skip_preprocessed_field, never_written,
                                R"({"type": "object", "propertyNames": {"pattern": "^/"},
                               "additionalProperties": {"type": "array", "minItems": 1}})"};
 
@@ -41,14 +41,14 @@ bool read_scenario_name(Decoder& decoder, Node const& node, FieldRow const&, voi
 {
     auto& name = *static_cast<std::string*>(into);
     name = decoder.string(node).value_or("");
-    bool const good =
+    bool const is_valid =
         !name.empty() && name.front() != '-' && std::all_of(name.begin(), name.end(), [](char c) {
             return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
         });
-    if (!good && node.kind == Node::Kind::string)
+    if (!is_valid && node.kind == Node::Kind::string)
         decoder.error(node, fmt::format("invalid scenario name \"{}\"", name),
                       "use lowercase letters, digits and hyphens, such as \"leader-crash\"");
-    return good;
+    return is_valid;
 }
 
 constexpr FieldType scenario_name{read_scenario_name, name_node,

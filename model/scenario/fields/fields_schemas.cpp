@@ -133,8 +133,9 @@ Node write_record_schemas(FieldRow const&, void const* from)
 // Empty if the subject has no schema.
 std::string latest_schema_name(std::vector<SchemaSpec> const& schemas, std::string const& subject)
 {
-    auto const found = std::find_if(schemas.rbegin(), schemas.rend(),
-                                    [&](SchemaSpec const& one) { return one.subject == subject; });
+    auto const found = std::find_if(schemas.rbegin(), schemas.rend(), [&](SchemaSpec const& spec) {
+        return spec.subject == subject;
+    });
     return found != schemas.rend() ? found->name : "";
 }
 
@@ -214,16 +215,16 @@ void add_registry_defaults(Node& root, bool has_clients)
         return;
     auto const has_type = [&](char const* section, std::string_view type) {
         Member const* const all = root.member(section);
-        return all != nullptr && std::ranges::any_of(all->value.members, [&](Member const& one) {
-                   Node const* const given = value_at(one.value, "/type");
+        return all != nullptr && std::ranges::any_of(all->value.members, [&](Member const& member) {
+                   Node const* const given = value_at(member.value, "/type");
                    return given != nullptr && given->text == type;
                });
     };
     has_clients = has_clients || root.member("application") != nullptr ||
                   root.member("services") != nullptr || has_type("workloads", "program") ||
                   has_type("workloads", "external");
-    bool const is_needed = std::ranges::any_of(schemas->value.members, [](Member const& one) {
-        Node const* const framing = value_at(one.value, "/framing");
+    bool const is_needed = std::ranges::any_of(schemas->value.members, [](Member const& member) {
+        Node const* const framing = value_at(member.value, "/framing");
         return framing == nullptr || framing->text == "registry";
     });
     if (!has_clients || !is_needed || has_type("services", "schema-registry"))

@@ -54,10 +54,10 @@ void check_database_names(Decoder& decoder, Fields& fields, ServiceSpec const& s
             fields.refuse(name, fmt::format("\"{}\" does not apply to Redis", name), "remove it");
         } else if (Node const* const given = fields.get(name);
                    given != nullptr && fields.is_sound(name)) {
-            for (Node const& one :
+            for (Node const& item :
                  given->kind == Node::Kind::array ? std::span{given->items} : std::span{given, 1})
-                if (!has_only(one.text, "._-"))
-                    decoder.error(one, fmt::format("invalid {} name \"{}\"", noun, one.text),
+                if (!has_only(item.text, "._-"))
+                    decoder.error(item, fmt::format("invalid {} name \"{}\"", noun, item.text),
                                   "use letters, digits, '.', '_' and '-'");
         }
     }
@@ -173,9 +173,9 @@ Node write_services(FieldRow const&, void const* from)
     Node json;
     for (Workload const& workload : *static_cast<std::vector<Workload> const*>(from))
         if (ServiceSpec const* const service = workload.service()) {
-            Node& one = member_named(json, workload.name) = write(service_shape, service);
+            Node& entry = member_named(json, workload.name) = write(service_shape, service);
             Node process = write(service_process_shape, &std::get<ExternalWorkload>(workload.is));
-            std::ranges::move(process.members, std::back_inserter(one.members));
+            std::ranges::move(process.members, std::back_inserter(entry.members));
         }
     return json;
 }

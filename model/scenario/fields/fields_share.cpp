@@ -179,7 +179,7 @@ void check_acknowledgement_types(Decoder& decoder, Node const& rules, ReaderWork
 
 bool check_share_group(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
 {
-    check_topics_read(decoder, fields);
+    check_consumed_topics(decoder, fields);
     fields.refuse("topicPattern", "a share consumer cannot subscribe to a pattern",
                   "use \"topics\"");
     reader.per_record = is_per_record(decoder, fields);
@@ -199,7 +199,7 @@ bool check_share_group(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
     return true;
 }
 
-void const* fresh_share_member()
+void const* default_share_member()
 {
     static ReaderWorkload const member = [] {
         ReaderWorkload reader;
@@ -213,7 +213,7 @@ void const* fresh_share_member()
 
 Shape const share_group_shape =
     shape<ReaderWorkload, check_share_group>("a share group", share_group_fields)
-        .like(fresh_share_member)
+        .like(default_share_member)
         .tidied<ReaderWorkload, tidy_reader>();
 
 }  // namespace odradek::kafka

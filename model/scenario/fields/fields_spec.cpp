@@ -15,13 +15,14 @@ namespace {
 
 using SpecKind = DurationSpec::Kind;
 
-constexpr char const* described_by_it = "it is a required parameter of the {} distribution";
+constexpr char const* distribution_parameter_hint =
+    "it is a required parameter of the {} distribution";
 
 // -- The parts of a mix
 
 struct PartOfMix {
     std::uint64_t weight{0};
-    DurationSpec is;
+    DurationSpec distribution;
 };
 
 constexpr std::array part_fields{
@@ -29,7 +30,7 @@ constexpr std::array part_fields{
                               "Relative probability of choosing this component of the mix.")
         .as(types::share)
         .needed(""),
-    field<&PartOfMix::is>("is", "Duration or distribution of this component of the mix.")
+    field<&PartOfMix::distribution>("is", "Duration or distribution of this component of the mix.")
         .needed(""),
 };
 
@@ -53,7 +54,7 @@ bool read_parts(Decoder& decoder, Node const& node, FieldRow const&, void* into)
         PartOfMix part;
         if (!decoder.read(item, part_shape, &part))
             return false;
-        spec.of.push_back(std::move(part.is));
+        spec.of.push_back(std::move(part.distribution));
         spec.weights.push_back(part.weight);
     }
     return !node.items.empty();
@@ -89,27 +90,27 @@ constexpr std::array spec_fields{
         .words("constant uniform exponential normal lognormal pareto empirical mix")
         .needed("for example, { \"dist\": \"uniform\", \"min\": \"1ms\", \"max\": \"5ms\" }"),
     field<&DurationSpec::value>("value", "Duration of a constant distribution.")
-        .needed(described_by_it)
+        .needed(distribution_parameter_hint)
         .only(SpecKind::constant),
     field<&DurationSpec::min>("min", "Minimum duration. Required for uniform and Pareto "
                                      "distributions; other distributions are clamped to it.")
-        .needed(described_by_it)
+        .needed(distribution_parameter_hint)
         .only(SpecKind::uniform, SpecKind::pareto),
     field<&DurationSpec::max>("max", "Maximum duration. Required for a uniform distribution; other "
                                      "distributions are clamped to it.")
-        .needed(described_by_it)
+        .needed(distribution_parameter_hint)
         .only(SpecKind::uniform),
     field<&DurationSpec::mean>("mean", "Mean of an exponential or normal distribution.")
-        .needed(described_by_it)
+        .needed(distribution_parameter_hint)
         .only(SpecKind::exponential, SpecKind::normal),
     field<&DurationSpec::stddev>("stddev", "Standard deviation of a normal distribution.")
-        .needed(described_by_it)
+        .needed(distribution_parameter_hint)
         .only(SpecKind::normal),
     field<&DurationSpec::median>("median", "Median of a lognormal distribution.")
-        .needed(described_by_it)
+        .needed(distribution_parameter_hint)
         .only(SpecKind::lognormal),
     field<&DurationSpec::p99>("p99", "99th percentile of a lognormal distribution.")
-        .needed(described_by_it)
+        .needed(distribution_parameter_hint)
         .only(SpecKind::lognormal),
     field<&DurationSpec::alpha_thousandths>(
         "alpha", "Shape parameter of a Pareto distribution. Smaller values give a heavier tail.")
@@ -138,7 +139,7 @@ constexpr std::array spec_fields{
 };
 
 // Checks the parameters against each other. Returns the error, or an empty string.
-std::string problem_of(DurationSpec const& spec)
+std::string distribution_problem(DurationSpec const& spec)
 {
     if (spec.kind == SpecKind::lognormal && (spec.median.ns < 1 || spec.p99 < spec.median))
         return "the median of a lognormal distribution must be greater than zero and at most p99";
@@ -167,7 +168,7 @@ bool check_spec(Decoder& decoder, Fields& fields, DurationSpec& spec)
             *given,
             fmt::format("expected one weight per value, but found {} weight{} for {} value{}",
                         weights, weights == 1 ? "" : "s", values, values == 1 ? "" : "s"));
-    else if (std::string const problem = problem_of(spec); !problem.empty())
+    else if (std::string const problem = distribution_problem(spec); !problem.empty())
         decoder.error(fields.node(), problem);
     else
         return true;
@@ -177,12 +178,12 @@ bool check_spec(Decoder& decoder, Fields& fields, DurationSpec& spec)
 bool read_spec(Decoder& decoder, Node const& node, FieldRow const& field, void* into)
 {
     DurationSpec spec;
-    bool const good = node.kind == Node::Kind::object
-                          ? decoder.read(node, spec_shape, &spec)
-                          : types::duration.read(decoder, node, field, &spec.value);
-    if (good)
+    bool const is_valid = node.kind == Node::Kind::object
+                              ? decoder.read(node, spec_shape, &spec)
+                              : types::duration.read(decoder, node, field, &spec.value);
+    if (is_valid)
         *static_cast<DurationSpec*>(into) = std::move(spec);
-    return good;
+    return is_valid;
 }
 
 Node write_spec(FieldRow const&, void const* from)

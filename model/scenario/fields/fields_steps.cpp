@@ -14,7 +14,7 @@ namespace odradek::kafka {
 
 namespace {
 
-void refuse_no_interval(Decoder& decoder, Fields& fields, DurationSpec const& every)
+void refuse_zero_interval(Decoder& decoder, Fields& fields, DurationSpec const& every)
 {
     if (fields.is_sound("every") && every.kind == DurationSpec::Kind::constant &&
         every.value.ns == 0)
@@ -48,7 +48,7 @@ constexpr std::array every_fields{
 
 bool check_every(Decoder& decoder, Fields& fields, Every& every)
 {
-    refuse_no_interval(decoder, fields, every.every);
+    refuse_zero_interval(decoder, fields, every.every);
     if (every.until && *every.until <= every.from)
         decoder.error(*fields.get("until"), "\"until\" must be later than \"from\"");
     if (Node const* from = fields.get("from"))
@@ -162,7 +162,7 @@ constexpr std::array fault_fields{
 bool check_fault(Decoder& decoder, Fields& fields, Fault& fault)
 {
     fault.source = decoder.source_of(fields.node());
-    refuse_no_interval(decoder, fields, fault.every);
+    refuse_zero_interval(decoder, fields, fault.every);
     Verb const verb = fault.action.verb;
     if (verb_row(verb).ends_by_itself())
         decoder.error(fields.node(),

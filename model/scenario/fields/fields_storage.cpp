@@ -75,15 +75,15 @@ constexpr Shape remote_store_step_shape = shape<RemoteStoreDetails, check_remote
 // -- Log directories
 
 // The largest number of log directories on `broker`, or on any broker.
-std::int32_t most_log_directories(Decoder& decoder, std::optional<std::int64_t> broker)
+std::int32_t max_log_directory_count(Decoder& decoder, std::optional<std::int64_t> broker)
 {
     ClusterSpec const& cluster = decoder.scenario().cluster;
-    std::size_t most = 0;
+    std::size_t maximum = 0;
     for (std::int32_t i = 0; i < cluster.brokers.count; ++i)
         if (std::int32_t const id = cluster.brokers.first_id + i; !broker || id == *broker)
-            most = std::max(most,
-                            decoder.broker_config(cluster.config_of_broker(id))->log_dirs.size());
-    return static_cast<std::int32_t>(most);
+            maximum = std::max(
+                maximum, decoder.broker_config(cluster.config_of_broker(id))->log_dirs.size());
+    return static_cast<std::int32_t>(maximum);
 }
 
 std::string directory_index_hint(std::int32_t count)
@@ -109,7 +109,7 @@ bool read_directory_name(Decoder& decoder, Member const& member, DirectoryDisk& 
     }
     if (decoder.scenario().cluster.brokers.count == 0)  // Already reported.
         return true;
-    std::int32_t const count = most_log_directories(decoder, disk.broker);
+    std::int32_t const count = max_log_directory_count(decoder, disk.broker);
     if (count == 0)
         decoder.key_error(member, fmt::format("broker {} does not exist", parts[0]));
     else if (count == 1 || disk.directory >= count)
@@ -177,7 +177,7 @@ bool check_move_replica(Decoder& decoder, Fields& fields, MoveReplicaDetails& de
 {
     if (details.partition && fields.get("topic") == nullptr)
         decoder.error(*fields.get("partition"), "\"partition\" requires a topic", "add \"topic\"");
-    std::int32_t const count = most_log_directories(decoder, details.broker);
+    std::int32_t const count = max_log_directory_count(decoder, details.broker);
     if (count == 1)
         decoder.error(fields.node(), "\"move-replica\" requires several log directories",
                       directory_index_hint(count));

@@ -118,9 +118,10 @@ bool check_topic_fields(Decoder& decoder, Fields& fields, Topic& topic)
     Node const* const factor = fields.get("replicationFactor");
     if (fields.get("assignment") != nullptr) {
         for (char const* const other : {"replicationFactor", "partitions"})
-            if (Node const* const also = fields.get(other))
+            if (Node const* const conflicting = fields.get(other))
                 decoder.error(
-                    *also, fmt::format("\"assignment\" and \"{}\" are mutually exclusive", other),
+                    *conflicting,
+                    fmt::format("\"assignment\" and \"{}\" are mutually exclusive", other),
                     "remove one of them");
         return true;
     }
@@ -206,7 +207,7 @@ bool read_groups(Decoder& decoder, Node const& node, FieldRow const&, void* into
             continue;
         ConfigMap& config = (*static_cast<GroupConfigs*>(into))[member.name];
         config = decoder.config(*given, {Scope::group});
-        refuse_values(decoder, *given, check_group_config(config, group_bounds(decoder)));
+        report_value_problems(decoder, *given, check_group_config(config, group_bounds(decoder)));
     }
     return true;
 }
@@ -241,11 +242,11 @@ std::string wrong_topic_name(std::string_view name)
 {
     if (name.size() > 249)
         return "a topic name must not exceed 249 characters";
-    bool const good = std::all_of(name.begin(), name.end(), [](char c) {
+    bool const has_valid_characters = std::all_of(name.begin(), name.end(), [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                c == '.' || c == '_' || c == '-';
     });
-    return good && !name.empty() && name != "." && name != ".."
+    return has_valid_characters && !name.empty() && name != "." && name != ".."
                ? std::string{}
                : fmt::format("invalid topic name \"{}\"", name);
 }
@@ -256,7 +257,8 @@ GroupBounds group_bounds(Decoder& decoder)
                                 decoder.scenario().cluster.config_of_controller(0));
 }
 
-void refuse_values(Decoder& decoder, Node const& config, std::vector<ConfigProblem> const& problems)
+void report_value_problems(Decoder& decoder, Node const& config,
+                           std::vector<ConfigProblem> const& problems)
 {
     for (ConfigProblem const& problem : problems)
         if (Member const* const at = config.member(problem.key))

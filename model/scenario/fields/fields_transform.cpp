@@ -118,7 +118,7 @@ bool check_consuming(Decoder& decoder, Fields& fields, TransformWorkload& transf
 
 void tidy_transform(TransformWorkload const& transform, Node& json)
 {
-    keep_one_processing(transform.per_record, json);
+    omit_unused_processing_field(transform.per_record, json);
     leave_out(member_named(json, "producerConfig"), id_key);  // Written as "transactionalId".
 }
 
@@ -152,8 +152,8 @@ void finish_transform(Decoder& decoder, Fields& fields, Workload& workload)
         if (id != nullptr)
             decoder.error(*id, "\"transactionalId\" requires \"pattern\": \"exactly-once\"",
                           "remove it, or change \"pattern\"");
-        for (char const* const of_transactions : {"abort", "afterAbort"})
-            if (Node const* const given = fields.get(of_transactions))
+        for (char const* const transaction_field : {"abort", "afterAbort"})
+            if (Node const* const given = fields.get(transaction_field))
                 decoder.error(*given,
                               "this field requires \"pattern\": \"exactly-once\", the only pattern "
                               "that uses transactions",

@@ -192,13 +192,14 @@ Node write_workloads(FieldRow const&, void const* from)
     for (Workload const& workload : *static_cast<std::vector<Workload> const*>(from)) {
         if (workload.service() != nullptr)
             continue;
-        Node& one = member_named(json, workload.name) = write(workload_shape, &workload);
+        Node& entry = member_named(json, workload.name) = write(workload_shape, &workload);
         void const* const details =
             workload.http() != nullptr
                 ? workload.http()
-                : std::visit([](auto const& is) -> void const* { return &is; }, workload.is);
+                : std::visit([](auto const& alternative) -> void const* { return &alternative; },
+                             workload.is);
         Node own = write(*workload_shapes[type_index(workload)], details);
-        std::move(own.members.begin(), own.members.end(), std::back_inserter(one.members));
+        std::move(own.members.begin(), own.members.end(), std::back_inserter(entry.members));
     }
     return json;
 }
@@ -220,9 +221,9 @@ Node schema_of_workload()
         std::vector<Shape const*> shapes{&workload_shape, workload_shapes[type]};
         if (has_members(type))
             shapes.push_back(&members_shape);
-        Node is = object_node({{"const", text_node(std::string{workload_types[type]})}});
+        Node type_rule = object_node({{"const", text_node(std::string{workload_types[type]})}});
         choices.items.push_back(object_node(
-            {{"if", object_node({{"properties", object_node({{"type", std::move(is)}})}})},
+            {{"if", object_node({{"properties", object_node({{"type", std::move(type_rule)}})}})},
              {"then", schema_of(shapes)}}));
     }
     Node schema = node_of(R"json({"type": "object", "required": ["type"],

@@ -39,7 +39,7 @@ bool check_link(Decoder&, Fields& fields, LinkSettings&)
 // -- network
 
 // Links are configured once, so their selectors must not depend on the cluster's state.
-bool is_fixed(SelectorTerm const& term)
+bool is_static_selector(SelectorTerm const& term)
 {
     switch (term.kind) {
     case SelectorKind::broker:
@@ -75,7 +75,7 @@ bool read_sides(Decoder& decoder, Node const& node, FieldRow const&, void* into)
         Selector& chosen = side == 0 ? rule.from : rule.to;
         chosen = decoder.selector(node.items[side]).value_or(Selector{});
         for (SelectorTerm const& term : chosen.terms)
-            if (!is_fixed(term))
+            if (!is_static_selector(term))
                 decoder.error(
                     node.items[side],
                     fmt::format("the selector \"{}\" can match different processes during a run",
