@@ -30,7 +30,7 @@ void ControlledShutdown::begin(ControlledShutdownRequest request, Out& out)
     if (state_ != State::idle)
         return;
     request_ = request;
-    left_ = config_.max_retries;
+    attempts_left_ = config_.max_retries;
     state_ = State::waiting;
     out.note(words::ServerStep::asks_controller);
 }
@@ -39,9 +39,9 @@ void ControlledShutdown::attempt(Env const& env, Controller controller, Out& out
 {
     if (state_ != State::waiting)
         return;
-    if (left_ == 0)
-        return failed(out);
-    --left_;
+    if (attempts_left_ == 0)
+        return on_attempt_failed(out);
+    --attempts_left_;
     // If the metadata names no controller, retry with the previous one.
     if (controller && controller != contacted_controller_) {
         if (contacted_controller_)
@@ -50,22 +50,22 @@ void ControlledShutdown::attempt(Env const& env, Controller controller, Out& out
     }
     if (!contacted_controller_) {
         out.note(words::ServerStep::knows_no_controller);
-        return failed(out);
+        return on_attempt_failed(out);
     }
-    state_ = State::asking;
+    state_ = State::requesting;
     send(env, out);
 }
 
 void ControlledShutdown::send(Env const& env, Out& out)
 {
-    if (state_ == State::asking && client_.in_flight() == 0 &&
+    if (state_ == State::requesting && client_.in_flight() == 0 &&
         client_.make_ready(env, *contacted_controller_, out))
         client_.send(env, *contacted_controller_, request_, 0, out);
 }
 
-void ControlledShutdown::failed(Out& out)
+void ControlledShutdown::on_attempt_failed(Out& out)
 {
-    if (left_ == 0) {
+    if (attempts_left_ == 0) {
         out.note(words::ServerStep::stops_anyway);
         return end(out);
     }
@@ -75,18 +75,18 @@ void ControlledShutdown::failed(Out& out)
 
 void ControlledShutdown::end(Out& out)
 {
-    state_ = State::over;
+    state_ = State::finished;
     client_.close_all(out);
     out.cancel(retry);
 }
 
 void ControlledShutdown::on_channel(Env const& env, ChannelEvent const& event, Out& out)
 {
-    auto const lost = [&] {
-        if (state_ != State::asking)
+    auto const on_connection_lost = [&] {
+        if (state_ != State::requesting)
             return;
         out.note(words::ShutdownNotGranted{});
-        failed(out);
+        on_attempt_failed(out);
     };
     switch (event.kind) {
     case ChannelEvent::Kind::connected:
@@ -94,15 +94,15 @@ void ControlledShutdown::on_channel(Env const& env, ChannelEvent const& event, O
         return send(env, out);
     case ChannelEvent::Kind::disconnected:
         client_.on_disconnected(env, event.peer, out);
-        return lost();
+        return on_connection_lost();
     case ChannelEvent::Kind::timer:
         if (!client_.on_timer(env, out).empty())
-            lost();
+            on_connection_lost();
         return;
     case ChannelEvent::Kind::response:
         break;
     }
-    if (!client_.on_response(env, event.peer, event.correlation) || state_ != State::asking)
+    if (!client_.on_response(env, event.peer, event.correlation) || state_ != State::requesting)
         return;
     auto const& response = get<ControlledShutdownResponse>(*event.message);
     if (response.error == Error::none && response.remaining.empty()) {
@@ -113,7 +113,7 @@ void ControlledShutdown::on_channel(Env const& env, ChannelEvent const& event, O
         out.note(words::ShutdownNotGranted{response.error});
     else
         out.note(words::StillLeads{response.remaining.size()});
-    failed(out);
+    on_attempt_failed(out);
 }
 
 }  // namespace odradek::kafka

@@ -30,19 +30,19 @@ public:
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);  // Channel::lifecycle
 
     bool begun() const { return state_ != State::idle; }
-    bool over() const { return state_ == State::over; }
+    bool finished() const { return state_ == State::finished; }
 
 private:
-    enum class State : std::uint8_t { idle, waiting, asking, over };
+    enum class State : std::uint8_t { idle, waiting, requesting, finished };
     void send(Env const& env, Out& out);
-    void failed(Out& out);
+    void on_attempt_failed(Out& out);
     void end(Out& out);
 
     Config config_;
     NetworkClient client_;
     ControlledShutdownRequest request_;
     std::optional<NodeId> contacted_controller_;
-    int left_{0};
+    int attempts_left_{0};
     State state_{State::idle};
 };
 

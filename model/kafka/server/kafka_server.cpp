@@ -40,25 +40,25 @@ void KafkaServer::settle(Env const& env, Out& out)
         for (zookeeper::Client::Event const& event : events)
             on_zookeeper(env, event, out);
     check_startup(env);
-    if (life_ == Life::recovering && broker_.serves()) {
-        life_ = Life::registering;
+    if (phase_ == Phase::recovering && broker_.serves()) {
+        phase_ = Phase::registering;
         register_broker(env, out);
     }
-    for (CreateTopicsRequest& wanted : broker_.take_wanted_topics())
+    for (CreateTopicsRequest& creation : broker_.take_wanted_topics())
         if (!is_taken_over())  // Otherwise the client that needs the topic retries.
-            admin_.begin(admin(env, out), std::nullopt, std::move(wanted));
+            admin_.begin(admin(env, out), std::nullopt, std::move(creation));
     report_failed_directories(env, out);
     if (kraft_)
         follow_quorum(env, out);
-    if (life_ == Life::running && shutdown_.over())
+    if (phase_ == Phase::running && shutdown_.finished())
         broker_.stop(env, out);
     // Unlike Kafka, the port is open during the first startup, when no client has records for it.
-    env.set_listening(life_ < Life::running ? env.incarnation == 1 : broker_.serves());
+    env.set_listening(phase_ < Phase::running ? env.incarnation == 1 : broker_.serves());
     broker_.throttle(env, out);
-    if (life_ < Life::leaving && broker_.stopped())
-        leave(env, out);
-    if (life_ == Life::leaving && client_.closed()) {
-        life_ = Life::over;
+    if (phase_ < Phase::closing && broker_.stopped())
+        close_session(env, out);
+    if (phase_ == Phase::closing && client_.closed()) {
+        phase_ = Phase::stopped;
         out.exit();
     }
 }
@@ -66,24 +66,24 @@ void KafkaServer::settle(Env const& env, Out& out)
 void KafkaServer::on_zookeeper(Env const& env, zookeeper::Client::Event const& event, Out& out)
 {
     if (event.kind == zookeeper::Client::Event::Kind::expired) {
-        if (life_ == Life::connecting) {
+        if (phase_ == Phase::connecting) {
             startup_ = {};
             start_up(env, out);
-        } else if (life_ >= Life::registering && life_ < Life::leaving) {
+        } else if (phase_ >= Phase::registering && phase_ < Phase::closing) {
             register_broker(env, out);
         }
     }
-    if (life_ == Life::connecting && startup_.take(env, client_, event, out))
+    if (phase_ == Phase::connecting && startup_.on_event(env, client_, event, out))
         start_up(env, out);
     controller_.on_zookeeper(env, event, client_, out);
     if (auto const epoch = registration_.on_zookeeper(env, event, client_, out))
         on_registered(env, *epoch, out);
-    if (control_task_.take(env, client_, event, out))
+    if (control_task_.on_event(env, client_, event, out))
         process_control_queue(env, out);
-    if (directory_report_.take(env, client_, event, out))
+    if (directory_report_.on_event(env, client_, event, out))
         report_failed_directories(env, out);
-    if (controller_lookup_.take(env, client_, event, out))
-        ask_to_stop(env, out);
+    if (controller_lookup_.on_event(env, client_, event, out))
+        attempt_controlled_shutdown(env, out);
     configs_.on_zookeeper(env, event, client_, out);
     apply_configs(env, out);
     admin_.on_zookeeper(admin(env, out), event);
@@ -114,7 +114,7 @@ void KafkaServer::on_channel(Env const& env, ChannelEvent const& event, Out& out
     settle(env, out);
 }
 
-struct KafkaServer::Answers {
+struct KafkaServer::RequestDispatcher {
     KafkaServer& server;
     Env const& env;
     RequestId request;
@@ -161,10 +161,10 @@ struct KafkaServer::Answers {
 void KafkaServer::on_request(Env const& env, RequestId request, Message const& message, Out& out)
 {
     // The connection dates from the first startup, or from before the shutdown.
-    if (life_ != Life::running || !broker_.serves())
+    if (phase_ != Phase::running || !broker_.serves())
         out.hang_up(request);
     else
-        KafkaServerRequests::answer(message, Answers{*this, env, request, out});
+        KafkaServerRequests::answer(message, RequestDispatcher{*this, env, request, out});
     settle(env, out);
 }
 
@@ -185,8 +185,8 @@ void KafkaServer::on_timer(Env const& env, Timer which, Out& out)
         break;
     case Owner::lifecycle:
         if (which == timer(TimerKind::controlled_shutdown))
-            ask_to_stop(env, out);
-        else if (which == ZkRegistration::start_again)
+            attempt_controlled_shutdown(env, out);
+        else if (which == ZkRegistration::retry_timer)
             registration_.on_timer(env, client_, out);
         else if (!broker_.stopping())
             kraft_->on_timer(env, which, out);
@@ -225,12 +225,12 @@ void KafkaServer::on_disk_error(Env const& env, sim::FileId file, sim::DiskError
 
 void KafkaServer::on_shutdown(Env const& env, Out& out)
 {
-    if (life_ == Life::running && broker_.has_kraft_controller() &&
+    if (phase_ == Phase::running && broker_.has_kraft_controller() &&
         broker_.begin_controlled_shutdown()) {
         kraft_->begin_controlled_shutdown(env, out);
-    } else if (life_ == Life::running && broker_.begin_controlled_shutdown()) {
+    } else if (phase_ == Phase::running && broker_.begin_controlled_shutdown()) {
         shutdown_.begin({broker_.id(), broker_.epoch()}, out);
-        ask_to_stop(env, out);
+        attempt_controlled_shutdown(env, out);
     } else {
         broker_.stop(env, out);
     }

@@ -5,8 +5,8 @@
 //   connecting  -> recovering   the cluster's configurations have been read
 //   recovering  -> registering  the logs are open
 //   registering -> running      /brokers/ids/N is created; requests are now served
-//   running     -> leaving      the controlled shutdown has ended, and the logs are closed
-//   leaving     -> over         the session is closed
+//   running     -> closing      the controlled shutdown has ended, and the logs are closed
+//   closing     -> stopped      the session is closed
 //
 // If the session expires, the server keeps serving and registers again.
 #pragma once
@@ -51,7 +51,7 @@ public:
 
     // -- For checkers, reports and tests ----------------------------------------------------------
     std::optional<NodeId> kraft_controller() const { return kraft_controller_; }
-    bool recovers_logs() const { return life_ == Life::recovering; }
+    bool recovers_logs() const { return phase_ == Phase::recovering; }
     std::tuple<Broker const*, KafkaController const*, zookeeper::Client const*> parts() const
     {
         return {&broker_, &controller_, &client_};
@@ -62,8 +62,15 @@ public:
     std::string_view startup_failure() const { return startup_failure_; }
 
 private:
-    enum class Life : std::uint8_t { connecting, recovering, registering, running, leaving, over };
-    struct Answers;
+    enum class Phase : std::uint8_t {
+        connecting,
+        recovering,
+        registering,
+        running,
+        closing,
+        stopped
+    };
+    struct RequestDispatcher;
     // A control request. They are handled one at a time (ReplicaManager.replicaStateChangeLock).
     struct Control {
         RequestId request;
@@ -92,12 +99,12 @@ private:
     void apply_configs(Env const& env, Out& out);
     void update_unclean_default(Env const& env, Out& out);
     void report_failed_directories(Env const& env, Out& out);
-    void ask_to_stop(Env const& env, Out& out);
+    void attempt_controlled_shutdown(Env const& env, Out& out);
     // -- kafka_server_migration.cpp
     void follow_quorum(Env const& env, Out& out);
     bool is_taken_over() const;
     bool is_for_quorum(ChannelEvent const& event) const;
-    void leave(Env const& env, Out& out);
+    void close_session(Env const& env, Out& out);
 
     zookeeper::Client client_;
     KafkaController controller_;
@@ -117,7 +124,7 @@ private:
     std::string cluster_id_;  // From ZooKeeper.
     Instant started_;
     std::string_view startup_failure_;
-    Life life_{Life::connecting};
+    Phase phase_{Phase::connecting};
 };
 
 }  // namespace odradek::kafka

@@ -21,10 +21,11 @@ void KafkaServer::process_control_queue(Env const& env, Out& out)
 {
     while (!control_.empty()) {
         Control& first = control_.front();
-        auto const* const told = get_if<LeaderAndIsrRequest>(&first.message);
-        if (told != nullptr && !control_task_.waits_for_answers() && first.topics.empty())
-            first.topics = broker_.topics_to_configure(*told);
-        if (!control_task_.go_on(env, client_, out, [&](zookeeper::ResumableTask& task) {
+        auto const* const leader_and_isr = get_if<LeaderAndIsrRequest>(&first.message);
+        if (leader_and_isr != nullptr && !control_task_.waits_for_responses() &&
+            first.topics.empty())
+            first.topics = broker_.topics_to_configure(*leader_and_isr);
+        if (!control_task_.run(env, client_, out, [&](zookeeper::ResumableTask& task) {
                 handle_control(env, first, task, out);
             }))
             return;
@@ -42,18 +43,18 @@ void KafkaServer::handle_control(Env const& env, Control const& control,
     if (auto const* const stop = get_if<StopReplicaRequest>(&control.message))
         return out.reply(control.request, broker_.stop_replicas(env, *stop, out));
     // Unlike Kafka, which reads the configuration once per partition, sequentially.
-    std::vector<zk::Request> reading;
+    std::vector<zk::Request> reads;
     for (std::string const& topic : control.topics)
-        reading.push_back(zk::get_data(ConfigEntityZNode::path("topics", topic)));
-    std::vector<zookeeper::ClientResponse> const& answers = task.ask(std::move(reading));
+        reads.push_back(zk::get_data(ConfigEntityZNode::path("topics", topic)));
+    std::vector<zookeeper::ClientResponse> const& responses = task.call(std::move(reads));
     std::vector<std::string> unread;
-    for (std::size_t i = 0; i < answers.size(); ++i) {
+    for (std::size_t i = 0; i < responses.size(); ++i) {
         std::string const& topic = control.topics[i];
-        if (answers[i].code == zk::Code::session_expired) {
+        if (responses[i].code == zk::Code::session_expired) {
             out.note(words::ConfigUnread{topic});
             unread.push_back(topic);
         } else {
-            broker_.configure(env, "topic " + topic, zk::config_in(answers[i]), out);
+            broker_.configure(env, "topic " + topic, zk::config_in(responses[i]), out);
         }
     }
     out.reply(control.request, broker_.become_leader_or_follower(

@@ -34,8 +34,8 @@ void KafkaServer::on_start(Env const& env, Out& out)
 void KafkaServer::start_up(Env const& env, Out& out)
 {
     try {
-        if (!startup_.go_on(env, client_, out,
-                            [&](zookeeper::ResumableTask& task) { read_cluster(env, task, out); }))
+        if (!startup_.run(env, client_, out,
+                          [&](zookeeper::ResumableTask& task) { read_cluster(env, task, out); }))
             return;
     } catch (zk::SessionExpired const&) {
         return;  // Startup is retried in the next session.
@@ -47,7 +47,7 @@ void KafkaServer::start_up(Env const& env, Out& out)
             return out.exit();
         }
     dirs.write_cluster_id(env, cluster_id_, out);
-    life_ = Life::recovering;
+    phase_ = Phase::recovering;
     out.note(words::ServerStep::recovers);
     broker_.recover(env, out);
 }
@@ -55,10 +55,10 @@ void KafkaServer::start_up(Env const& env, Out& out)
 void KafkaServer::check_startup(Env const& env)
 {
     // zookeeper.connection.timeout.ms defaults to the session timeout.
-    if (life_ == Life::connecting && client_.session() == zookeeper::no_session &&
+    if (phase_ == Phase::connecting && client_.session() == zookeeper::no_session &&
         env.now - started_ > broker_.config().broker->zookeeper_session_timeout)
         startup_failure_ = "ZooKeeper was unreachable for zookeeper.connection.timeout.ms";
-    else if (life_ == Life::registering && registration_.found_id_taken())
+    else if (phase_ == Phase::registering && registration_.found_id_taken())
         startup_failure_ = "its previous ZooKeeper session still held the broker ID";
     else
         startup_failure_ = {};
@@ -68,9 +68,9 @@ void KafkaServer::check_startup(Env const& env)
 static void add_quotas(zookeeper::ResumableTask& task, std::vector<std::string>& resources)
 {
     auto const children = [&](std::string const& path) {
-        zookeeper::ClientResponse const& answer = zk::ask(task, zk::get_children(path));
-        return answer.code == zk::Code::ok ? answer.results.front().children
-                                           : std::vector<std::string>{};
+        zookeeper::ClientResponse const& response = zk::call(task, zk::get_children(path));
+        return response.code == zk::Code::ok ? response.results.front().children
+                                             : std::vector<std::string>{};
     };
     for (std::string const& client : children("/config/clients"))
         resources.push_back(zk::resource_of("clients/" + client));
@@ -86,9 +86,9 @@ static std::string get_or_create_cluster_id(zookeeper::ResumableTask& task, std:
 {
     std::string const path = ClusterIdZNode::path();
     for (;;) {
-        if (auto const& found = zk::ask(task, zk::get_data(path)); found.code == zk::Code::ok)
+        if (auto const& found = zk::call(task, zk::get_data(path)); found.code == zk::Code::ok)
             return read<ClusterIdZNode>(found.results.front().data).id;
-        if (zk::ask(task, zk::create(path, znode(ClusterIdZNode{proposed}))).code !=
+        if (zk::call(task, zk::create(path, znode(ClusterIdZNode{proposed}))).code !=
             zk::Code::node_exists)
             return proposed;
     }
@@ -100,7 +100,7 @@ void KafkaServer::read_cluster(Env const& env, zookeeper::ResumableTask& task, O
     std::vector<zk::Request> paths;
     for (std::string const& path : persistent_zk_paths())
         paths.push_back(zk::create(path));
-    zk::ask(task, std::move(paths));
+    zk::call(task, std::move(paths));
     // The first ID is the run's. An ensemble that has lost its data gets a new one.
     std::string const& first_id = broker_.config().cluster;
     cluster_id_ = get_or_create_cluster_id(
@@ -109,16 +109,16 @@ void KafkaServer::read_cluster(Env const& env, zookeeper::ResumableTask& task, O
                   : to_string(made_uuid(env.self.value, first_id + " replaced", env.incarnation)));
     std::vector<std::string> resources{"broker ", "broker " + std::to_string(broker_.id().value)};
     for (std::string const& topic :
-         zk::ask(task, zk::get_children(TopicZNode::parent())).results.front().children)
+         zk::call(task, zk::get_children(TopicZNode::parent())).results.front().children)
         resources.push_back("topic " + topic);
     if (broker_.config().clients)
         add_quotas(task, resources);
     std::vector<zk::Request> configs;
     for (std::string const& resource : resources)
         configs.push_back(zk::get_data("/config/" + zk::entity_of(resource)));
-    std::vector<zookeeper::ClientResponse> const& answers = zk::ask(task, std::move(configs));
+    std::vector<zookeeper::ClientResponse> const& responses = zk::call(task, std::move(configs));
     for (std::size_t i = 0; i < resources.size(); ++i)
-        if (ConfigMap found = zk::config_in(answers[i]);
+        if (ConfigMap found = zk::config_in(responses[i]);
             !found.empty() || is_quota_resource(resources[i]))
             broker_.configure(env, resources[i], std::move(found), out);
 }
@@ -126,7 +126,7 @@ void KafkaServer::read_cluster(Env const& env, zookeeper::ResumableTask& task, O
 // -- Registration ---------------------------------------------------------------------------------
 void KafkaServer::register_broker(Env const& env, Out& out)
 {
-    if (life_ == Life::running)
+    if (phase_ == Phase::running)
         out.note(words::ServerStep::registers_anew);
     BrokerIdZNode node;
     node.broker = broker_.id();
@@ -139,8 +139,8 @@ void KafkaServer::register_broker(Env const& env, Out& out)
 void KafkaServer::on_registered(Env const& env, BrokerEpoch epoch, Out& out)
 {
     broker_.set_epoch(epoch);
-    if (life_ == Life::registering) {
-        life_ = Life::running;
+    if (phase_ == Phase::registering) {
+        phase_ = Phase::running;
         if (kraft_) {
             kraft_->start(env, broker_.replicas().directories().online_ids(), out);
             kraft_->set_ready(env, out);
@@ -155,15 +155,15 @@ void KafkaServer::apply_configs(Env const& env, Out& out)
 {
     for (ZkConfigManager::Change& change : configs_.take_changes()) {
         auto const unclean = change.configs.find("unclean.leader.election.enable");
-        bool const allows = unclean != change.configs.end() && unclean->second == "true";
-        bool const of_topic = change.resource.starts_with("topic ");
+        bool const enables_unclean = unclean != change.configs.end() && unclean->second == "true";
+        bool const is_topic = change.resource.starts_with("topic ");
         std::string const name = change.resource.substr(change.resource.find(' ') + 1);
-        bool const of_this = of_topic || is_quota_resource(change.resource) || name.empty() ||
-                             name == std::to_string(broker_.id().value);
-        if (!of_this)
+        bool const applies_here = is_topic || is_quota_resource(change.resource) || name.empty() ||
+                                  name == std::to_string(broker_.id().value);
+        if (!applies_here)
             continue;
         broker_.configure(env, change.resource, std::move(change.configs), out);
-        if (of_topic && allows)
+        if (is_topic && enables_unclean)
             controller_.on_unclean_election_enabled(env, name, client_, out);
         update_unclean_default(env, out);
     }
@@ -184,45 +184,45 @@ void KafkaServer::report_failed_directories(Env const& env, Out& out)
         if (kraft_)
             kraft_->on_log_dir_failed(failed.id, failed.place, out);
     }
-    if (unreported_directories_ == 0 || life_ >= Life::leaving)
+    if (unreported_directories_ == 0 || phase_ >= Phase::closing)
         return;
-    auto const tell = [&](zookeeper::ResumableTask& task) {
-        task.ask(zk::Request{zk::Operation{.verb = zk::OpCode::create,
-                                           .path = LogDirEventZNode::sequence_path(),
-                                           .data = znode(LogDirEventZNode{broker_.id()}),
-                                           .sequential = true}});
+    auto const report = [&](zookeeper::ResumableTask& task) {
+        task.call(zk::Request{zk::Operation{.verb = zk::OpCode::create,
+                                            .path = LogDirEventZNode::sequence_path(),
+                                            .data = znode(LogDirEventZNode{broker_.id()}),
+                                            .sequential = true}});
     };
-    while (unreported_directories_ > 0 && directory_report_.go_on(env, client_, out, tell))
+    while (unreported_directories_ > 0 && directory_report_.run(env, client_, out, report))
         --unreported_directories_;
 }
 
 // -- Shutdown -------------------------------------------------------------------------------------
-void KafkaServer::ask_to_stop(Env const& env, Out& out)
+void KafkaServer::attempt_controlled_shutdown(Env const& env, Out& out)
 {
-    auto const listens_at = [](BrokerRegistration const* broker) {
+    auto const address_of = [](BrokerRegistration const* broker) {
         return broker == nullptr ? std::nullopt : std::optional{broker->node};
     };
     if (broker_.config().switches.stops_without_zookeeper)
-        return shutdown_.attempt(env, listens_at(broker_.image().broker(broker_.controller())),
+        return shutdown_.attempt(env, address_of(broker_.image().broker(broker_.controller())),
                                  out);
     std::optional<NodeId> controller;
-    auto const look = [&](zookeeper::ResumableTask& task) {
-        zookeeper::ClientResponse const& found = task.ask(zk::get_data(ControllerZNode::path()));
+    auto const look_up_controller = [&](zookeeper::ResumableTask& task) {
+        zookeeper::ClientResponse const& found = task.call(zk::get_data(ControllerZNode::path()));
         if (found.code != zk::Code::ok)
             return;
         BrokerId const id = read<ControllerZNode>(found.results.front().data).broker;
-        zookeeper::ClientResponse const& node = task.ask(zk::get_data(BrokerIdZNode::path(id)));
+        zookeeper::ClientResponse const& node = task.call(zk::get_data(BrokerIdZNode::path(id)));
         if (node.code == zk::Code::ok)
             controller = read<BrokerIdZNode>(node.results.front().data).node;
     };
-    if (controller_lookup_.go_on(env, client_, out, look))
+    if (controller_lookup_.run(env, client_, out, look_up_controller))
         shutdown_.attempt(env, controller, out);
 }
 
 // Closing the session deletes the broker's znode, and /controller if this broker owns it.
-void KafkaServer::leave(Env const& env, Out& out)
+void KafkaServer::close_session(Env const& env, Out& out)
 {
-    life_ = Life::leaving;
+    phase_ = Phase::closing;
     controller_.shut_down(env, client_, out);
     client_.close(env, out);
 }

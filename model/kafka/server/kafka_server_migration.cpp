@@ -15,7 +15,7 @@ void KafkaServer::follow_quorum(Env const& env, Out& out)
         kraft_controller_ = kraft_->controller();
         broker_.set_controller(env, kraft_controller_, out);
     }
-    if (life_ == Life::running && kraft_->may_stop())
+    if (phase_ == Phase::running && kraft_->may_stop())
         broker_.stop(env, out);
 }
 

@@ -28,7 +28,7 @@ void KRaftRegistration::start(Env const& env, std::vector<DirectoryId> directori
 
 void KRaftRegistration::begin_controlled_shutdown(Env const& env, Out& out)
 {
-    take(lifecycle_.begin_controlled_shutdown(env, out));
+    on_progress(lifecycle_.begin_controlled_shutdown(env, out));
 }
 
 bool KRaftRegistration::is_quorum(NodeId node) const
@@ -52,13 +52,13 @@ void KRaftRegistration::settle(Env const& env, Out& out)
         raft_.take_events(events);
         for (RaftEvent const& event : events)
             if (auto const* const committed = std::get_if<RaftCommitted>(&event))
-                highest_ = committed->batch->end_offset() - 1;
+                committed_offset_ = committed->batch->end_offset() - 1;
             else if (auto const* const loaded = std::get_if<RaftSnapshotLoaded>(&event))
-                highest_ = loaded->snapshot->id.end_offset - 1;
+                committed_offset_ = loaded->snapshot->id.end_offset - 1;
     }
     if (leader_ != raft_.leader_node()) {
         leader_ = raft_.leader_node();
-        lifecycle_.set_controller(env, leader_, highest_, out);
+        lifecycle_.set_controller(env, leader_, committed_offset_, out);
     }
 }
 
@@ -67,7 +67,7 @@ void KRaftRegistration::on_channel(Env const& env, ChannelEvent const& event, Ou
     if (owner_of(event.channel()) == Owner::quorum)
         hand_on(raft_, env, event, out);
     else
-        take(lifecycle_.on_channel(env, event, highest_, out));
+        on_progress(lifecycle_.on_channel(env, event, committed_offset_, out));
     settle(env, out);
 }
 
@@ -76,7 +76,7 @@ void KRaftRegistration::on_timer(Env const& env, Timer which, Out& out)
     if (owner_of(which) == Owner::quorum)
         raft_.on_timer(env, which, out);
     else
-        take(lifecycle_.on_timer(env, which, highest_, out));
+        on_progress(lifecycle_.on_timer(env, which, committed_offset_, out));
     settle(env, out);
 }
 

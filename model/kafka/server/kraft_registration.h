@@ -44,12 +44,15 @@ public:
 
 private:
     void settle(Env const& env, Out& out);
-    void take(BrokerLifecycle::Progress const& progress) { may_stop_ |= progress.shutdown_granted; }
+    void on_progress(BrokerLifecycle::Progress const& progress)
+    {
+        may_stop_ |= progress.shutdown_granted;
+    }
 
     RaftClient raft_;
     BrokerLifecycle lifecycle_;
-    std::optional<NodeId> leader_;  // The quorum leader last passed to `lifecycle_`.
-    Offset highest_{no_offset};     // The highest committed offset.
+    std::optional<NodeId> leader_;        // The quorum leader last passed to `lifecycle_`.
+    Offset committed_offset_{no_offset};  // The highest committed offset.
     bool may_stop_{false};
 };
 

@@ -34,7 +34,8 @@ std::int32_t replica_index(std::int32_t first, std::int32_t second_shift, std::i
 
 std::vector<std::vector<BrokerId>>
 assign_replicas_to_brokers(std::vector<BrokerMetadata> const& brokers, std::int32_t partitions,
-                           std::int32_t replication_factor, Draw const& draw, AssignedBefore before)
+                           std::int32_t replication_factor, Draw const& draw,
+                           ExistingAssignment existing)
 {
     std::vector<BrokerMetadata> const order = alternate_racks(brokers);
     auto const count = static_cast<std::int32_t>(order.size());
@@ -42,13 +43,13 @@ assign_replicas_to_brokers(std::vector<BrokerMetadata> const& brokers, std::int3
     for (BrokerMetadata const& broker : order)
         racks.insert(broker.rack);
     auto const drawn = [&] {
-        return before.start >= 0
-                   ? before.start
+        return existing.start >= 0
+                   ? existing.start
                    : static_cast<std::int32_t>(draw(static_cast<std::uint64_t>(count)));
     };
     std::int32_t const start = drawn();
     std::int32_t shift = drawn();
-    std::int32_t partition = std::max(0, before.partitions);
+    std::int32_t partition = std::max(0, existing.partitions);
     std::vector<std::vector<BrokerId>> assignment;
     for (std::int32_t i = 0; i < partitions; ++i, ++partition) {
         if (partition > 0 && partition % count == 0)

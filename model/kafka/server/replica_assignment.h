@@ -18,7 +18,7 @@ struct BrokerMetadata {
 };
 
 // For added partitions: the start index of the topic's first partition, and the existing count.
-struct AssignedBefore {
+struct ExistingAssignment {
     std::int32_t start{-1};
     std::int32_t partitions{-1};
 };
@@ -27,6 +27,6 @@ struct AssignedBefore {
 std::vector<std::vector<BrokerId>>
 assign_replicas_to_brokers(std::vector<BrokerMetadata> const& brokers, std::int32_t partitions,
                            std::int32_t replication_factor, Draw const& draw,
-                           AssignedBefore before = {});
+                           ExistingAssignment existing = {});
 
 }  // namespace odradek::kafka

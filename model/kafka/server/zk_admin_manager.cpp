@@ -36,43 +36,44 @@ Message ZkAdminManager::response_to(Message const& request, Problem const& probl
         return ReadTopicConfigsResponse{problem.error, {}};
     if (auto const* const quotas = get_if<AlterClientQuotasRequest>(&request)) {
         AlterClientQuotasResponse response;
-        for (AlterConfigsResource const& each : quotas->entries)
-            response.entries.push_back({each.resource, problem.error, problem.message});
+        for (AlterConfigsResource const& resource : quotas->entries)
+            response.entries.push_back({resource.resource, problem.error, problem.message});
         return response;
     }
     IncrementalAlterConfigsResponse response;
-    for (AlterConfigsResource const& each : get<IncrementalAlterConfigsRequest>(request).resources)
-        response.resources.push_back({each.resource, problem.error, problem.message});
+    for (AlterConfigsResource const& resource :
+         get<IncrementalAlterConfigsRequest>(request).resources)
+        response.resources.push_back({resource.resource, problem.error, problem.message});
     return response;
 }
 
 // -- Validation and replica placement, before any ZooKeeper request -------------------------------
-struct ZkAdminManager::Begin {
+struct ZkAdminManager::Validator {
     ZkAdminManager const& manager;
     Context const& at;
     std::vector<std::vector<BrokerId>>& assignment;
 
-    Problem operator()(CreateTopicsRequest const& asked) const
+    Problem operator()(CreateTopicsRequest const& message) const
     {
-        if (at.cache.topic(asked.name))
+        if (at.cache.topic(message.name))
             return {Error::topic_already_exists,
-                    fmt::format("Topic '{}' already exists.", asked.name)};
-        if (std::string const problem = topic_name_problem(asked.name); !problem.empty())
+                    fmt::format("Topic '{}' already exists.", message.name)};
+        if (std::string const problem = topic_name_problem(message.name); !problem.empty())
             return {Error::invalid_topic_exception, "Topic name is invalid: " + problem};
-        if (!asked.assignment.empty()) {
-            assignment = asked.assignment;
-            return asked.partitions == -1 && asked.replication_factor == -1
+        if (!message.assignment.empty()) {
+            assignment = message.assignment;
+            return message.partitions == -1 && message.replication_factor == -1
                        ? check_manual_assignment()
                        : Problem{Error::invalid_request,
                                  "Both numPartitions or replicationFactor and replicasAssignments "
                                  "were set. Both cannot be used at the same time."};
         }
-        return assign(asked);
+        return assign(message);
     }
-    Problem operator()(DeleteTopicsRequest const& asked) const
+    Problem operator()(DeleteTopicsRequest const& message) const
     {
-        auto const topic = at.cache.topic(asked.name);
-        if (topic && asked.id.value && topic->id() != *asked.id.value)
+        auto const topic = at.cache.topic(message.name);
+        if (topic && message.id.value && topic->id() != *message.id.value)
             return {Error::unknown_topic_id, {}};
         if (topic)
             return {};
@@ -94,13 +95,13 @@ private:
         }
         return {};
     }
-    Problem assign(CreateTopicsRequest const& asked) const
+    Problem assign(CreateTopicsRequest const& message) const
     {
         std::int32_t const partitions =
-            asked.partitions == -1 ? manager.config_.num_partitions : asked.partitions;
-        std::int32_t const factor = asked.replication_factor == -1
+            message.partitions == -1 ? manager.config_.num_partitions : message.partitions;
+        std::int32_t const factor = message.replication_factor == -1
                                         ? manager.config_.default_replication_factor
-                                        : asked.replication_factor;
+                                        : message.replication_factor;
         std::vector<BrokerMetadata> brokers;
         for (BrokerRegistration const& broker : at.cache.brokers())
             brokers.push_back({broker.id, broker.rack});
@@ -122,13 +123,13 @@ private:
 void ZkAdminManager::begin(Context const& at, std::optional<RequestId> request, Message message)
 {
     // Several clients may trigger the automatic creation of the same topic.
-    if (auto const* const wanted = get_if<CreateTopicsRequest>(&message); wanted && !request)
+    if (auto const* const automatic = get_if<CreateTopicsRequest>(&message); automatic && !request)
         for (Call const& other : calls_)
             if (auto const* const known = get_if<CreateTopicsRequest>(&other.message);
-                known != nullptr && known->name == wanted->name && !known->options.validate_only)
+                known != nullptr && known->name == automatic->name && !known->options.validate_only)
                 return;
     Call call{request, std::move(message), at.cache};
-    Begin const check{*this, at, call.assignment};
+    Validator const check{*this, at, call.assignment};
     Problem problem;
     if (auto const* const creation = get_if<CreateTopicsRequest>(&call.message))
         problem = check(*creation);
@@ -145,7 +146,7 @@ void ZkAdminManager::begin(Context const& at, std::optional<RequestId> request, 
 void ZkAdminManager::on_zookeeper(Context const& at, zookeeper::Client::Event const& event)
 {
     for (auto call = calls_.begin(); call != calls_.end();)
-        if (call->task.take(at.env, at.client, event, at.out) && resume(at, *call))
+        if (call->task.on_event(at.env, at.client, event, at.out) && resume(at, *call))
             call = calls_.erase(call);
         else
             ++call;
@@ -159,16 +160,16 @@ void ZkAdminManager::finish(Context const& at, Call const& call, Message respons
 
 void ZkAdminManager::refuse(Context const& at, Call const& call, Problem const& problem) const
 {
-    using Wish = words::TopicRefused::Wish;
-    auto const refused = [&](std::string const& topic, Wish wish) {
-        at.out.note(words::TopicRefused{topic, wish, problem.error, problem.message});
+    using RefusedOperation = words::TopicRefused::Wish;
+    auto const refused = [&](std::string const& topic, RefusedOperation operation) {
+        at.out.note(words::TopicRefused{topic, operation, problem.error, problem.message});
     };
     if (auto const* const creation = get_if<CreateTopicsRequest>(&call.message))
-        refused(creation->name, Wish::create);
+        refused(creation->name, RefusedOperation::create);
     else if (auto const* const growth = get_if<CreatePartitionsRequest>(&call.message))
-        refused(growth->name, Wish::grow);
+        refused(growth->name, RefusedOperation::grow);
     else if (auto const* const deletion = get_if<DeleteTopicsRequest>(&call.message))
-        refused(deletion->name, Wish::remove);
+        refused(deletion->name, RefusedOperation::remove);
     finish(at, call, response_to(call.message, problem));
 }
 
@@ -184,15 +185,15 @@ void ZkAdminManager::wait_for(Context const& at, Call const& call, std::string t
     on_metadata(at);
 }
 
-bool ZkAdminManager::is_seen(MetadataImage const& cache, Delayed const& delayed)
+bool ZkAdminManager::is_in_cache(MetadataImage const& cache, Delayed const& delayed)
 {
     auto const topic = cache.topic(delayed.topic);
     if (delayed.partitions == 0)
         return !topic;
     for (std::int32_t i = 0; i < delayed.partitions; ++i) {
-        PartitionRegistration const* const one =
+        PartitionRegistration const* const partition =
             topic ? cache.partition({topic->id(), i}) : nullptr;
-        if (one == nullptr || one->leader == no_broker)
+        if (partition == nullptr || partition->leader == no_broker)
             return false;
     }
     return true;
@@ -200,14 +201,14 @@ bool ZkAdminManager::is_seen(MetadataImage const& cache, Delayed const& delayed)
 
 void ZkAdminManager::on_metadata(Context const& at)
 {
-    auto const is_over = [&](Delayed const& delayed) {
-        bool const seen = is_seen(at.cache, delayed);
-        if (!seen && at.env.now < delayed.deadline)
+    auto const try_complete = [&](Delayed const& delayed) {
+        bool const in_cache = is_in_cache(at.cache, delayed);
+        if (!in_cache && at.env.now < delayed.deadline)
             return false;
-        Error const error = seen ? Error::none : Error::request_timed_out;
+        Error const error = in_cache ? Error::none : Error::request_timed_out;
         if (delayed.partitions == 0)
             at.out.reply(delayed.request, DeleteTopicsResponse{error, {}});
-        else if (delayed.grows)
+        else if (delayed.adds_partitions)
             at.out.reply(delayed.request, CreatePartitionsResponse{error, {}});
         else
             at.out.reply(delayed.request, CreateTopicsResponse{error, {}, {delayed.created}});
@@ -215,7 +216,7 @@ void ZkAdminManager::on_metadata(Context const& at)
     };
     if (delayed_.empty())
         return;
-    delayed_.erase(std::remove_if(delayed_.begin(), delayed_.end(), is_over), delayed_.end());
+    delayed_.erase(std::remove_if(delayed_.begin(), delayed_.end(), try_complete), delayed_.end());
     arm(at);
 }
 

@@ -68,13 +68,13 @@ private:
     struct Delayed {
         RequestId request;
         std::string topic;
-        std::int32_t partitions{0};  // The number that need a leader; 0 for a deletion.
-        bool grows{false};           // True for CreatePartitions.
+        std::int32_t partitions{0};   // The number that need a leader; 0 for a deletion.
+        bool adds_partitions{false};  // True for CreatePartitions.
         Instant deadline;
         CreatedTopic created{};
     };
-    struct Begin;  // zk_admin_manager.cpp
-    struct Work;   // zk_admin_work.cpp
+    struct Validator;  // zk_admin_manager.cpp
+    struct Executor;   // zk_admin_work.cpp
 
     // Runs the call's task until it blocks. Returns true when it has finished.
     bool resume(Context const& at, Call& call);
@@ -82,7 +82,7 @@ private:
     void refuse(Context const& at, Call const& call, Problem const& problem) const;
     void wait_for(Context const& at, Call const& call, std::string topic, std::int32_t partitions,
                   Duration timeout, CreatedTopic created = {});
-    static bool is_seen(MetadataImage const& cache, Delayed const& delayed);
+    static bool is_in_cache(MetadataImage const& cache, Delayed const& delayed);
     void arm(Context const& at) const;
 
     ControllerConfig config_;

@@ -22,10 +22,10 @@ namespace {
 Problem write_configs(zookeeper::ResumableTask& task, std::string const& entity, ConfigMap configs)
 {
     zookeeper::ClientResponse const& controller =
-        zk::ask(task, zk::get_data(ControllerZNode::path()));
-    auto const moved = [&](std::string_view why) {
+        zk::call(task, zk::get_data(ControllerZNode::path()));
+    auto const moved = [&](std::string_view reason) {
         return Problem{Error::stale_controller_epoch,
-                       fmt::format("Cannot set entity configs for {} {}.", entity, why)};
+                       fmt::format("Cannot set entity configs for {} {}.", entity, reason)};
     };
     if (controller.code != zk::Code::ok)
         return moved("when there is no controller");
@@ -37,48 +37,48 @@ Problem write_configs(zookeeper::ResumableTask& task, std::string const& entity,
                                   .path = ControllerZNode::path(),
                                   .version = controller.results.front().stat.version},
                     zk::set_data(path, data).front()};
-    zk::Code const code = zk::ask(task, set).code;
+    zk::Code const code = zk::call(task, set).code;
     if (code == zk::Code::no_node)  // A (user, client ID) entity may need its parent znodes.
         for (std::size_t end = path.find('/', path.find(entity) + entity.find('/') + 1);
              end != std::string::npos; end = path.find('/', end + 1))
-            zk::ask(task, zk::create(path.substr(0, end)));
+            zk::call(task, zk::create(path.substr(0, end)));
     if (code == zk::Code::no_node &&
-        zk::ask(task, zk::create(path, data)).code == zk::Code::node_exists)
-        zk::ask(task, std::move(set));
+        zk::call(task, zk::create(path, data)).code == zk::Code::node_exists)
+        zk::call(task, std::move(set));
     return code == zk::Code::bad_version ? moved("while the controller changes") : Problem{};
 }
 
-bool collides(std::string one, std::string other)
+bool collides(std::string first, std::string other)
 {
-    std::replace(one.begin(), one.end(), '.', '_');
+    std::replace(first.begin(), first.end(), '.', '_');
     std::replace(other.begin(), other.end(), '.', '_');
-    return one == other;
+    return first == other;
 }
 
 }  // namespace
 
-struct ZkAdminManager::Work {
+struct ZkAdminManager::Executor {
     ZkAdminManager& manager;
     Context const& at;
     Call const& call;
     zookeeper::ResumableTask& task;
 
-    void operator()(CreateTopicsRequest const& asked) const
+    void operator()(CreateTopicsRequest const& message) const
     {
-        std::vector<ConfigEntry> entries = asked.configs;
-        Problem problem = check_new(asked);
+        std::vector<ConfigEntry> entries = message.configs;
+        Problem problem = check_new(message);
         if (problem.error == Error::none)
             problem = check_topic_configs(manager.version_, entries);
         if (problem.error != Error::none)
             return manager.refuse(at, call, problem);
         CreatedTopic created = created_topic({}, call.assignment);
-        if (asked.options.validate_only)
+        if (message.options.validate_only)
             return manager.finish(at, call, CreateTopicsResponse{Error::none, {}, {created}});
         ConfigMap configs;
         for (ConfigEntry const& config : entries)
             configs[config.key] = config.value;
         // These writes are not atomic: a failure between them leaves an orphaned configuration.
-        problem = write_configs(task, "topics/" + asked.name, std::move(configs));
+        problem = write_configs(task, "topics/" + message.name, std::move(configs));
         if (problem.error != Error::none)
             return manager.refuse(at, call, problem);
         TopicZNode topic;
@@ -86,73 +86,76 @@ struct ZkAdminManager::Work {
             topic.partitions.push_back({replicas});
         // Unlike Kafka, where topic IDs are random: a znode's version serves as a counter.
         topic.topic = created.id = TopicId{static_cast<std::uint32_t>(
-            zk::ask(task, zk::set_data(TopicZNode::parent())).results.front().stat.version)};
-        if (zk::ask(task, zk::create(TopicZNode::path(asked.name), znode(std::move(topic)))).code !=
-            zk::Code::ok)
-            return manager.refuse(at, call, exists(asked.name));
-        at.out.note(words::TopicDecided{asked.name, call.assignment.size(),
+            zk::call(task, zk::set_data(TopicZNode::parent())).results.front().stat.version)};
+        if (zk::call(task, zk::create(TopicZNode::path(message.name), znode(std::move(topic))))
+                .code != zk::Code::ok)
+            return manager.refuse(at, call, exists(message.name));
+        at.out.note(words::TopicDecided{message.name, call.assignment.size(),
                                         call.assignment.front().size()});
-        manager.wait_for(at, call, asked.name, created.partitions, asked.options.timeout, created);
+        manager.wait_for(at, call, message.name, created.partitions, message.options.timeout,
+                         created);
     }
 
-    void operator()(DeleteTopicsRequest const& asked) const
+    void operator()(DeleteTopicsRequest const& message) const
     {
-        if (zk::ask(task, zk::exists(TopicZNode::path(asked.name))).code != zk::Code::ok)
-            return manager.refuse(at, call,
-                                  {Error::unknown_topic_or_partition,
-                                   fmt::format("Topic `{}` to delete does not exist", asked.name)});
+        if (zk::call(task, zk::exists(TopicZNode::path(message.name))).code != zk::Code::ok)
+            return manager.refuse(
+                at, call,
+                {Error::unknown_topic_or_partition,
+                 fmt::format("Topic `{}` to delete does not exist", message.name)});
         // If the deletion was already requested, both requests wait for it.
-        zk::ask(task, zk::create(DeleteTopicZNode::path(asked.name)));
-        auto const topic = call.cache.topic(asked.name);
-        at.out.note(words::TopicRemoved{asked.name, topic ? topic->partition_count() : 0});
-        manager.wait_for(at, call, asked.name, 0, asked.options.timeout);
+        zk::call(task, zk::create(DeleteTopicZNode::path(message.name)));
+        auto const topic = call.cache.topic(message.name);
+        at.out.note(words::TopicRemoved{message.name, topic ? topic->partition_count() : 0});
+        manager.wait_for(at, call, message.name, 0, message.options.timeout);
     }
 
-    void operator()(CreatePartitionsRequest const& asked) const
+    void operator()(CreatePartitionsRequest const& message) const
     {
         // The name becomes part of a path.
-        if (std::string const problem = topic_name_problem(asked.name); !problem.empty())
+        if (std::string const problem = topic_name_problem(message.name); !problem.empty())
             return manager.refuse(at, call, {Error::unknown_topic_or_partition, problem});
-        if (zk::ask(task, zk::exists(DeleteTopicZNode::path(asked.name))).code == zk::Code::ok)
+        if (zk::call(task, zk::exists(DeleteTopicZNode::path(message.name))).code == zk::Code::ok)
             return manager.refuse(
                 at, call, {Error::invalid_topic_exception, "The topic is queued for deletion."});
         zookeeper::ClientResponse const& found =
-            zk::ask(task, zk::get_data(TopicZNode::path(asked.name)));
+            zk::call(task, zk::get_data(TopicZNode::path(message.name)));
         if (found.code != zk::Code::ok)
             return manager.refuse(at, call,
                                   {Error::unknown_topic_or_partition,
-                                   fmt::format("The topic '{}' does not exist.", asked.name)});
+                                   fmt::format("The topic '{}' does not exist.", message.name)});
         TopicZNode topic = read<TopicZNode>(found.results.front().data);
         auto const before = static_cast<std::int32_t>(topic.partitions.size());
-        if (Problem const problem = add_partitions(asked, topic); problem.error != Error::none)
+        if (Problem const problem = add_partitions(message, topic); problem.error != Error::none)
             return manager.refuse(at, call, problem);
-        if (asked.options.validate_only)
+        if (message.options.validate_only)
             return manager.finish(at, call, CreatePartitionsResponse{});
-        zk::ask(task, zk::set_data(TopicZNode::path(asked.name), znode(std::move(topic))));
-        at.out.note(words::TopicGrows{asked.name, before, asked.count});
-        manager.wait_for(at, call, asked.name, asked.count, asked.options.timeout);
+        zk::call(task, zk::set_data(TopicZNode::path(message.name), znode(std::move(topic))));
+        at.out.note(words::TopicGrows{message.name, before, message.count});
+        manager.wait_for(at, call, message.name, message.count, message.options.timeout);
     }
 
-    void operator()(IncrementalAlterConfigsRequest const& asked) const
+    void operator()(IncrementalAlterConfigsRequest const& message) const
     {
-        manager.finish(at, call,
-                       IncrementalAlterConfigsResponse{alter_each(asked.resources, asked.options)});
+        manager.finish(
+            at, call,
+            IncrementalAlterConfigsResponse{alter_resources(message.resources, message.options)});
     }
 
-    void operator()(AlterClientQuotasRequest const& asked) const
+    void operator()(AlterClientQuotasRequest const& message) const
     {
-        manager.finish(at, call,
-                       AlterClientQuotasResponse{alter_each(asked.entries, asked.options)});
+        manager.finish(
+            at, call, AlterClientQuotasResponse{alter_resources(message.entries, message.options)});
     }
 
-    void operator()(ReadTopicConfigsRequest const& asked) const
+    void operator()(ReadTopicConfigsRequest const& message) const
     {
         std::vector<zk::Request> reads;
-        reads.reserve(asked.topics.size());
-        for (std::string const& topic : asked.topics)
+        reads.reserve(message.topics.size());
+        for (std::string const& topic : message.topics)
             reads.push_back(zk::get_data("/config/topics/" + topic));
         ReadTopicConfigsResponse response;
-        for (zookeeper::ClientResponse const& found : zk::ask(task, std::move(reads))) {
+        for (zookeeper::ClientResponse const& found : zk::call(task, std::move(reads))) {
             std::vector<ConfigEntry>& entries = response.configs.emplace_back();
             for (auto const& [key, value] : zk::config_in(found))
                 entries.push_back({key, value});
@@ -167,48 +170,48 @@ private:
     }
 
     // AdminZkClient.validateTopicCreate
-    Problem check_new(CreateTopicsRequest const& asked) const
+    Problem check_new(CreateTopicsRequest const& message) const
     {
-        std::vector<zookeeper::ClientResponse> const& there =
-            zk::ask(task, std::vector<zk::Request>{zk::exists(DeleteTopicZNode::path(asked.name)),
-                                                   zk::exists(TopicZNode::path(asked.name))});
-        if (there.front().code == zk::Code::ok)
+        std::vector<zookeeper::ClientResponse> const& existing = zk::call(
+            task, std::vector<zk::Request>{zk::exists(DeleteTopicZNode::path(message.name)),
+                                           zk::exists(TopicZNode::path(message.name))});
+        if (existing.front().code == zk::Code::ok)
             return {Error::topic_already_exists,
-                    fmt::format("Topic '{}' is marked for deletion.", asked.name)};
-        if (there.back().code == zk::Code::ok)
-            return exists(asked.name);
-        if (asked.name.find_first_of("._") == std::string::npos)
+                    fmt::format("Topic '{}' is marked for deletion.", message.name)};
+        if (existing.back().code == zk::Code::ok)
+            return exists(message.name);
+        if (message.name.find_first_of("._") == std::string::npos)
             return {};
         for (std::string const& other :
-             zk::ask(task, zk::get_children(TopicZNode::parent())).results.front().children)
-            if (collides(other, asked.name))
-                return {
-                    Error::invalid_topic_exception,
-                    fmt::format("Topic '{}' collides with existing topics: {}", asked.name, other)};
+             zk::call(task, zk::get_children(TopicZNode::parent())).results.front().children)
+            if (collides(other, message.name))
+                return {Error::invalid_topic_exception,
+                        fmt::format("Topic '{}' collides with existing topics: {}", message.name,
+                                    other)};
         return {};
     }
 
     // Placement continues from the start index of the topic's first partition.
-    Problem add_partitions(CreatePartitionsRequest const& asked, TopicZNode& topic) const
+    Problem add_partitions(CreatePartitionsRequest const& message, TopicZNode& topic) const
     {
         auto const present = static_cast<std::int32_t>(topic.partitions.size());
         for (ReplicaAssignment const& partition : topic.partitions)
             if (partition.being_reassigned())
                 return {Error::reassignment_in_progress,
                         fmt::format("A partition reassignment is in progress for the topic '{}'.",
-                                    asked.name)};
-        if (asked.count < present)
+                                    message.name)};
+        if (message.count < present)
             return {Error::invalid_partitions,
                     fmt::format("Topic currently has {} partitions, which is higher than the "
                                 "requested {}.",
-                                present, asked.count)};
-        if (asked.count == present)
+                                present, message.count)};
+        if (message.count == present)
             return {Error::invalid_partitions,
                     fmt::format("Topic already has {} partitions.", present)};
-        std::int32_t const more = asked.count - present;
+        std::int32_t const added_count = message.count - present;
         std::vector<BrokerId> const first = topic.partitions.front().replicas;
-        std::vector<std::vector<BrokerId>> added = asked.assignments;
-        if (added.empty() && !asked.is_manual.value) {
+        std::vector<std::vector<BrokerId>> added = message.assignments;
+        if (added.empty() && !message.is_manual.value) {
             std::vector<BrokerMetadata> brokers;
             std::int32_t start = 0;
             for (BrokerRegistration const& broker : call.cache.brokers()) {
@@ -221,13 +224,14 @@ private:
                         fmt::format("Replication factor: {} larger than available brokers: {}.",
                                     first.size(), brokers.size())};
             start = start == static_cast<std::int32_t>(brokers.size()) ? 0 : start;
-            added = assign_replicas_to_brokers(
-                brokers, more, static_cast<std::int32_t>(first.size()), {}, {start, present});
-        } else if (added.size() != static_cast<std::size_t>(more)) {
+            added = assign_replicas_to_brokers(brokers, added_count,
+                                               static_cast<std::int32_t>(first.size()), {},
+                                               {start, present});
+        } else if (added.size() != static_cast<std::size_t>(added_count)) {
             return {Error::invalid_replica_assignment,
                     fmt::format("Increasing the number of partitions by {} but {} assignments "
                                 "provided.",
-                                more, added.size())};
+                                added_count, added.size())};
         }
         for (std::vector<BrokerId>& replicas : added) {
             if (Problem problem = check_assignment(call.cache, replicas, first.size());
@@ -239,15 +243,15 @@ private:
     }
 
     std::vector<AlterConfigsResourceResponse>
-    alter_each(std::vector<AlterConfigsResource> const& resources,
-               AdminOptions const& options) const
+    alter_resources(std::vector<AlterConfigsResource> const& resources,
+                    AdminOptions const& options) const
     {
-        std::vector<AlterConfigsResourceResponse> answers;
+        std::vector<AlterConfigsResourceResponse> results;
         for (AlterConfigsResource const& resource : resources) {
             Problem problem = alter(resource, options);
-            answers.push_back({resource.resource, problem.error, std::move(problem.message)});
+            results.push_back({resource.resource, problem.error, std::move(problem.message)});
         }
-        return answers;
+        return results;
     }
 
     Problem alter(AlterConfigsResource const& resource, AdminOptions const& options) const
@@ -256,19 +260,19 @@ private:
         if (entity.empty())
             return {Error::invalid_request,
                     "AlterConfigs is only supported for topics and brokers"};
-        ConfigMap configs = zk::config_in(zk::ask(task, zk::get_data("/config/" + entity)));
+        ConfigMap configs = zk::config_in(zk::call(task, zk::get_data("/config/" + entity)));
         MetadataImage present = call.cache;
         present.set_configs(resource.resource, configs);
         // Trace the decision only once, not on each replay.
-        Out unheard;
-        IncrementalAlterConfigsRequest const one{{resource}, options};
-        Decision<IncrementalAlterConfigsResponse> const decided =
-            decide_alter_configs({present, manager.config_, manager.version_, manager.switches_},
-                                 one, task.is_new() && !options.validate_only ? at.out : unheard);
-        AlterConfigsResourceResponse const& said = decided.response.resources.front();
-        if (said.error != Error::none || options.validate_only)
-            return {said.error, said.message};
-        for (MetadataRecord const& record : decided.records)
+        Out discarded;
+        IncrementalAlterConfigsRequest const single{{resource}, options};
+        Decision<IncrementalAlterConfigsResponse> const decision = decide_alter_configs(
+            {present, manager.config_, manager.version_, manager.switches_}, single,
+            task.is_new() && !options.validate_only ? at.out : discarded);
+        AlterConfigsResourceResponse const& result = decision.response.resources.front();
+        if (result.error != Error::none || options.validate_only)
+            return {result.error, result.message};
+        for (MetadataRecord const& record : decision.records)
             if (auto const* const change = std::get_if<ConfigRecord>(&record)) {
                 if (change->value)
                     configs[change->key] = *change->value;
@@ -277,10 +281,10 @@ private:
             }
         Problem problem = write_configs(task, entity, std::move(configs));
         if (problem.error == Error::none)
-            zk::ask(task, zk::Request{zk::Operation{.verb = zk::OpCode::create,
-                                                    .path = ConfigChangeZNode::sequence_path(),
-                                                    .data = znode(ConfigChangeZNode{entity}),
-                                                    .sequential = true}});
+            zk::call(task, zk::Request{zk::Operation{.verb = zk::OpCode::create,
+                                                     .path = ConfigChangeZNode::sequence_path(),
+                                                     .data = znode(ConfigChangeZNode{entity}),
+                                                     .sequential = true}});
         return problem;
     }
 };
@@ -288,22 +292,22 @@ private:
 bool ZkAdminManager::resume(Context const& at, Call& call)
 {
     auto const work = [&](zookeeper::ResumableTask& task) {
-        Work const work{*this, at, call, task};
+        Executor const execute{*this, at, call, task};
         if (auto const* const creation = get_if<CreateTopicsRequest>(&call.message))
-            work(*creation);
+            execute(*creation);
         else if (auto const* const deletion = get_if<DeleteTopicsRequest>(&call.message))
-            work(*deletion);
+            execute(*deletion);
         else if (auto const* const growth = get_if<CreatePartitionsRequest>(&call.message))
-            work(*growth);
+            execute(*growth);
         else if (auto const* const quotas = get_if<AlterClientQuotasRequest>(&call.message))
-            work(*quotas);
+            execute(*quotas);
         else if (auto const* const query = get_if<ReadTopicConfigsRequest>(&call.message))
-            work(*query);
+            execute(*query);
         else
-            work(get<IncrementalAlterConfigsRequest>(call.message));
+            execute(get<IncrementalAlterConfigsRequest>(call.message));
     };
     try {
-        return call.task.go_on(at.env, at.client, at.out, work);
+        return call.task.run(at.env, at.client, at.out, work);
     } catch (zk::SessionExpired const&) {
         refuse(at, call, {Error::unknown_server_error, "The ZooKeeper session has expired."});
         return true;

@@ -54,12 +54,12 @@ void ZkConfigManager::on_zookeeper(Env const& env, zookeeper::Client::Event cons
                                    zookeeper::Client& client, Out& out)
 {
     using Kind = zookeeper::Client::Event::Kind;
-    if (event.kind == Kind::changed && event.watch.path == ConfigChangeZNode::parent()) {
+    if (event.kind == Kind::watch_fired && event.watch.path == ConfigChangeZNode::parent()) {
         if (reading_)
             needs_read_ = true;
         else
             process(env, client, out);
-    } else if (reading_ && task_.take(env, client, event, out)) {
+    } else if (reading_ && task_.on_event(env, client, event, out)) {
         process(env, client, out);
     }
 }
@@ -69,7 +69,7 @@ void ZkConfigManager::process(Env const& env, zookeeper::Client& client, Out& ou
     auto const read = [&](zookeeper::ResumableTask& task) { read_changes(env, task); };
     try {
         do
-            reading_ = !task_.go_on(env, client, out, read);
+            reading_ = !task_.run(env, client, out, read);
         while (!reading_ && std::exchange(needs_read_, false));
     } catch (zk::SessionExpired const&) {
         task_ = {};
@@ -80,34 +80,36 @@ void ZkConfigManager::process(Env const& env, zookeeper::Client& client, Out& ou
 void ZkConfigManager::read_changes(Env const& env, zookeeper::ResumableTask& task)
 {
     std::vector<std::string> const& names =
-        zk::ask(task, zk::get_children(ConfigChangeZNode::parent(), true)).results.front().children;
+        zk::call(task, zk::get_children(ConfigChangeZNode::parent(), true))
+            .results.front()
+            .children;
     std::vector<zk::Request> notifications;
     for (std::string const& name : names)
-        if (name > last_)
+        if (name > last_notification_)
             notifications.push_back(zk::get_data(ConfigChangeZNode::parent() + "/" + name));
     std::vector<std::string> entities;
     std::vector<zk::Request> configs;
-    for (zookeeper::ClientResponse const& told : zk::ask(task, std::move(notifications)))
-        if (told.code == zk::Code::ok) {
-            entities.push_back(read<ConfigChangeZNode>(told.results.front().data).entity);
+    for (zookeeper::ClientResponse const& notification : zk::call(task, std::move(notifications)))
+        if (notification.code == zk::Code::ok) {
+            entities.push_back(read<ConfigChangeZNode>(notification.results.front().data).entity);
             configs.push_back(zk::get_data("/config/" + entities.back()));
         }
-    std::vector<zookeeper::ClientResponse> const& answers = zk::ask(task, std::move(configs));
+    std::vector<zookeeper::ClientResponse> const& responses = zk::call(task, std::move(configs));
     // purgeObsoleteNotifications. The results of the deletions are ignored.
     std::vector<zk::Request> obsolete;
     for (std::string const& name : names)
         if (auto const at = seen_.find(name);
             at != seen_.end() && env.wall - at->second > change_expiration)
             obsolete.push_back(zk::remove(ConfigChangeZNode::parent() + "/" + name));
-    zk::ask(task, std::move(obsolete));
+    zk::call(task, std::move(obsolete));
     for (std::size_t i = 0; i < entities.size(); ++i)
         if (std::string resource = zk::resource_of(entities[i]); !resource.empty())
-            changes_.push_back({std::move(resource), zk::config_in(answers[i])});
+            changes_.push_back({std::move(resource), zk::config_in(responses[i])});
     std::map<std::string, Instant> seen;
     for (std::string const& name : names) {
         auto const at = seen_.find(name);
         seen.emplace(name, at == seen_.end() ? env.wall : at->second);
-        last_ = std::max(last_, name);
+        last_notification_ = std::max(last_notification_, name);
     }
     seen_ = std::move(seen);
 }

@@ -34,8 +34,8 @@ private:
 
     zookeeper::ResumableTask task_;
     bool reading_{false};
-    bool needs_read_{false};  // A notification arrived during the current read.
-    std::string last_;        // The last processed notification.
+    bool needs_read_{false};         // A notification arrived during the current read.
+    std::string last_notification_;  // The last processed notification.
     // The time at which each notification was first seen. They are deleted after 15 minutes.
     std::map<std::string, Instant> seen_;
     std::vector<Change> changes_;

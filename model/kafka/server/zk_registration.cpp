@@ -27,7 +27,7 @@ std::optional<BrokerEpoch> ZkRegistration::on_zookeeper(Env const& env,
                                                         zookeeper::Client::Event const& event,
                                                         zookeeper::Client& client, Out& out)
 {
-    if (node_ && task_.take(env, client, event, out))
+    if (node_ && task_.on_event(env, client, event, out))
         return resume(env, client, out);
     return std::nullopt;
 }
@@ -43,7 +43,7 @@ std::optional<BrokerEpoch> ZkRegistration::resume(Env const& env, zookeeper::Cli
 {
     std::optional<BrokerEpoch> epoch;
     try {
-        bool const done = task_.go_on(env, client, out, [&](zookeeper::ResumableTask& task) {
+        bool const done = task_.run(env, client, out, [&](zookeeper::ResumableTask& task) {
             epoch = create(task, client.session(), out);
         });
         if (!done)
@@ -53,12 +53,12 @@ std::optional<BrokerEpoch> ZkRegistration::resume(Env const& env, zookeeper::Cli
         return std::nullopt;
     }
     if (epoch) {
-        former_ = client.session();
+        previous_session_ = client.session();
         node_.reset();
     } else {
         found_id_taken_ = true;
         out.note(words::BrokerIdTaken{node_->broker, registration_retry_delay});
-        out.arm(start_again, registration_retry_delay);
+        out.arm(retry_timer, registration_retry_delay);
     }
     return epoch;
 }
@@ -69,24 +69,25 @@ std::optional<BrokerEpoch> ZkRegistration::create(zookeeper::ResumableTask& task
     std::string const path = BrokerIdZNode::path(node_->broker);
     for (;;) {
         // The data is set in a second operation, so the znode's version is never 0.
-        zookeeper::ClientResponse const& made = zk::ask(
+        zookeeper::ClientResponse const& created = zk::call(
             task,
             zk::Request{zk::Operation{.verb = zk::OpCode::create, .path = path, .ephemeral = true},
                         zk::set_data(path, znode(BrokerIdZNode(*node_))).front()});
-        if (made.code == zk::Code::ok)
-            return BrokerEpoch{made.results.back().stat.czxid};
-        zookeeper::ClientResponse const& found = zk::ask(task, zk::get_data(path));
+        if (created.code == zk::Code::ok)
+            return BrokerEpoch{created.results.back().stat.czxid};
+        zookeeper::ClientResponse const& found = zk::call(task, zk::get_data(path));
         if (found.code != zk::Code::ok)
             continue;  // The znode was deleted in the meantime.
         zookeeper::Stat const& stat = found.results.front().stat;
-        bool const is_former = stat.owner == former_ && former_ != zookeeper::no_session;
-        if (stat.owner == session || (is_former && !replaces_former_))
+        bool const is_previous =
+            stat.owner == previous_session_ && previous_session_ != zookeeper::no_session;
+        if (stat.owner == session || (is_previous && !replaces_previous_))
             return BrokerEpoch{stat.czxid};
-        if (!is_former)
+        if (!is_previous)
             return std::nullopt;
         if (task.is_new())
             out.note(words::ServerStep::former_session);
-        zk::ask(task, zk::remove(path));
+        zk::call(task, zk::remove(path));
     }
 }
 

@@ -13,10 +13,10 @@ namespace odradek::kafka {
 
 class ZkRegistration {
 public:
-    static constexpr Timer start_again = timer(TimerKind::broker_registration, 2);
+    static constexpr Timer retry_timer = timer(TimerKind::broker_registration, 2);
 
     // Before KAFKA-7165, the znode of the previous session was accepted as the registration.
-    explicit ZkRegistration(bool replaces_former) : replaces_former_(replaces_former) {}
+    explicit ZkRegistration(bool replaces_previous) : replaces_previous_(replaces_previous) {}
 
     // Registers in the current session, or in the next one. Abandons any earlier attempt.
     void begin(Env const& env, BrokerIdZNode node, zookeeper::Client& client, Out& out);
@@ -32,10 +32,11 @@ private:
     std::optional<BrokerEpoch> create(zookeeper::ResumableTask& task, zookeeper::SessionId session,
                                       Out& out) const;
 
-    bool replaces_former_;
+    bool replaces_previous_;
     bool found_id_taken_{false};
-    std::optional<BrokerIdZNode> node_;                   // The pending registration.
-    zookeeper::SessionId former_{zookeeper::no_session};  // The session of the last registration.
+    std::optional<BrokerIdZNode> node_;  // The pending registration.
+    zookeeper::SessionId previous_session_{
+        zookeeper::no_session};  // The session of the last registration.
     zookeeper::ResumableTask task_;
 };
 

@@ -42,26 +42,26 @@ inline Request remove(std::string path)
 
 // Thrown to abandon a task whose session has expired.
 struct SessionExpired {};
-inline std::vector<zookeeper::ClientResponse> const& ask(zookeeper::ResumableTask& task,
-                                                         std::vector<Request> requests)
+inline std::vector<zookeeper::ClientResponse> const& call(zookeeper::ResumableTask& task,
+                                                          std::vector<Request> requests)
 {
-    std::vector<zookeeper::ClientResponse> const& answers = task.ask(std::move(requests));
-    for (zookeeper::ClientResponse const& answer : answers)
-        if (answer.code == Code::session_expired)
+    std::vector<zookeeper::ClientResponse> const& responses = task.call(std::move(requests));
+    for (zookeeper::ClientResponse const& response : responses)
+        if (response.code == Code::session_expired)
             throw SessionExpired{};
-    return answers;
+    return responses;
 }
-inline zookeeper::ClientResponse const& ask(zookeeper::ResumableTask& task, Request request)
+inline zookeeper::ClientResponse const& call(zookeeper::ResumableTask& task, Request request)
 {
-    return ask(task, std::vector<Request>{std::move(request)}).front();
+    return call(task, std::vector<Request>{std::move(request)}).front();
 }
 
 // The configuration of an entity; empty if it has none.
-inline ConfigMap config_in(zookeeper::ClientResponse const& answer)
+inline ConfigMap config_in(zookeeper::ClientResponse const& response)
 {
-    if (answer.code != Code::ok || !answer.results.front().data)
+    if (response.code != Code::ok || !response.results.front().data)
         return {};
-    return read<ConfigEntityZNode>(answer.results.front().data).config;
+    return read<ConfigEntityZNode>(response.results.front().data).config;
 }
 
 // Convert between ZooKeeper entities ("topics/orders", "brokers/<default>") and resources

@@ -14,15 +14,15 @@ namespace odradek::kafka {
 namespace {
 
 constexpr Timer next_poll = timer(TimerKind::migration);
-constexpr Duration first_pause{100'000'000};
-constexpr Duration longest_pause{60'000'000'000};
+constexpr Duration initial_poll_delay{100'000'000};
+constexpr Duration max_poll_delay{60'000'000'000};
 
-Duration pause_after(int polls)
+Duration poll_delay(int polls)
 {
-    Duration pause = first_pause;
-    for (int i = 0; i < polls && pause < longest_pause; ++i)
-        pause = pause * 2;
-    return std::min(pause, longest_pause);
+    Duration delay = initial_poll_delay;
+    for (int i = 0; i < polls && delay < max_poll_delay; ++i)
+        delay = delay * 2;
+    return std::min(delay, max_poll_delay);
 }
 
 // Whether a KRaft controller owns /controller. If so, all voters were ready at the takeover, and
@@ -51,24 +51,25 @@ KRaftMigrationDriver::KRaftMigrationDriver(BrokerId controller, zookeeper::Clien
 void KRaftMigrationDriver::start(Env const& env, Out& out)
 {
     client_.start(env, out);
-    put(env, {}, out);
-    settle(env, out);
+    enqueue(env, {}, out);
+    process_zookeeper_events(env, out);
 }
 
-void KRaftMigrationDriver::on_leadership(Env const& env, std::optional<Epoch> leads, Out& out)
+void KRaftMigrationDriver::on_leadership(Env const& env, std::optional<Epoch> leader_epoch,
+                                         Out& out)
 {
     if (state_ == State::uninitialized && !switches_.early_leadership_counts)
         return;  // The leadership is lost: initialization ends in the inactive state.
     // This node can no longer commit the copy in progress, which ends the process.
-    if (!leads && copy_.is_open())
+    if (!leader_epoch && copy_.is_open())
         return interrupt(words::MigrationInterrupted::Why::deposed, out);
-    put(env, {.kind = Event::Kind::leadership, .leads = leads}, out);
+    enqueue(env, {.kind = Event::Kind::leadership, .leader_epoch = leader_epoch}, out);
 }
 
 void KRaftMigrationDriver::on_metadata(Env const& env, MetadataImage const& image,
                                        MetadataDelta const& delta, Out& out)
 {
-    put(env, {.kind = Event::Kind::metadata, .image = image, .delta = delta}, out);
+    enqueue(env, {.kind = Event::Kind::metadata, .image = image, .delta = delta}, out);
 }
 
 void KRaftMigrationDriver::on_committed(Env const& env, Offset end, Out& out)
@@ -83,7 +84,7 @@ void KRaftMigrationDriver::on_channel(Env const& env, ChannelEvent const& event,
         propagator_.on_channel(env, event, out);
     else
         client_.on_channel(env, event, out);
-    settle(env, out);
+    process_zookeeper_events(env, out);
 }
 
 void KRaftMigrationDriver::on_timer(Env const& env, Timer which, Out& out)
@@ -92,7 +93,7 @@ void KRaftMigrationDriver::on_timer(Env const& env, Timer which, Out& out)
         client_.on_timer(env, which, out);
     else
         wake(env, out);
-    settle(env, out);
+    process_zookeeper_events(env, out);
 }
 
 void KRaftMigrationDriver::close(Env const& env, Out& out)
@@ -104,18 +105,18 @@ void KRaftMigrationDriver::close(Env const& env, Out& out)
     client_.close(env, out);
 }
 
-void KRaftMigrationDriver::settle(Env const& env, Out& out)
+void KRaftMigrationDriver::process_zookeeper_events(Env const& env, Out& out)
 {
     for (auto events = client_.take_events(); !events.empty(); events = client_.take_events())
         for (zookeeper::Client::Event const& event : events)
-            if (task_.take(env, client_, event, out))
+            if (task_.on_event(env, client_, event, out))
                 process_queue(env, out);
 }
 
-void KRaftMigrationDriver::put(Env const& env, Event event, Out& out)
+void KRaftMigrationDriver::enqueue(Env const& env, Event event, Out& out)
 {
     queue_.push_back(std::move(event));
-    if (!task_.waits_for_answers())
+    if (!task_.waits_for_responses())
         process_queue(env, out);
 }
 
@@ -125,7 +126,7 @@ void KRaftMigrationDriver::wake(Env const& env, Out& out)
         return event.kind == Event::Kind::poll;
     });
     if (!will_poll)
-        put(env, {}, out);
+        enqueue(env, {}, out);
 }
 
 // -- The queue ------------------------------------------------------------------------------------
@@ -135,7 +136,7 @@ void KRaftMigrationDriver::process_queue(Env const& env, Out& out)
     while (!queue_.empty()) {
         Outcome outcome;
         try {
-            bool const done = task_.go_on(env, client_, out, [&](zookeeper::ResumableTask& task) {
+            bool const done = task_.run(env, client_, out, [&](zookeeper::ResumableTask& task) {
                 outcome = {state_, leadership_};
                 process_event(env, queue_.front(), task, outcome, out);
             });
@@ -144,7 +145,7 @@ void KRaftMigrationDriver::process_queue(Env const& env, Out& out)
         } catch (MigrationFenced const&) {
             interrupt(words::MigrationInterrupted::Why::refused, out);
             continue;
-        } catch (MigrationSessionOver const&) {
+        } catch (MigrationSessionExpired const&) {
             interrupt(words::MigrationInterrupted::Why::session_over, out);
             continue;
         }
@@ -154,7 +155,7 @@ void KRaftMigrationDriver::process_queue(Env const& env, Out& out)
         if (event.kind == Event::Kind::metadata)
             image_ = event.image;
         if (event.kind == Event::Kind::poll)
-            out.arm(next_poll, pause_after(polls_++));
+            out.arm(next_poll, poll_delay(polls_++));
         enter(outcome.next, out);
     }
 }
@@ -172,31 +173,32 @@ void KRaftMigrationDriver::enter(State next, Out& out)
         queue_.push_front({});
 }
 
-void KRaftMigrationDriver::interrupt(words::MigrationInterrupted::Why why, Out& out)
+void KRaftMigrationDriver::interrupt(words::MigrationInterrupted::Why reason, Out& out)
 {
     using Then = words::MigrationInterrupted::Then;
     task_ = {};
-    if (state_ == State::zk_migration || why == words::MigrationInterrupted::Why::deposed) {
-        out.note_exit_reason(words::MigrationInterrupted{why, Then::halts});
+    if (state_ == State::zk_migration || reason == words::MigrationInterrupted::Why::deposed) {
+        out.note_exit_reason(words::MigrationInterrupted{reason, Then::halts});
         queue_.clear();
         return out.exit();
     }
     bool const is_poll = queue_.front().kind == Event::Kind::poll;
     if (!fixed_or_hit(proposed_fix(switches_.driver_begins_anew), "driver-begins-anew") ||
         !switches_.driver_survives_errors ||
-        (why == words::MigrationInterrupted::Why::refused && !switches_.new_driver_writes_first)) {
-        out.note(words::MigrationInterrupted{why, is_poll ? Then::tries_again : Then::forgets});
+        (reason == words::MigrationInterrupted::Why::refused &&
+         !switches_.new_driver_writes_first)) {
+        out.note(words::MigrationInterrupted{reason, is_poll ? Then::tries_again : Then::forgets});
         return drop_event(out);
     }
     if (state_ < State::become_controller) {
         // Retry in the same state.
         if (is_poll) {
             queue_.pop_front();
-            out.arm(next_poll, pause_after(polls_++));
+            out.arm(next_poll, poll_delay(polls_++));
         }
         return;
     }
-    out.note(words::MigrationInterrupted{why, Then::begins_anew});
+    out.note(words::MigrationInterrupted{reason, Then::begins_anew});
     if (queue_.front().kind == Event::Kind::metadata)
         image_ = queue_.front().image;
     if (queue_.front().kind != Event::Kind::leadership)
@@ -215,7 +217,7 @@ void KRaftMigrationDriver::drop_event(Out& out)
     if (!switches_.driver_survives_errors)
         out.cancel(next_poll);
     else if (event.kind == Event::Kind::poll)
-        out.arm(next_poll, pause_after(polls_++));
+        out.arm(next_poll, poll_delay(polls_++));
 }
 
 void KRaftMigrationDriver::process_event(Env const& env, Event const& event,
@@ -226,12 +228,12 @@ void KRaftMigrationDriver::process_event(Env const& env, Event const& event,
     case Event::Kind::poll:
         return poll(env, zk, task, outcome, out);
     case Event::Kind::leadership:
-        if (!event.leads) {
+        if (!event.leader_epoch) {
             outcome.next = State::inactive;
             return;
         }
         zk.recover();
-        outcome.leadership.kraft_epoch = *event.leads;
+        outcome.leadership.kraft_epoch = *event.leader_epoch;
         outcome.next = State::wait_for_controller_quorum;
         return;
     case Event::Kind::metadata:
@@ -239,8 +241,9 @@ void KRaftMigrationDriver::process_event(Env const& env, Event const& event,
     }
     if (state_ != State::dual_write) {
         // Poll immediately, because the driver may be waiting for brokers or for the copy.
-        bool const stands = !switches_.driver_survives_errors && state_ > State::wait_for_brokers;
-        if (state_ > State::inactive && !stands &&
+        bool const is_stalled =
+            !switches_.driver_survives_errors && state_ > State::wait_for_brokers;
+        if (state_ > State::inactive && !is_stalled &&
             (!event.delta.brokers.empty() || event.delta.features))
             task.once([&] { out.arm(next_poll, {0}); });
         return;
@@ -250,8 +253,8 @@ void KRaftMigrationDriver::process_event(Env const& env, Event const& event,
     if (event.delta.empty() && event.image.next_producer_id() == image_.next_producer_id())
         return;
     zk.set_metadata_offset(event.image.end_offset() - 1, event.image.last_epoch());
-    propagator_.tell(env, image_, event.image, event.delta, outcome.leadership.controller_epoch,
-                     out);
+    propagator_.send_changes(env, image_, event.image, event.delta,
+                             outcome.leadership.controller_epoch, out);
 }
 
 // -- The action of each state ---------------------------------------------------------------------
@@ -268,7 +271,7 @@ void KRaftMigrationDriver::poll(Env const& env, MigrationZkClient& zk,
     case State::dual_write:
         return;
     case State::wait_for_controller_quorum:
-        outcome.next = after_quorum(outcome.leadership);
+        outcome.next = state_after_quorum(outcome.leadership);
         if (outcome.next == state_ && image_.brokers().size() != 0 && was_taken_over(zk))
             outcome.next = State::wait_for_brokers;
         return;
@@ -299,7 +302,7 @@ void KRaftMigrationDriver::poll(Env const& env, MigrationZkClient& zk,
         outcome.next = State::kraft_controller_to_broker_comm;
         return;
     case State::kraft_controller_to_broker_comm:
-        propagator_.tell_all(env, image_, outcome.leadership.controller_epoch, out);
+        propagator_.send_full_state(env, image_, outcome.leadership.controller_epoch, out);
         outcome.next = State::dual_write;
         return;
     }
@@ -315,7 +318,7 @@ void KRaftMigrationDriver::copy(MigrationZkClient& zk, Out& out)
     });
     if (!copy_.has_begun() && !deposed)
         return copy_.begin();
-    if (!copy_.is_open() || copy_.waits())
+    if (!copy_.is_open() || copy_.has_pending_batch())
         return;
     if (!copy_.is_read()) {
         MigrationZkClient::Metadata const found = zk.metadata();
@@ -329,11 +332,11 @@ void KRaftMigrationDriver::copy(MigrationZkClient& zk, Out& out)
         out.note(copied);
         copy_.fill(found.groups, {ZkMigrationState::migration, found.next_topic});
     }
-    copy_.decide_next();
+    copy_.release_next_batch();
 }
 
 KRaftMigrationDriver::State
-KRaftMigrationDriver::after_quorum(MigrationLeadership const& leadership) const
+KRaftMigrationDriver::state_after_quorum(MigrationLeadership const& leadership) const
 {
     switch (image_.zk_migration()) {
     case ZkMigrationState::none:
@@ -358,15 +361,15 @@ KRaftMigrationDriver::after_quorum(MigrationLeadership const& leadership) const
 bool KRaftMigrationDriver::brokers_are_ready(MigrationZkClient& zk, zookeeper::ResumableTask& task,
                                              Out& out) const
 {
-    words::MigrationWaitsForBrokers waits;
+    words::MigrationWaitsForBrokers missing;
     if (image_.brokers().size() != 0) {
         for (BrokerId const broker : zk.brokers())
             if (image_.broker(broker) == nullptr)
-                waits.brokers.push_back(broker);
-        if (waits.brokers.empty())
+                missing.brokers.push_back(broker);
+        if (missing.brokers.empty())
             return true;
     }
-    task.once([&] { out.note(waits); });
+    task.once([&] { out.note(missing); });
     return false;
 }
 

@@ -39,8 +39,9 @@ public:
                          ProtocolSwitches const& switches);
 
     void start(Env const& env, Out& out);
-    // `leads` is the epoch in which this node leads the quorum, or nullopt if it has resigned.
-    void on_leadership(Env const& env, std::optional<Epoch> leads, Out& out);
+    // `leader_epoch` is the epoch in which this node leads the quorum, or nullopt if it has
+    // resigned.
+    void on_leadership(Env const& env, std::optional<Epoch> leader_epoch, Out& out);
     // New metadata has been committed.
     void on_metadata(Env const& env, MetadataImage const& image, MetadataDelta const& delta,
                      Out& out);
@@ -67,7 +68,7 @@ private:
     struct Event {
         enum class Kind : std::uint8_t { poll, leadership, metadata };
         Kind kind{Kind::poll};
-        std::optional<Epoch> leads{};
+        std::optional<Epoch> leader_epoch{};
         MetadataImage image{};
         MetadataDelta delta{};
     };
@@ -77,18 +78,18 @@ private:
         MigrationLeadership leadership;
     };
 
-    void settle(Env const& env, Out& out);
-    void put(Env const& env, Event event, Out& out);
+    void process_zookeeper_events(Env const& env, Out& out);
+    void enqueue(Env const& env, Event event, Out& out);
     void wake(Env const& env, Out& out);
     void process_queue(Env const& env, Out& out);
     void process_event(Env const& env, Event const& event, zookeeper::ResumableTask& task,
                        Outcome& outcome, Out& out);
     void poll(Env const& env, MigrationZkClient& zk, zookeeper::ResumableTask& task,
               Outcome& outcome, Out& out);
-    State after_quorum(MigrationLeadership const& leadership) const;
+    State state_after_quorum(MigrationLeadership const& leadership) const;
     bool brokers_are_ready(MigrationZkClient& zk, zookeeper::ResumableTask& task, Out& out) const;
     void copy(MigrationZkClient& zk, Out& out);
-    void interrupt(words::MigrationInterrupted::Why why, Out& out);
+    void interrupt(words::MigrationInterrupted::Why reason, Out& out);
     void enter(State next, Out& out);
     void drop_event(Out& out);
 

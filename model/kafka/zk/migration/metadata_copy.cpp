@@ -11,7 +11,7 @@ constexpr std::size_t min_batch = 200;  // zookeeper.metadata.migration.min.batc
 void MetadataCopy::begin()
 {
     phase_ = Phase::begun;
-    decided_ = {BeginTransactionRecord{"ZK Migration"}};
+    ready_batch_ = {BeginTransactionRecord{"ZK Migration"}};
 }
 
 void MetadataCopy::fill(std::vector<Records> const& read, ZkMigrationStateRecord last)
@@ -28,9 +28,9 @@ void MetadataCopy::fill(std::vector<Records> const& read, ZkMigrationStateRecord
     batches_.push_back({last, EndTransactionRecord{}});
 }
 
-void MetadataCopy::decide_next()
+void MetadataCopy::release_next_batch()
 {
-    decided_ = std::move(batches_.front());
+    ready_batch_ = std::move(batches_.front());
     batches_.pop_front();
 }
 

@@ -20,10 +20,10 @@ public:
     void begin();
     // Forms batches without splitting a group of `read`. `last` marks the cluster as migrated.
     void fill(std::vector<Records> const& read, ZkMigrationStateRecord last);
-    void decide_next();
+    void release_next_batch();
 
     // The next batch to append to the log, if one is ready.
-    std::optional<Records> take() { return std::exchange(decided_, {}); }
+    std::optional<Records> take() { return std::exchange(ready_batch_, {}); }
     void on_appended(Offset end) { appended_ = end; }
     // Returns true if `end` covers the appended batch, so that the copy can continue.
     bool on_committed(Offset end);
@@ -31,14 +31,14 @@ public:
     bool has_begun() const { return phase_ != Phase::none; }
     bool is_read() const { return phase_ >= Phase::read; }
     bool is_open() const { return has_begun() && phase_ != Phase::ended; }
-    bool waits() const { return decided_ || appended_; }
+    bool has_pending_batch() const { return ready_batch_ || appended_; }
 
 private:
     enum class Phase : std::uint8_t { none, begun, read, ended };
 
     Phase phase_{Phase::none};
     std::deque<Records> batches_;
-    std::optional<Records> decided_;
+    std::optional<Records> ready_batch_;
     std::optional<Offset> appended_;
 };
 

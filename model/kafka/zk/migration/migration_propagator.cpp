@@ -19,13 +19,13 @@ bool receives_control_requests(BrokerRegistration const& broker)
     return broker.migrating_zk_broker && !broker.fenced;
 }
 
-LiveBroker live(BrokerRegistration const& broker)
+LiveBroker live_broker_of(BrokerRegistration const& broker)
 {
     return {broker.id, broker.node, broker.epoch, broker.rack};
 }
 
-void name_topic(TopicPartition partition, MetadataImage const& image,
-                std::vector<NamedTopic>& topics)
+void add_migrated_topic_name(TopicPartition partition, MetadataImage const& image,
+                             std::vector<NamedTopic>& topics)
 {
     if (topics.empty() || topics.back().topic != partition.topic)
         topics.push_back({partition.topic, image.topic(partition.topic)->name()});
@@ -44,7 +44,7 @@ std::vector<TopicPartition> all_partitions(MetadataImage const& image)
 
 // Builds and sends the requests for one image.
 struct MigrationPropagator::RequestSender {
-    MigrationPropagator& to;
+    MigrationPropagator& propagator;
     Env const& env;
     MetadataImage const& image;
     Epoch epoch;
@@ -52,15 +52,16 @@ struct MigrationPropagator::RequestSender {
 
     ControllerHeader header(BrokerId broker) const
     {
-        return {to.controller_, epoch, image.broker(broker)->epoch, true};
+        return {propagator.controller_, epoch, image.broker(broker)->epoch, true};
     }
     void send(BrokerId broker, Message request) const
     {
-        to.channels_.send(env, broker, std::move(request), out);
+        propagator.channels_.send(env, broker, std::move(request), out);
     }
     // `deleted` refers to topics of the previous image.
-    void update(std::vector<BrokerId> const& brokers, std::vector<TopicPartition> const& partitions,
-                bool full, std::vector<TopicView> const& deleted = {}) const
+    void send_update_metadata(std::vector<BrokerId> const& brokers,
+                              std::vector<TopicPartition> const& partitions, bool full,
+                              std::vector<TopicView> const& deleted = {}) const
     {
         if (brokers.empty())
             return;
@@ -69,41 +70,42 @@ struct MigrationPropagator::RequestSender {
         for (TopicView const& topic : deleted) {
             update.topics.push_back({topic.id(), topic.name()});
             for (std::int32_t i = 0; i < topic.partition_count(); ++i) {
-                PartitionRegistration const& was = topic.partition(i);
+                PartitionRegistration const& previous = topic.partition(i);
                 update.partitions.push_back({{topic.id(), i},
                                              epoch,
                                              UpdateMetadataPartition::leader_during_delete,
                                              StopReplicaPartition::epoch_during_delete,
-                                             was.isr,
+                                             previous.isr,
                                              PartitionEpoch{0},
-                                             was.replicas});
+                                             previous.replicas});
             }
         }
         for (TopicPartition const partition : partitions) {
-            PartitionRegistration const& is = *image.partition(partition);
-            name_topic(partition, image, update.topics);
-            update.partitions.push_back({partition, epoch, is.leader, is.leader_epoch, is.isr,
-                                         is.partition_epoch, is.replicas});
+            PartitionRegistration const& registration = *image.partition(partition);
+            add_migrated_topic_name(partition, image, update.topics);
+            update.partitions.push_back({partition, epoch, registration.leader,
+                                         registration.leader_epoch, registration.isr,
+                                         registration.partition_epoch, registration.replicas});
         }
         for (BrokerRegistration const& broker : image.brokers())
             if (!broker.fenced)
-                update.brokers.push_back(live(broker));
+                update.brokers.push_back(live_broker_of(broker));
         for (BrokerId const broker : brokers)
             send(broker, UpdateMetadataRequest{header(broker), full, shared});
     }
     // UpdateMetadata should come first, so that brokers know the leaders named in LeaderAndIsr.
-    void all(std::vector<BrokerId> const& brokers, std::vector<TopicPartition> const& partitions,
-             bool full) const
+    void send_state(std::vector<BrokerId> const& brokers,
+                    std::vector<TopicPartition> const& partitions, bool full) const
     {
-        if (!to.switches_.quorum_tells_brokers_first)
-            lead(brokers, partitions, full);
-        update(brokers, partitions, full);
-        if (to.switches_.quorum_tells_brokers_first)
-            lead(brokers, partitions, full);
+        if (!propagator.switches_.quorum_tells_brokers_first)
+            send_leader_and_isr(brokers, partitions, full);
+        send_update_metadata(brokers, partitions, full);
+        if (propagator.switches_.quorum_tells_brokers_first)
+            send_leader_and_isr(brokers, partitions, full);
     }
     // Sends each broker a LeaderAndIsr with those partitions that it replicates.
-    void lead(std::vector<BrokerId> const& brokers, std::vector<TopicPartition> const& partitions,
-              bool full) const
+    void send_leader_and_isr(std::vector<BrokerId> const& brokers,
+                             std::vector<TopicPartition> const& partitions, bool full) const
     {
         for (BrokerId const broker : brokers) {
             LeaderAndIsrRequest request;
@@ -111,26 +113,27 @@ struct MigrationPropagator::RequestSender {
             request.full = full;
             std::set<BrokerId> leaders;
             for (TopicPartition const partition : partitions) {
-                PartitionRegistration const& is = *image.partition(partition);
-                if (!is.has_replica(broker))
+                PartitionRegistration const& registration = *image.partition(partition);
+                if (!registration.has_replica(broker))
                     continue;
-                name_topic(partition, image, request.topics);
-                request.partitions.push_back({partition, epoch, is.leader, is.leader_epoch, is.isr,
-                                              is.partition_epoch, is.replicas, is.adding,
-                                              is.removing, true, is.recovery});
-                leaders.insert(is.leader);
+                add_migrated_topic_name(partition, image, request.topics);
+                request.partitions.push_back(
+                    {partition, epoch, registration.leader, registration.leader_epoch,
+                     registration.isr, registration.partition_epoch, registration.replicas,
+                     registration.adding, registration.removing, true, registration.recovery});
+                leaders.insert(registration.leader);
             }
-            for (BrokerRegistration const& one : image.brokers())
-                if (leaders.count(one.id) != 0)
-                    request.leaders.push_back(live(one));
+            for (BrokerRegistration const& live_broker : image.brokers())
+                if (leaders.count(live_broker.id) != 0)
+                    request.leaders.push_back(live_broker_of(live_broker));
             if (full || !request.partitions.empty())
                 send(broker, std::move(request));
         }
     }
-    void stop(std::map<BrokerId, std::vector<StopReplicaPartition>> told) const
+    void send_stop_replica(std::map<BrokerId, std::vector<StopReplicaPartition>> stopped) const
     {
-        for (auto& [broker, partitions] : told)
-            if (to.connected_.count(broker) != 0)
+        for (auto& [broker, partitions] : stopped)
+            if (propagator.connected_.count(broker) != 0)
                 send(broker, StopReplicaRequest{header(broker), std::move(partitions)});
     }
 };
@@ -139,8 +142,9 @@ struct MigrationPropagator::RequestSender {
 void MigrationPropagator::connect(MetadataImage const& image, Out& out)
 {
     for (auto at = connected_.begin(); at != connected_.end();) {
-        BrokerRegistration const* const now = image.broker(at->first);
-        if (now != nullptr && receives_control_requests(*now) && now->epoch == at->second) {
+        BrokerRegistration const* const current = image.broker(at->first);
+        if (current != nullptr && receives_control_requests(*current) &&
+            current->epoch == at->second) {
             ++at;
             continue;
         }
@@ -152,47 +156,48 @@ void MigrationPropagator::connect(MetadataImage const& image, Out& out)
             channels_.add_broker(broker.id, broker.node);
 }
 
-void MigrationPropagator::tell_all(Env const& env, MetadataImage const& image, Epoch epoch,
-                                   Out& out)
+void MigrationPropagator::send_full_state(Env const& env, MetadataImage const& image, Epoch epoch,
+                                          Out& out)
 {
     connect(image, out);
     std::vector<BrokerId> brokers;
-    for (auto const& [broker, life] : connected_)
+    for (auto const& [broker, broker_epoch] : connected_)
         brokers.push_back(broker);
     std::vector<TopicPartition> const partitions = all_partitions(image);
     RequestSender const sender{*this, env, image, epoch, out};
-    sender.all(brokers, partitions, true);
+    sender.send_state(brokers, partitions, true);
 }
 
-void MigrationPropagator::tell(Env const& env, MetadataImage const& before,
-                               MetadataImage const& after, MetadataDelta const& delta, Epoch epoch,
-                               Out& out)
+void MigrationPropagator::send_changes(Env const& env, MetadataImage const& before,
+                                       MetadataImage const& after, MetadataDelta const& delta,
+                                       Epoch epoch, Out& out)
 {
     connect(after, out);
     std::vector<BrokerId> changed;  // Brokers whose registration has changed.
     std::vector<BrokerId> others;
-    for (auto const& [broker, life] : connected_)
+    for (auto const& [broker, broker_epoch] : connected_)
         (contains(delta.brokers, broker) ? changed : others).push_back(broker);
     RequestSender const sender{*this, env, after, epoch, out};
     if (!delta.brokers.empty())
-        sender.update(others, {}, false);
-    sender.all(changed, changed.empty() ? std::vector<TopicPartition>{} : all_partitions(after),
-               false);
+        sender.send_update_metadata(others, {}, false);
+    sender.send_state(
+        changed, changed.empty() ? std::vector<TopicPartition>{} : all_partitions(after), false);
 
     std::vector<TopicPartition> partitions;
     std::map<BrokerId, std::vector<StopReplicaPartition>> stopped;
     for (TopicPartition const partition : delta.partitions) {
-        PartitionRegistration const* const is = after.partition(partition);
-        if (is == nullptr)
+        PartitionRegistration const* const registration = after.partition(partition);
+        if (registration == nullptr)
             continue;
-        PartitionRegistration const* const was = before.partition(partition);
-        if (was == nullptr && before.topic(partition.topic) && !switches_.added_partitions_told)
+        PartitionRegistration const* const previous = before.partition(partition);
+        if (previous == nullptr && before.topic(partition.topic) &&
+            !switches_.added_partitions_told)
             continue;
         partitions.push_back(partition);
-        if (was != nullptr)
-            for (BrokerId const gone : without(was->replicas, is->replicas))
-                stopped[gone].push_back(
-                    {partition, is->leader_epoch, switches_.replaced_replicas_deleted});
+        if (previous != nullptr)
+            for (BrokerId const removed : without(previous->replicas, registration->replicas))
+                stopped[removed].push_back(
+                    {partition, registration->leader_epoch, switches_.replaced_replicas_deleted});
     }
     std::vector<TopicView> deleted;
     for (TopicId const id : delta.topics_deleted)
@@ -203,12 +208,12 @@ void MigrationPropagator::tell(Env const& env, MetadataImage const& before,
                     stopped[replica].push_back(
                         {{id, i}, StopReplicaPartition::epoch_during_delete, true});
         }
-    sender.lead(others, partitions, false);
+    sender.send_leader_and_isr(others, partitions, false);
     if (!partitions.empty() || !deleted.empty()) {
-        sender.update(others, partitions, false, deleted);
-        sender.update(changed, {}, false, deleted);
+        sender.send_update_metadata(others, partitions, false, deleted);
+        sender.send_update_metadata(changed, {}, false, deleted);
     }
-    sender.stop(std::move(stopped));
+    sender.send_stop_replica(std::move(stopped));
 }
 
 void MigrationPropagator::clear(Out& out)

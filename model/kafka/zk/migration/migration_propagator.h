@@ -23,10 +23,10 @@ public:
 
     // Sends full requests to all brokers, which remove any state that is not listed. `epoch` is the
     // controller epoch in ZooKeeper.
-    void tell_all(Env const& env, MetadataImage const& image, Epoch epoch, Out& out);
+    void send_full_state(Env const& env, MetadataImage const& image, Epoch epoch, Out& out);
     // Sends the changes to the affected brokers, and the complete state to new brokers.
-    void tell(Env const& env, MetadataImage const& before, MetadataImage const& after,
-              MetadataDelta const& delta, Epoch epoch, Out& out);
+    void send_changes(Env const& env, MetadataImage const& before, MetadataImage const& after,
+                      MetadataDelta const& delta, Epoch epoch, Out& out);
     // Call when this node stops being the controller.
     void clear(Out& out);
     void on_channel(Env const& env, ChannelEvent const& event, Out& out)

@@ -15,7 +15,7 @@ using zookeeper::Operation;
 using zookeeper::Result;
 using Request = zookeeper::ResumableTask::Request;
 
-Operation check_of(std::string path, std::int32_t version)
+Operation version_check(std::string path, std::int32_t version)
 {
     return {.verb = OpCode::check, .path = std::move(path), .version = version};
 }
@@ -29,31 +29,31 @@ TopicPartitionStateZNode state_of_new(ReplicaAssignment const& assignment)
 PartitionRecord copied_partition(TopicPartition partition, ReplicaAssignment const& assignment,
                                  Result const& state)
 {
-    TopicPartitionStateZNode const is = state.code == Code::ok
-                                            ? read<TopicPartitionStateZNode>(state.data)
-                                            : state_of_new(assignment);
+    TopicPartitionStateZNode const stored = state.code == Code::ok
+                                                ? read<TopicPartitionStateZNode>(state.data)
+                                                : state_of_new(assignment);
     PartitionRecord record;
     record.partition = partition;
     record.replicas = assignment.replicas;
     record.adding_replicas = assignment.adding;
     record.removing_replicas = assignment.removing;
-    record.isr = is.isr;
-    record.leader = is.leader;
-    record.leader_epoch = is.leader_epoch;
-    record.recovery = is.recovery;
+    record.isr = stored.isr;
+    record.leader = stored.leader;
+    record.leader_epoch = stored.leader_epoch;
+    record.recovery = stored.recovery;
     record.partition_epoch = PartitionEpoch{state.stat.version};
     return record;
 }
 
 }  // namespace
 
-std::vector<ClientResponse> const& MigrationZkClient::ask(std::vector<Request> requests)
+std::vector<ClientResponse> const& MigrationZkClient::call(std::vector<Request> requests)
 {
-    std::vector<ClientResponse> const& answers = task_.ask(std::move(requests));
-    for (ClientResponse const& answer : answers)
-        if (answer.code == Code::session_expired)
-            throw MigrationSessionOver{};
-    return answers;
+    std::vector<ClientResponse> const& responses = task_.call(std::move(requests));
+    for (ClientResponse const& response : responses)
+        if (response.code == Code::session_expired)
+            throw MigrationSessionExpired{};
+    return responses;
 }
 
 // -- /migration and /controller -------------------------------------------------------------------
@@ -66,12 +66,12 @@ MigrationZNode MigrationZkClient::node() const
 
 void MigrationZkClient::recover()
 {
-    ask({{Operation{
+    call({{Operation{
         .verb = OpCode::create, .path = MigrationZNode::path(), .data = znode(MigrationZNode{})}}});
     Result const& found = read(MigrationZNode::path());
-    auto const& is = kafka::read<MigrationZNode>(found.data);
-    leadership_.metadata_offset = is.metadata_offset;
-    leadership_.metadata_epoch = is.metadata_epoch;
+    auto const& stored = kafka::read<MigrationZNode>(found.data);
+    leadership_.metadata_offset = stored.metadata_offset;
+    leadership_.metadata_epoch = stored.metadata_epoch;
     leadership_.migration_version = found.stat.version;
 }
 
@@ -79,15 +79,15 @@ BrokerId MigrationZkClient::claim(Instant wall)
 {
     Result const controller = read(ControllerZNode::path());
     Result epoch = read(ControllerEpochZNode::path());
-    bool is_mine = false;  // An earlier claim succeeded, but its response was lost.
+    bool is_own_claim = false;  // An earlier claim succeeded, but its response was lost.
     if (controller.code == Code::ok) {
-        auto const& is = kafka::read<ControllerZNode>(controller.data);
-        is_mine = is.broker == leadership_.controller &&
-                  is.kraft_controller_epoch == leadership_.kraft_epoch;
-        if (!is_mine && is.kraft_controller_epoch >= leadership_.kraft_epoch)
-            return is.broker;
+        auto const& stored = kafka::read<ControllerZNode>(controller.data);
+        is_own_claim = stored.broker == leadership_.controller &&
+                       stored.kraft_controller_epoch == leadership_.kraft_epoch;
+        if (!is_own_claim && stored.kraft_controller_epoch >= leadership_.kraft_epoch)
+            return stored.broker;
     }
-    if (!is_mine) {
+    if (!is_own_claim) {
         Epoch const next = kafka::read<ControllerEpochZNode>(epoch.data).epoch.next();
         Request request{Operation{.verb = OpCode::set_data,
                                   .path = ControllerEpochZNode::path(),
@@ -101,7 +101,7 @@ BrokerId MigrationZkClient::claim(Instant wall)
                            .path = ControllerZNode::path(),
                            .data = znode(ControllerZNode{leadership_.controller, wall,
                                                          leadership_.kraft_epoch})});
-        if (ask({std::move(request)}).front().code != Code::ok)
+        if (call({std::move(request)}).front().code != Code::ok)
             throw MigrationFenced{};  // Another controller was elected; the claim is retried.
         epoch = read(ControllerEpochZNode::path());
     }
@@ -109,12 +109,12 @@ BrokerId MigrationZkClient::claim(Instant wall)
     leadership_.controller_epoch_version = epoch.stat.version;
     if (!switches_.new_driver_writes_first)
         return no_broker;
-    ask({{Operation{
+    call({{Operation{
         .verb = OpCode::create, .path = MigrationZNode::path(), .data = znode(MigrationZNode{})}}});
     // Only an unconditional write establishes the znode's version for certain (KAFKA-16667).
     ClientResponse const& written =
-        ask({{Operation{
-                .verb = OpCode::set_data, .path = MigrationZNode::path(), .data = znode(node())}}})
+        call({{Operation{
+                 .verb = OpCode::set_data, .path = MigrationZNode::path(), .data = znode(node())}}})
             .front();
     leadership_.migration_version = written.results.front().stat.version;
     return no_broker;
@@ -125,11 +125,11 @@ void MigrationZkClient::set_metadata_offset(Offset offset, Epoch epoch)
     leadership_.metadata_offset = offset;
     leadership_.metadata_epoch = epoch;
     ClientResponse const& written =
-        ask({{check_of(ControllerEpochZNode::path(), leadership_.controller_epoch_version),
-              Operation{.verb = OpCode::set_data,
-                        .path = MigrationZNode::path(),
-                        .data = znode(node()),
-                        .version = leadership_.migration_version}}})
+        call({{version_check(ControllerEpochZNode::path(), leadership_.controller_epoch_version),
+               Operation{.verb = OpCode::set_data,
+                         .path = MigrationZNode::path(),
+                         .data = znode(node()),
+                         .version = leadership_.migration_version}}})
             .front();
     if (written.code != Code::ok)
         throw MigrationFenced{};
@@ -140,7 +140,7 @@ void MigrationZkClient::set_metadata_offset(Offset offset, Epoch epoch)
 
 Result const& MigrationZkClient::read(std::string path)
 {
-    return ask({{Operation{.verb = OpCode::get_data, .path = std::move(path)}}})
+    return call({{Operation{.verb = OpCode::get_data, .path = std::move(path)}}})
         .front()
         .results.front();
 }
@@ -151,14 +151,14 @@ std::vector<Result> MigrationZkClient::read_all(std::vector<std::string> const& 
     for (std::string const& path : paths)
         requests.push_back({Operation{.verb = OpCode::get_data, .path = path}});
     std::vector<Result> results;
-    for (ClientResponse const& answer : ask(std::move(requests)))
-        results.push_back(answer.results.front());
+    for (ClientResponse const& response : call(std::move(requests)))
+        results.push_back(response.results.front());
     return results;
 }
 
 std::vector<std::string> MigrationZkClient::children(std::string path)
 {
-    return ask({{Operation{.verb = OpCode::get_children, .path = std::move(path)}}})
+    return call({{Operation{.verb = OpCode::get_children, .path = std::move(path)}}})
         .front()
         .results.front()
         .children;
@@ -185,11 +185,11 @@ std::set<BrokerId> MigrationZkClient::brokers()
 
 MigrationZkClient::Metadata MigrationZkClient::metadata()
 {
-    Metadata all;
+    Metadata result;
     std::vector<std::string> const deleted = children(DeleteTopicZNode::parent());
-    std::set<std::string> gone(deleted.begin(), deleted.end());
+    std::set<std::string> skipped(deleted.begin(), deleted.end());
     if (!switches_.deleted_topics_not_copied)
-        gone.clear();
+        skipped.clear();
     auto const add_configs = [](std::string const& resource, Result const& found,
                                 std::vector<MetadataRecord>& records) {
         if (found.code == Code::ok && found.data)
@@ -201,7 +201,7 @@ MigrationZkClient::Metadata MigrationZkClient::metadata()
     std::vector<std::string> topics;
     std::vector<std::string> paths;
     for (std::string const& topic : children(TopicZNode::parent()))
-        if (gone.count(topic) == 0) {
+        if (skipped.count(topic) == 0) {
             topics.push_back(topic);
             paths.push_back(TopicZNode::path(topic));
         }
@@ -222,7 +222,7 @@ MigrationZkClient::Metadata MigrationZkClient::metadata()
     std::vector<Result> const contents = read_all(paths);
     auto next = contents.begin();
     for (auto const& [id, name] : names) {
-        std::vector<MetadataRecord>& records = all.groups.emplace_back();
+        std::vector<MetadataRecord>& records = result.groups.emplace_back();
         records.emplace_back(TopicRecord{name, id});
         add_configs("topic " + name, *next++, records);
         std::int32_t number = 0;
@@ -237,20 +237,20 @@ MigrationZkClient::Metadata MigrationZkClient::metadata()
     std::vector<Result> const configs = read_all(paths);
     for (std::size_t i = 0; i < entities.size(); ++i)
         add_configs("broker " + (entities[i] == "<default>" ? std::string{} : entities[i]),
-                    configs[i], all.groups.emplace_back());
+                    configs[i], result.groups.emplace_back());
     // The last allocated block must not be allocated again (KAFKA-15552).
     if (Result const& block = read(ProducerIdBlockZNode::path());
         block.code == Code::ok && block.data &&
         (switches_.next_producer_ids_copied ||
          kafka::read<ProducerIdBlockZNode>(block.data).first != ProducerId{0})) {
-        auto const& is = kafka::read<ProducerIdBlockZNode>(block.data);
+        auto const& stored = kafka::read<ProducerIdBlockZNode>(block.data);
         ProducerId const first =
-            switches_.next_producer_ids_copied ? ProducerId{is.last.value + 1} : is.first;
-        all.groups.push_back({ProducerIdsRecord{is.broker, no_broker_epoch, first}});
+            switches_.next_producer_ids_copied ? ProducerId{stored.last.value + 1} : stored.first;
+        result.groups.push_back({ProducerIdsRecord{stored.broker, no_broker_epoch, first}});
     }
-    auto const ids_given = static_cast<std::uint32_t>(read(TopicZNode::parent()).stat.version);
-    all.next_topic = TopicId{ids_given + 1};
-    return all;
+    auto const assigned_ids = static_cast<std::uint32_t>(read(TopicZNode::parent()).stat.version);
+    result.next_topic = TopicId{assigned_ids + 1};
+    return result;
 }
 
 // -- Writing --------------------------------------------------------------------------------------
@@ -262,34 +262,34 @@ std::vector<Code> MigrationZkClient::write(std::vector<Operation> operations)
     std::size_t const count = operations.size();
     std::vector<Request> requests;
     for (std::size_t i = 0; i < count; ++i) {
-        Operation migration = check_of(MigrationZNode::path(), leadership_.migration_version);
+        Operation migration = version_check(MigrationZNode::path(), leadership_.migration_version);
         if (i + 1 == count) {
             migration.verb = OpCode::set_data;
             migration.data = znode(node());
         }
         requests.push_back(
-            {check_of(ControllerEpochZNode::path(), leadership_.controller_epoch_version),
+            {version_check(ControllerEpochZNode::path(), leadership_.controller_epoch_version),
              std::move(migration), std::move(operations[i])});
     }
     std::vector<Code> codes;
-    for (ClientResponse const& answer : ask(std::move(requests))) {
-        if (answer.code == Code::ok) {
+    for (ClientResponse const& response : call(std::move(requests))) {
+        if (response.code == Code::ok) {
             codes.push_back(Code::ok);
             ++written_;
             if (codes.size() == count)
-                leadership_.migration_version = answer.results[1].stat.version;
+                leadership_.migration_version = response.results[1].stat.version;
             continue;
         }
-        for (std::size_t fence = 0; fence < 2 && fence < answer.results.size(); ++fence)
-            if (answer.results[fence].code == Code::bad_version ||
-                answer.results[fence].code == Code::no_node)
+        for (std::size_t fence = 0; fence < 2 && fence < response.results.size(); ++fence)
+            if (response.results[fence].code == Code::bad_version ||
+                response.results[fence].code == Code::no_node)
                 throw MigrationFenced{};
-        codes.push_back(answer.results.empty() ? answer.code : answer.results.back().code);
+        codes.push_back(response.results.empty() ? response.code : response.results.back().code);
     }
     return codes;
 }
 
-void MigrationZkClient::pass_topic_id(TopicId id)
+void MigrationZkClient::advance_topic_id(TopicId id)
 {
     while (static_cast<std::uint32_t>(read(TopicZNode::parent()).stat.version) < id.value)
         write({Operation{.verb = OpCode::set_data, .path = TopicZNode::parent()}});

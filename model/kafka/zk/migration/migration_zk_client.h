@@ -38,7 +38,7 @@ struct MigrationLeadership {
 // write was lost.
 struct MigrationFenced {};
 // Thrown if the session has expired.
-struct MigrationSessionOver {};
+struct MigrationSessionExpired {};
 
 // Lives for one execution of a task's function, and updates `leadership`.
 class MigrationZkClient {
@@ -54,7 +54,7 @@ public:
     }
 
     // The controller epoch to write into partition states.
-    Epoch epoch_of_states() const
+    Epoch partition_state_controller_epoch() const
     {
         return leadership_.kraft_epoch == leadership_.controller_epoch ||
                        fixed_or_hit(proposed_fix(switches_.states_in_zookeepers_epoch),
@@ -91,13 +91,13 @@ public:
     // throw; the caller checks the returned codes.
     std::vector<Code> write(std::vector<Operation> operations);
     // Advances ZooKeeper's topic ID counter to `id`. Unlike Kafka, where topic IDs are random.
-    void pass_topic_id(TopicId id);
+    void advance_topic_id(TopicId id);
     // The number of successful writes.
     std::size_t written() const { return written_; }
 
 private:
     std::vector<zookeeper::ClientResponse> const&
-    ask(std::vector<zookeeper::ResumableTask::Request> requests);
+    call(std::vector<zookeeper::ResumableTask::Request> requests);
     MigrationZNode node() const;
 
     zookeeper::ResumableTask& task_;

@@ -18,17 +18,19 @@ TopicZNode topic_node_of(TopicView const& topic)
 {
     TopicZNode node{topic.id(), {}};
     for (std::int32_t i = 0; i < topic.partition_count(); ++i) {
-        PartitionRegistration const& is = topic.partition(i);
-        node.partitions.push_back({is.replicas, is.adding, is.removing});
+        PartitionRegistration const& registration = topic.partition(i);
+        node.partitions.push_back(
+            {registration.replicas, registration.adding, registration.removing});
     }
     return node;
 }
 
 // Ignores the controller epoch.
-bool matches_registration(TopicPartitionStateZNode const& state, PartitionRegistration const& is)
+bool matches_registration(TopicPartitionStateZNode const& state,
+                          PartitionRegistration const& registration)
 {
-    return state.leader == is.leader && state.leader_epoch == is.leader_epoch &&
-           state.isr == is.isr && state.recovery == is.recovery;
+    return state.leader == registration.leader && state.leader_epoch == registration.leader_epoch &&
+           state.isr == registration.isr && state.recovery == registration.recovery;
 }
 
 // "topic orders" -> "/config/topics/orders"; groups have none in ZooKeeper.
@@ -49,19 +51,20 @@ std::optional<std::string> path_of_configs(std::string const& resource)
 void MigrationZkWriter::add_partition(TopicView const& topic, std::int32_t partition, bool is_new,
                                       std::vector<Operation>& into) const
 {
-    PartitionRegistration const& is = topic.partition(partition);
+    PartitionRegistration const& registration = topic.partition(partition);
     if (is_new)
         into.push_back(
             {.verb = OpCode::create, .path = TopicZNode::partition_path(topic.name(), partition)});
     into.push_back({.verb = is_new ? OpCode::create : OpCode::set_data,
                     .path = TopicPartitionStateZNode::path(topic.name(), partition),
-                    .data = znode(TopicPartitionStateZNode{is.leader, is.leader_epoch, is.isr,
-                                                           zk_.epoch_of_states(), is.recovery})});
+                    .data = znode(TopicPartitionStateZNode{
+                        registration.leader, registration.leader_epoch, registration.isr,
+                        zk_.partition_state_controller_epoch(), registration.recovery})});
 }
 
 void MigrationZkWriter::create_topic(TopicView const& topic)
 {
-    zk_.pass_topic_id(topic.id());
+    zk_.advance_topic_id(topic.id());
     std::vector<Operation> operations{
         {.verb = OpCode::create,
          .path = TopicZNode::path(topic.name()),
@@ -97,17 +100,17 @@ void MigrationZkWriter::reconcile_topic(TopicView const& topic)
     std::vector<Result> const found = zk_.read_all(paths);
     if (found.front().code != Code::ok)
         return create_topic(topic);
-    TopicZNode const wanted = topic_node_of(topic);
-    auto const& known = read<TopicZNode>(found.front().data);
-    if (known.topic != topic.id()) {  // The topic was recreated while no driver was writing.
-        delete_topic(topic.name(), static_cast<std::int32_t>(known.partitions.size()));
+    TopicZNode const expected = topic_node_of(topic);
+    auto const& existing = read<TopicZNode>(found.front().data);
+    if (existing.topic != topic.id()) {  // The topic was recreated while no driver was writing.
+        delete_topic(topic.name(), static_cast<std::int32_t>(existing.partitions.size()));
         return create_topic(topic);
     }
     std::vector<Operation> operations;
-    if (known.partitions != wanted.partitions)
+    if (existing.partitions != expected.partitions)
         operations.push_back({.verb = OpCode::set_data,
                               .path = TopicZNode::path(topic.name()),
-                              .data = znode(TopicZNode(wanted))});
+                              .data = znode(TopicZNode(expected))});
     for (std::int32_t i = 0; i < topic.partition_count(); ++i) {
         Result const& state = found[static_cast<std::size_t>(i) + 1];
         bool const is_new = state.code != Code::ok;
@@ -154,18 +157,18 @@ void MigrationZkWriter::write_producer_ids(ProducerId next)
 
 void MigrationZkWriter::reconcile(MetadataImage const& image)
 {
-    std::vector<std::string> gone;
+    std::vector<std::string> deleted;
     std::vector<std::string> paths;
     for (std::string const& name : zk_.children(TopicZNode::parent()))
         if (!image.topic(name)) {
-            gone.push_back(name);
+            deleted.push_back(name);
             paths.push_back(TopicZNode::path(name));
         }
     std::vector<Result> const found = zk_.read_all(paths);
-    for (std::size_t i = 0; i < gone.size(); ++i)
+    for (std::size_t i = 0; i < deleted.size(); ++i)
         if (found[i].code == Code::ok)
-            delete_topic(gone[i], static_cast<std::int32_t>(
-                                      read<TopicZNode>(found[i].data).partitions.size()));
+            delete_topic(deleted[i], static_cast<std::int32_t>(
+                                         read<TopicZNode>(found[i].data).partitions.size()));
     std::vector<std::string> resources{"broker "};
     for (BrokerRegistration const& broker : image.brokers())
         resources.push_back("broker " + std::to_string(broker.id.value));
@@ -178,10 +181,11 @@ void MigrationZkWriter::reconcile(MetadataImage const& image)
         paths.push_back(*path_of_configs(resource));
     std::vector<Result> const configs = zk_.read_all(paths);
     for (std::size_t i = 0; i < resources.size(); ++i) {
-        ConfigMap const& wanted = image.configs(resources[i]);
-        bool const is_there = configs[i].code == Code::ok && configs[i].data;
-        if (is_there ? read<ConfigEntityZNode>(configs[i].data).config != wanted : !wanted.empty())
-            write_configs(resources[i], wanted);
+        ConfigMap const& expected = image.configs(resources[i]);
+        bool const exists = configs[i].code == Code::ok && configs[i].data;
+        if (exists ? read<ConfigEntityZNode>(configs[i].data).config != expected
+                   : !expected.empty())
+            write_configs(resources[i], expected);
     }
     Result const block = zk_.read(ProducerIdBlockZNode::path());
     ProducerId const next{block.data ? read<ProducerIdBlockZNode>(block.data).last.value + 1 : 0};
@@ -202,10 +206,10 @@ void MigrationZkWriter::write(MetadataImage const& before, MetadataImage const& 
             topic = after.topic(partition.topic);
             if (!topic)
                 continue;
-            auto const known = before.topic(partition.topic);
-            if (!known)
+            auto const existing = before.topic(partition.topic);
+            if (!existing)
                 create_topic(*topic);
-            else if (topic_node_of(*known).partitions != topic_node_of(*topic).partitions)
+            else if (topic_node_of(*existing).partitions != topic_node_of(*topic).partitions)
                 operations.push_back({.verb = OpCode::set_data,
                                       .path = TopicZNode::path(topic->name()),
                                       .data = znode(topic_node_of(*topic))});

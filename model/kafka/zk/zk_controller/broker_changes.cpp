@@ -20,7 +20,7 @@ namespace {
 
 using Replica = ControllerContext::Replica;
 using ReplicaState = ControllerContext::ReplicaState;
-using Seen = words::BrokerSeen;
+using BrokerSeen = words::BrokerSeen;
 using zookeeper::OpCode;
 using zookeeper::Operation;
 
@@ -38,11 +38,11 @@ void replicas_became_offline(ControllerThread& thread, std::vector<Replica> cons
     ReplicaStateMachine(thread).change(to_keep, ReplicaState::offline);
     if (!to_delete.empty())
         TopicDeletionManager(thread).fail(to_delete);
-    bool const nobody_elected =
+    bool const none_elected =
         std::all_of(elections.begin(), elections.end(),
-                    [](auto const& one) { return one.error != Error::none; });
+                    [](auto const& election) { return election.error != Error::none; });
     // Otherwise no request would tell the other brokers about the failure.
-    if (to_keep.empty() && nobody_elected && thread.is.switches.every_death_told)
+    if (to_keep.empty() && none_elected && thread.identity.switches.every_death_told)
         send_update_metadata(thread, context.live_or_shutting_down(), {});
 }
 
@@ -50,8 +50,8 @@ void on_brokers_started(ControllerThread& thread, std::vector<BrokerId> const& b
 {
     ControllerContext& context = thread.context;
     std::vector<BrokerId> others = context.live_or_shutting_down();
-    std::erase_if(others, [&](BrokerId one) {
-        return std::find(brokers.begin(), brokers.end(), one) != brokers.end();
+    std::erase_if(others, [&](BrokerId id) {
+        return std::find(brokers.begin(), brokers.end(), id) != brokers.end();
     });
     send_update_metadata(thread, others, {});
     send_update_metadata(thread, brokers, context.with_leadership());
@@ -70,7 +70,7 @@ void on_brokers_started(ControllerThread& thread, std::vector<BrokerId> const& b
         TopicDeletionManager(thread).resume(to_delete);
 }
 
-void brokers_went(ControllerThread& thread, std::vector<BrokerId> const& brokers)
+void on_brokers_failed(ControllerThread& thread, std::vector<BrokerId> const& brokers)
 {
     std::vector<Replica> replicas;
     for (BrokerId const broker : brokers)
@@ -79,9 +79,11 @@ void brokers_went(ControllerThread& thread, std::vector<BrokerId> const& brokers
     replicas_became_offline(thread, replicas);
 }
 
-void trace_broker_change(ControllerThread& thread, BrokerId broker, BrokerEpoch epoch, Seen::As as)
+void trace_broker_change(ControllerThread& thread, BrokerId broker, BrokerEpoch epoch,
+                         BrokerSeen::As change)
 {
-    thread.note(Seen{broker, epoch, as, thread.context.image().replicas_of(broker).size()});
+    thread.note(
+        BrokerSeen{broker, epoch, change, thread.context.image().replicas_of(broker).size()});
 }
 
 }  // namespace
@@ -118,24 +120,25 @@ void on_broker_change(ControllerThread& thread)
 {
     ControllerContext& context = thread.context;
     std::vector<BrokerRegistration> const registered = read_brokers(thread);
-    std::vector<BrokerRegistration> came;
+    std::vector<BrokerRegistration> added;
     std::vector<BrokerRegistration> bounced;
-    std::vector<BrokerId> gone = context.live_or_shutting_down();
+    std::vector<BrokerId> removed = context.live_or_shutting_down();
     for (BrokerRegistration const& broker : registered) {
-        std::erase(gone, broker.id);
-        BrokerRegistration const* const known = context.image().broker(broker.id);
-        if (known == nullptr)
-            came.push_back(broker);
-        else if (broker.epoch > known->epoch && thread.is.switches.quick_restart_noticed)
+        std::erase(removed, broker.id);
+        BrokerRegistration const* const registration = context.image().broker(broker.id);
+        if (registration == nullptr)
+            added.push_back(broker);
+        else if (broker.epoch > registration->epoch &&
+                 thread.identity.switches.quick_restart_noticed)
             bounced.push_back(broker);
     }
-    for (BrokerRegistration const& broker : came)
+    for (BrokerRegistration const& broker : added)
         thread.add_channel(broker.id, broker.node);
     for (BrokerRegistration const& broker : bounced) {
         thread.remove_channel(broker.id);
         thread.add_channel(broker.id, broker.node);
     }
-    for (BrokerId const broker : gone)
+    for (BrokerId const broker : removed)
         thread.remove_channel(broker);
     auto const add = [&](std::vector<BrokerRegistration> const& brokers) {
         std::vector<BrokerId> ids;
@@ -148,25 +151,25 @@ void on_broker_change(ControllerThread& thread)
     auto const remove = [&](std::vector<BrokerId> const& brokers) {
         for (BrokerId const broker : brokers)
             thread.remove_broker(broker);
-        brokers_went(thread, brokers);
+        on_brokers_failed(thread, brokers);
     };
-    for (BrokerRegistration const& broker : came)
-        trace_broker_change(thread, broker.id, broker.epoch, Seen::As::came);
-    if (!came.empty())
-        add(came);
+    for (BrokerRegistration const& broker : added)
+        trace_broker_change(thread, broker.id, broker.epoch, BrokerSeen::As::came);
+    if (!added.empty())
+        add(added);
     if (!bounced.empty()) {
         std::vector<BrokerId> ids;
         for (BrokerRegistration const& broker : bounced) {
-            trace_broker_change(thread, broker.id, broker.epoch, Seen::As::bounced);
+            trace_broker_change(thread, broker.id, broker.epoch, BrokerSeen::As::bounced);
             ids.push_back(broker.id);
         }
         remove(ids);
         add(bounced);
     }
-    for (BrokerId const broker : gone)
-        trace_broker_change(thread, broker, no_broker_epoch, Seen::As::went);
-    if (!gone.empty())
-        remove(gone);
+    for (BrokerId const broker : removed)
+        trace_broker_change(thread, broker, no_broker_epoch, BrokerSeen::As::went);
+    if (!removed.empty())
+        remove(removed);
 }
 
 // A broker that has lost a directory gets a LeaderAndIsr for all of its partitions. The response
@@ -198,18 +201,18 @@ void on_leader_and_isr_response(ControllerThread& thread,
     if (event.response.error != Error::none)
         return;
     PartitionSet const& before = thread.context.on_offline_directories(event.broker);
-    PartitionSet now = before;
+    PartitionSet offline = before;
     std::vector<Replica> lost;
-    for (LeaderAndIsrPartitionError const& one : event.response.partitions) {
-        if (one.error == Error::none && !now.empty())
-            now.erase(one.partition);
-        if (one.error != Error::kafka_storage_error)
+    for (LeaderAndIsrPartitionError const& result : event.response.partitions) {
+        if (result.error == Error::none && !offline.empty())
+            offline.erase(result.partition);
+        if (result.error != Error::kafka_storage_error)
             continue;
-        if (!before.contains(one.partition))
-            lost.push_back({one.partition, event.broker});
-        now.insert(one.partition);
+        if (!before.contains(result.partition))
+            lost.push_back({result.partition, event.broker});
+        offline.insert(result.partition);
     }
-    thread.context.set_on_offline_directories(event.broker, std::move(now));
+    thread.context.set_on_offline_directories(event.broker, std::move(offline));
     if (lost.empty())
         return;
     thread.note(words::ReplicasOffline{event.broker, lost.size()});

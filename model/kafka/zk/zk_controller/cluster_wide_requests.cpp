@@ -23,10 +23,10 @@ Error validate_requesting_broker(ControllerThread const& thread, BrokerId broker
 {
     if (!thread.is_active())
         return Error::not_controller;
-    BrokerRegistration const* const known = thread.context.image().broker(broker);
-    if (known == nullptr)
+    BrokerRegistration const* const registration = thread.context.image().broker(broker);
+    if (registration == nullptr)
         return Error::broker_id_not_registered;
-    return known->epoch != epoch ? Error::stale_broker_epoch : Error::none;
+    return registration->epoch != epoch ? Error::stale_broker_epoch : Error::none;
 }
 
 // KafkaController.validateFeatureUpdate, with the same messages. Brokers in ZooKeeper mode support

@@ -12,15 +12,15 @@ namespace odradek::kafka {
 namespace {
 
 Error validate_shutdown_request(ControllerThread const& thread,
-                                ControlledShutdownRequest const& asked)
+                                ControlledShutdownRequest const& request)
 {
     if (!thread.is_active())
         return Error::stale_controller_epoch;
-    BrokerRegistration const* const known = thread.context.image().broker(asked.broker);
-    if (known == nullptr)
+    BrokerRegistration const* const registration = thread.context.image().broker(request.broker);
+    if (registration == nullptr)
         return Error::unknown_server_error;
     // A broker epoch that is newer than the known one is accepted (KAFKA-9839).
-    return asked.broker_epoch < known->epoch ? Error::stale_broker_epoch : Error::none;
+    return request.broker_epoch < registration->epoch ? Error::stale_broker_epoch : Error::none;
 }
 
 }  // namespace
@@ -38,11 +38,11 @@ void on_controlled_shutdown(ControllerThread& thread, RequestId request,
     std::vector<TopicPartition> led;
     std::vector<ControllerContext::Replica> followed;
     for (ControllerContext::Replica const replica : context.replicas_on(broker)) {
-        PartitionRegistration const* const now = context.leadership(replica.partition);
-        if (now == nullptr || now->replicas.size() < 2 ||
+        PartitionRegistration const* const current = context.leadership(replica.partition);
+        if (current == nullptr || current->replicas.size() < 2 ||
             context.is_to_be_deleted(replica.partition.topic))
             continue;
-        if (now->leader == broker)
+        if (current->leader == broker)
             led.push_back(replica.partition);
         else
             followed.push_back(replica);

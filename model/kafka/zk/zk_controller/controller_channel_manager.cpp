@@ -9,25 +9,27 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr Duration pause_before_next_try{100'000'000};
+constexpr Duration controller_retry_backoff{100'000'000};
 
 // Only deletions need a confirmation, so other StopReplica responses produce no event.
-std::optional<ControllerEvent> answered(BrokerId broker, StopReplicaRequest const& request,
-                                        StopReplicaResponse const& response)
+std::optional<ControllerEvent> deletion_event_for(BrokerId broker,
+                                                  StopReplicaRequest const& request,
+                                                  StopReplicaResponse const& response)
 {
     controller_event::TopicDeletionStopReplicaResponseReceived event{broker, response.error, {}};
     // Responses are normally in request order, so try the next position first.
     auto next = response.partitions.begin();
-    for (StopReplicaPartition const& asked : request.partitions) {
-        auto const is_it = [&](LeaderAndIsrPartitionError const& one) {
-            return one.partition == asked.partition;
+    for (StopReplicaPartition const& requested : request.partitions) {
+        auto const matches = [&](LeaderAndIsrPartitionError const& result) {
+            return result.partition == requested.partition;
         };
-        if (next == response.partitions.end() || !is_it(*next))
-            next = std::find_if(response.partitions.begin(), response.partitions.end(), is_it);
-        bool const is_answered = next != response.partitions.end();
-        if (asked.deletes)
-            event.partitions.push_back({asked.partition, is_answered ? next->error : Error::none});
-        if (is_answered)
+        if (next == response.partitions.end() || !matches(*next))
+            next = std::find_if(response.partitions.begin(), response.partitions.end(), matches);
+        bool const has_result = next != response.partitions.end();
+        if (requested.deletes)
+            event.partitions.push_back(
+                {requested.partition, has_result ? next->error : Error::none});
+        if (has_result)
             ++next;
     }
     if (event.partitions.empty())
@@ -39,8 +41,8 @@ std::optional<ControllerEvent> answered(BrokerId broker, StopReplicaRequest cons
 
 ControllerChannelManager::ControllerChannelManager()
     : network_({.channel = Channel::control,
-                .reconnect_backoff = pause_before_next_try,
-                .reconnect_backoff_max = pause_before_next_try,
+                .reconnect_backoff = controller_retry_backoff,
+                .reconnect_backoff_max = controller_retry_backoff,
                 .max_in_flight = 1})
 {
 }
@@ -95,10 +97,10 @@ void ControllerChannelManager::reply_after(BrokerId broker, RequestId request, M
 
 std::size_t ControllerChannelManager::waiting() const
 {
-    std::size_t all = 0;
+    std::size_t total = 0;
     for (auto const& [broker, queue] : brokers_)
-        all += queue.requests.size();
-    return all;
+        total += queue.requests.size();
+    return total;
 }
 
 void ControllerChannelManager::send_next(Env const& env, Queue& queue, Out& out)
@@ -110,7 +112,7 @@ void ControllerChannelManager::send_next(Env const& env, Queue& queue, Out& out)
 std::optional<ControllerEvent>
 ControllerChannelManager::on_channel(Env const& env, ChannelEvent const& event, Out& out)
 {
-    std::optional<ControllerEvent> told;
+    std::optional<ControllerEvent> result;
     switch (event.kind) {
     case ChannelEvent::Kind::connected:
         network_.on_connected(env, event.peer, out);
@@ -123,26 +125,26 @@ ControllerChannelManager::on_channel(Env const& env, ChannelEvent const& event, 
         break;
     case ChannelEvent::Kind::response: {
         if (!network_.on_response(env, event.peer, event.correlation))
-            return told;
+            return result;
         auto const at = std::find_if(brokers_.begin(), brokers_.end(), [&](auto const& entry) {
             return entry.second.node == event.peer.node;
         });
         if (at == brokers_.end() || at->second.requests.empty())
-            return told;
+            return result;
         Item item = std::move(at->second.requests.front());
         at->second.requests.pop_front();
         reply(item, out);
         if (auto const* response = get_if<LeaderAndIsrResponse>(event.message))
-            told = controller_event::LeaderAndIsrResponseReceived{at->first, *response};
+            result = controller_event::LeaderAndIsrResponseReceived{at->first, *response};
         else if (auto const* stopped = get_if<StopReplicaResponse>(event.message))
-            told = answered(at->first, get<StopReplicaRequest>(item.request), *stopped);
+            result = deletion_event_for(at->first, get<StopReplicaRequest>(item.request), *stopped);
         send_next(env, at->second, out);
-        return told;
+        return result;
     }
     }
     for (auto& [broker, queue] : brokers_)
         send_next(env, queue, out);
-    return told;
+    return result;
 }
 
 }  // namespace odradek::kafka

@@ -9,7 +9,7 @@ namespace odradek::kafka {
 namespace {
 
 constexpr PartitionEpoch not_written{-1};
-PartitionSet const none_of_them;
+PartitionSet const no_offline_partitions;
 
 }  // namespace
 
@@ -32,10 +32,10 @@ char const* to_string(ControllerContext::ReplicaState state)
     return names[static_cast<std::size_t>(state)];
 }
 
-ControllerContext ControllerContext::after_term(bool forgets) const
+ControllerContext ControllerContext::after_resignation(bool forget_reassignments) const
 {
     ControllerContext next;
-    if (!forgets)
+    if (!forget_reassignments)
         image_.reassigning().for_each([&](TopicPartition partition) {
             next.former_reassignments[partition] = assignment(partition).target();
         });
@@ -66,19 +66,19 @@ std::vector<BrokerId> ControllerContext::live_or_shutting_down() const
 }
 
 bool ControllerContext::is_online(BrokerId broker, TopicPartition partition,
-                                  bool even_shutting_down) const
+                                  bool include_shutting_down) const
 {
-    return (even_shutting_down ? image_.broker(broker) != nullptr : is_live(broker)) &&
+    return (include_shutting_down ? image_.broker(broker) != nullptr : is_live(broker)) &&
            !on_offline_directories(broker).contains(partition);
 }
 
-std::vector<BrokerId> ControllerContext::online_of(std::vector<BrokerId> const& replicas,
-                                                   TopicPartition partition,
-                                                   bool even_shutting_down) const
+std::vector<BrokerId> ControllerContext::online_replicas(std::vector<BrokerId> const& replicas,
+                                                         TopicPartition partition,
+                                                         bool include_shutting_down) const
 {
     std::vector<BrokerId> online;
     for (BrokerId const replica : replicas)
-        if (is_online(replica, partition, even_shutting_down))
+        if (is_online(replica, partition, include_shutting_down))
             online.push_back(replica);
     return online;
 }
@@ -86,7 +86,7 @@ std::vector<BrokerId> ControllerContext::online_of(std::vector<BrokerId> const& 
 PartitionSet const& ControllerContext::on_offline_directories(BrokerId broker) const
 {
     auto const at = offline_directories_.find(broker);
-    return at != offline_directories_.end() ? at->second : none_of_them;
+    return at != offline_directories_.end() ? at->second : no_offline_partitions;
 }
 
 void ControllerContext::set_on_offline_directories(BrokerId broker, PartitionSet partitions)
@@ -111,8 +111,8 @@ void ControllerContext::remove_topic(TopicId topic)
             partitions.erase(partition);
     }
     topics_to_delete.erase(topic);
-    topics_not_to_delete_now.erase(topic);
-    topics_deletion_begun.erase(topic);
+    topics_ineligible_for_deletion.erase(topic);
+    topics_with_deletion_started.erase(topic);
     image_.remove_topic(topic);
 }
 
@@ -146,18 +146,19 @@ std::vector<ControllerContext::Replica> ControllerContext::replicas_on(BrokerId 
 
 ReplicaAssignment ControllerContext::assignment(TopicPartition partition) const
 {
-    PartitionRegistration const* const known = image_.partition(partition);
-    return known != nullptr ? ReplicaAssignment{known->replicas, known->adding, known->removing}
-                            : ReplicaAssignment{};
+    PartitionRegistration const* const registration = image_.partition(partition);
+    return registration != nullptr ? ReplicaAssignment{registration->replicas, registration->adding,
+                                                       registration->removing}
+                                   : ReplicaAssignment{};
 }
 
 void ControllerContext::load_assignment(TopicPartition partition,
                                         ReplicaAssignment const& assignment)
 {
-    PartitionRegistration const* const known = image_.partition(partition);
+    PartitionRegistration const* const registration = image_.partition(partition);
     PartitionRegistration next;
-    if (known != nullptr) {
-        next = *known;
+    if (registration != nullptr) {
+        next = *registration;
     } else {
         next.leader_epoch = no_epoch;
         next.partition_epoch = not_written;
@@ -173,8 +174,8 @@ void ControllerContext::set_assignment(TopicPartition partition,
 {
     std::vector<BrokerId> const before = this->assignment(partition).replicas;
     std::vector<std::pair<BrokerId, ReplicaState>> states;
-    for (BrokerId const gone : without(before, assignment.replicas))
-        states.emplace_back(gone, state_of(Replica{partition, gone}));
+    for (BrokerId const removed : without(before, assignment.replicas))
+        states.emplace_back(removed, state_of(Replica{partition, removed}));
     for (BrokerId const added : without(assignment.replicas, before))
         states.emplace_back(added, state_of(Replica{partition, added}));
     load_assignment(partition, assignment);
@@ -186,39 +187,42 @@ void ControllerContext::set_assignment(TopicPartition partition,
 
 PartitionRegistration const* ControllerContext::leadership(TopicPartition partition) const
 {
-    PartitionRegistration const* const known = image_.partition(partition);
-    return known != nullptr && known->partition_epoch != not_written ? known : nullptr;
+    PartitionRegistration const* const registration = image_.partition(partition);
+    return registration != nullptr && registration->partition_epoch != not_written ? registration
+                                                                                   : nullptr;
 }
 
-void ControllerContext::set_leadership(TopicPartition partition, LeaderAndIsr const& is)
+void ControllerContext::set_leadership(TopicPartition partition, LeaderAndIsr const& state)
 {
     PartitionRegistration next = *image_.partition(partition);
-    next.leader = is.leader;
-    next.leader_epoch = is.leader_epoch;
-    next.isr = is.isr;
-    next.recovery = is.recovery;
-    next.partition_epoch = is.partition_epoch;
+    next.leader = state.leader;
+    next.leader_epoch = state.leader_epoch;
+    next.isr = state.isr;
+    next.recovery = state.recovery;
+    next.partition_epoch = state.partition_epoch;
     image_.put_partition(partition, std::move(next));
 }
 
 std::vector<TopicPartition> ControllerContext::with_leadership() const
 {
     std::vector<TopicPartition> partitions;
-    image_.for_each_partition([&](TopicPartition partition, PartitionRegistration const& is) {
-        if (is.partition_epoch != not_written && !is_to_be_deleted(partition.topic))
-            partitions.push_back(partition);
-    });
+    image_.for_each_partition(
+        [&](TopicPartition partition, PartitionRegistration const& registration) {
+            if (registration.partition_epoch != not_written && !is_to_be_deleted(partition.topic))
+                partitions.push_back(partition);
+        });
     return partitions;
 }
 
 std::vector<TopicPartition> ControllerContext::with_offline_leader() const
 {
     std::vector<TopicPartition> partitions;
-    image_.for_each_partition([&](TopicPartition partition, PartitionRegistration const& is) {
-        if (is.partition_epoch != not_written && !is_online(is.leader, partition) &&
-            !is_to_be_deleted(partition.topic))
-            partitions.push_back(partition);
-    });
+    image_.for_each_partition(
+        [&](TopicPartition partition, PartitionRegistration const& registration) {
+            if (registration.partition_epoch != not_written &&
+                !is_online(registration.leader, partition) && !is_to_be_deleted(partition.topic))
+                partitions.push_back(partition);
+        });
     return partitions;
 }
 
@@ -226,8 +230,9 @@ std::vector<TopicPartition> ControllerContext::led_by(BrokerId broker) const
 {
     std::vector<TopicPartition> partitions;
     image_.replicas_of(broker).for_each([&](TopicPartition partition) {
-        PartitionRegistration const& is = *image_.partition(partition);
-        if (is.leader == broker && is.replicas.size() > 1 && !is_to_be_deleted(partition.topic))
+        PartitionRegistration const& registration = *image_.partition(partition);
+        if (registration.leader == broker && registration.replicas.size() > 1 &&
+            !is_to_be_deleted(partition.topic))
             partitions.push_back(partition);
     });
     return partitions;
@@ -237,7 +242,8 @@ std::vector<TopicPartition> ControllerContext::led_by(BrokerId broker) const
 
 ControllerContext::PartitionState ControllerContext::state_of(TopicPartition partition) const
 {
-    if (image_.partition(partition) == nullptr || topics_deletion_begun.count(partition.topic) != 0)
+    if (image_.partition(partition) == nullptr ||
+        topics_with_deletion_started.count(partition.topic) != 0)
         return PartitionState::non_existent;
     if (created_.contains(partition))
         return PartitionState::created;
@@ -273,9 +279,10 @@ ControllerContext::ReplicaState ControllerContext::state_of(Replica replica) con
         for (std::size_t i = 0; i < replica_states; ++i)
             if (at->second[i].contains(replica.partition))
                 return static_cast<ReplicaState>(i);
-    PartitionRegistration const* const known = image_.partition(replica.partition);
-    return known != nullptr && known->has_replica(replica.broker) ? ReplicaState::online
-                                                                  : ReplicaState::non_existent;
+    PartitionRegistration const* const registration = image_.partition(replica.partition);
+    return registration != nullptr && registration->has_replica(replica.broker)
+               ? ReplicaState::online
+               : ReplicaState::non_existent;
 }
 
 void ControllerContext::set_state(Replica replica, ReplicaState state)
@@ -283,8 +290,8 @@ void ControllerContext::set_state(Replica replica, ReplicaState state)
     std::array<PartitionSet, replica_states>& states = replicas_[replica.broker];
     for (PartitionSet& in_state : states)
         in_state.erase(replica.partition);
-    PartitionRegistration const* const known = image_.partition(replica.partition);
-    bool const is_assigned = known != nullptr && known->has_replica(replica.broker);
+    PartitionRegistration const* const registration = image_.partition(replica.partition);
+    bool const is_assigned = registration != nullptr && registration->has_replica(replica.broker);
     if (state != (is_assigned ? ReplicaState::online : ReplicaState::non_existent))
         states[static_cast<std::size_t>(state)].insert(replica.partition);
 }

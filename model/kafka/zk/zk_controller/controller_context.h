@@ -47,7 +47,7 @@ public:
     std::int32_t epoch_version{0};   // The version of /controller_epoch, which fences writes.
 
     // The state that remains after the controller resigns.
-    ControllerContext after_term(bool forgets) const;
+    ControllerContext after_resignation(bool forget_reassignments) const;
 
     // -- Brokers: those registered in ZooKeeper; a broker that shuts down is not live -------------
     MetadataImage const& image() const { return image_; }
@@ -58,9 +58,10 @@ public:
     std::vector<BrokerId> live_or_shutting_down() const;
     // Its broker is live and its log directory is not known to have failed.
     bool is_online(BrokerId broker, TopicPartition partition,
-                   bool even_shutting_down = false) const;
-    std::vector<BrokerId> online_of(std::vector<BrokerId> const& replicas, TopicPartition partition,
-                                    bool even_shutting_down = false) const;
+                   bool include_shutting_down = false) const;
+    std::vector<BrokerId> online_replicas(std::vector<BrokerId> const& replicas,
+                                          TopicPartition partition,
+                                          bool include_shutting_down = false) const;
     // The broker's replicas in failed log directories.
     PartitionSet const& on_offline_directories(BrokerId broker) const;
     void set_on_offline_directories(BrokerId broker, PartitionSet partitions);
@@ -81,7 +82,7 @@ public:
     // Returns null until the partition's state has been written to ZooKeeper.
     PartitionRegistration const* leadership(TopicPartition partition) const;
     // Sets the leader, epochs, ISR and recovery state, and keeps the assignment.
-    void set_leadership(TopicPartition partition, LeaderAndIsr const& is);
+    void set_leadership(TopicPartition partition, LeaderAndIsr const& state);
     // These exclude topics that are queued for deletion.
     std::vector<TopicPartition> with_leadership() const;
     std::vector<TopicPartition> with_offline_leader() const;
@@ -101,8 +102,8 @@ public:
 
     // -- Deletion ---------------------------------------------------------------------------------
     std::set<TopicId> topics_to_delete;
-    std::set<TopicId> topics_not_to_delete_now;  // A replica is offline or being reassigned.
-    std::set<TopicId> topics_deletion_begun;
+    std::set<TopicId> topics_ineligible_for_deletion;  // A replica is offline or being reassigned.
+    std::set<TopicId> topics_with_deletion_started;
     bool is_to_be_deleted(TopicId topic) const { return topics_to_delete.count(topic) != 0; }
 
 private:

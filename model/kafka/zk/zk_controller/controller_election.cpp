@@ -36,11 +36,11 @@ EpochRead read_epoch(ControllerThread& thread)
     Operation const get{.verb = OpCode::get_data, .path = ControllerEpochZNode::path()};
     Result result = ControllerZkClient(thread).read(get);
     if (result.code == Code::no_node) {  // The first election of this cluster.
-        Result const& made =
+        Result const& created =
             ControllerZkClient(thread).read({.verb = OpCode::create,
                                              .path = ControllerEpochZNode::path(),
                                              .data = znode(ControllerEpochZNode{})});
-        if (made.code == Code::ok)
+        if (created.code == Code::ok)
             return {};
         result = ControllerZkClient(thread).read(get);
     }
@@ -60,7 +60,7 @@ void maybe_resign(ControllerThread& thread)
     bool const was_active = thread.is_active();
     watch_controller(thread);
     BrokerId const controller = read_controller(thread);
-    if (was_active && controller != thread.is.id) {
+    if (was_active && controller != thread.identity.id) {
         thread.note(words::ControllerDeposed{thread.context.epoch,
                                              words::ControllerDeposed::Because::moved, controller});
         resign(thread);
@@ -77,37 +77,38 @@ void elect_controller(ControllerThread& thread)
     }
     EpochRead const before = read_epoch(thread);
     Epoch const epoch = before.epoch.next();
-    zookeeper::ClientResponse const& response =
-        thread.zk.ask({Operation{.verb = OpCode::create,
-                                 .path = ControllerZNode::path(),
-                                 .data = znode(ControllerZNode{thread.is.id, thread.env.wall}),
-                                 .ephemeral = true},
-                       Operation{.verb = OpCode::set_data,
-                                 .path = ControllerEpochZNode::path(),
-                                 .data = znode(ControllerEpochZNode{epoch}),
-                                 .version = before.version}});
-    EpochRead now{epoch, response.code == Code::ok ? response.results.back().stat.version : 0};
+    zookeeper::ClientResponse const& response = thread.zk.call(
+        {Operation{.verb = OpCode::create,
+                   .path = ControllerZNode::path(),
+                   .data = znode(ControllerZNode{thread.identity.id, thread.env.wall}),
+                   .ephemeral = true},
+         Operation{.verb = OpCode::set_data,
+                   .path = ControllerEpochZNode::path(),
+                   .data = znode(ControllerEpochZNode{epoch}),
+                   .version = before.version}});
+    EpochRead current{epoch, response.code == Code::ok ? response.results.back().stat.version : 0};
     // The failure may come from the retry of a successful request whose response was lost.
     if (response.code != Code::ok) {
-        if (read_controller(thread) == thread.is.id)
-            now = read_epoch(thread);
+        if (read_controller(thread) == thread.identity.id)
+            current = read_epoch(thread);
         else
-            now.epoch = no_epoch;
-        if (now.epoch != epoch)
+            current.epoch = no_epoch;
+        if (current.epoch != epoch)
             return maybe_resign(thread);
     }
-    thread.context.epoch = now.epoch;
-    thread.context.epoch_version = now.version;
-    thread.context.controller = thread.is.id;
+    thread.context.epoch = current.epoch;
+    thread.context.epoch_version = current.version;
+    thread.context.controller = thread.identity.id;
     thread.note(words::ControllerElected{epoch});
-    thread.then(controller_event::Failover{});
+    thread.schedule_next(controller_event::Failover{});
 }
 
 void resign(ControllerThread& thread)
 {
     thread.close_channels();
     thread.cancel(leader_balance_timer);
-    thread.context = thread.context.after_term(thread.is.switches.former_reassignments_forgotten);
+    thread.context =
+        thread.context.after_resignation(thread.identity.switches.former_reassignments_forgotten);
 }
 
 }  // namespace odradek::kafka

@@ -25,7 +25,7 @@ namespace {
 using zookeeper::OpCode;
 using zookeeper::Operation;
 
-constexpr Duration first_balance{5'000'000'000};
+constexpr Duration first_leader_balance_delay{5'000'000'000};
 
 // In ZooKeeper mode, features are finalized only on request. The znode enables such requests.
 void set_up_features(ControllerThread& thread)
@@ -63,7 +63,7 @@ void load_cluster(ControllerThread& thread)
     auto const states = zk.partition_states(partitions);
     for (std::size_t i = 0; i < partitions.size(); ++i)
         if (states[i])
-            thread.put_leadership(partitions[i], states[i]->is);
+            thread.put_leadership(partitions[i], states[i]->leader_and_isr);
     for (BrokerRegistration const& broker : context.image().brokers())
         thread.add_channel(broker.id, broker.node);
     thread.note(words::ControllerLoaded{context.image().brokers().size(),
@@ -77,14 +77,14 @@ void observe_broker_liveness(ControllerThread& thread)
     MetadataImage const& image = thread.context.image();
     for (BrokerRegistration const& broker : image.brokers())
         thread.observe(BrokerRegistered{broker.id, broker.epoch, broker.incarnation, false});
-    std::set<BrokerId> gone;
-    image.for_each_partition([&](TopicPartition, PartitionRegistration const& is) {
-        for (BrokerId const replica : is.replicas)
+    std::set<BrokerId> missing;
+    image.for_each_partition([&](TopicPartition, PartitionRegistration const& registration) {
+        for (BrokerId const replica : registration.replicas)
             if (image.broker(replica) == nullptr)
-                gone.insert(replica);
+                missing.insert(replica);
     });
-    for (BrokerId const broker : gone)
-        thread.observe_gone(broker);
+    for (BrokerId const broker : missing)
+        thread.observe_broker_lost(broker);
 }
 
 }  // namespace
@@ -105,7 +105,7 @@ void fail_over(ControllerThread& thread, int step)
         // Brokers need UpdateMetadata before LeaderAndIsr names their leaders (KAFKA-4443).
         observe_broker_liveness(thread);
         TopicDeletionManager(thread).load();
-        if (thread.is.switches.brokers_told_before_leaders)
+        if (thread.identity.switches.brokers_told_before_leaders)
             send_update_metadata(thread, context.live_or_shutting_down(), {});
         ReplicaStateMachine(thread).start_up();
         break;
@@ -118,11 +118,11 @@ void fail_over(ControllerThread& thread, int step)
         break;
     default:
         TopicDeletionManager(thread).resume();
-        if (thread.is.config.auto_leader_rebalance_enable)
-            thread.arm(leader_balance_timer, first_balance);
+        if (thread.identity.config.auto_leader_rebalance_enable)
+            thread.arm(leader_balance_timer, first_leader_balance_delay);
         return;
     }
-    thread.then(controller_event::Failover{step + 1});
+    thread.schedule_next(controller_event::Failover{step + 1});
 }
 
 }  // namespace odradek::kafka

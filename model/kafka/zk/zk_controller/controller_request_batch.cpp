@@ -14,8 +14,8 @@ LiveBroker to_live_broker(BrokerRegistration const& broker)
     return {broker.id, broker.node, broker.epoch, broker.rack};
 }
 
-void name_topic_of(TopicPartition partition, MetadataImage const& image,
-                   std::vector<NamedTopic>& topics)
+void add_topic_name(TopicPartition partition, MetadataImage const& image,
+                    std::vector<NamedTopic>& topics)
 {
     if (topics.empty() || topics.back().topic != partition.topic)
         topics.push_back({partition.topic, image.topic(partition.topic)->name()});
@@ -28,24 +28,24 @@ void ControllerRequestBatch::add_leader_and_isr(std::vector<BrokerId> const& bro
 {
     for (BrokerId const broker : brokers)
         leader_and_isr_[broker].push_back({partition, is_new});
-    update_everybody_ = true;
+    update_all_brokers_ = true;
     updated_.push_back(partition);
 }
 
 void ControllerRequestBatch::add_stop_replica(BrokerId broker, TopicPartition partition,
                                               bool deletes)
 {
-    PartitionRegistration const* const known = thread_.context.leadership(partition);
+    PartitionRegistration const* const registration = thread_.context.leadership(partition);
     Epoch const epoch = thread_.context.is_to_be_deleted(partition.topic)
                             ? StopReplicaPartition::epoch_during_delete
-                        : known != nullptr ? known->leader_epoch
-                                           : no_epoch;
-    StopReplicaPartition& told = stop_replica_[broker][partition];
-    told = {partition, epoch, told.deletes || deletes};
+                        : registration != nullptr ? registration->leader_epoch
+                                                  : no_epoch;
+    StopReplicaPartition& entry = stop_replica_[broker][partition];
+    entry = {partition, epoch, entry.deletes || deletes};
 }
 
-void ControllerRequestBatch::tell_everybody(TopicPartition partition,
-                                            PartitionRegistration outdated)
+void ControllerRequestBatch::use_outdated_state(TopicPartition partition,
+                                                PartitionRegistration outdated)
 {
     outdated_[partition] = std::move(outdated);
 }
@@ -60,37 +60,41 @@ void ControllerRequestBatch::add_update_metadata(std::vector<BrokerId> const& br
 ControllerHeader ControllerRequestBatch::header_for(BrokerId broker) const
 {
     // Before KIP-380, control requests had no broker epoch.
-    BrokerEpoch const epoch = thread_.is.switches.quick_restart_noticed
+    BrokerEpoch const epoch = thread_.identity.switches.quick_restart_noticed
                                   ? thread_.context.image().broker(broker)->epoch
                                   : no_broker_epoch;
-    return {thread_.is.id, thread_.context.epoch, epoch};
+    return {thread_.identity.id, thread_.context.epoch, epoch};
 }
 
 // A partition that was added several times is sent once, with its latest state.
 void ControllerRequestBatch::send_leader_and_isr(BrokerId broker,
-                                                 std::vector<PendingPartition> told)
+                                                 std::vector<PendingPartition> partitions)
 {
     MetadataImage const& image = thread_.context.image();
-    std::stable_sort(told.begin(), told.end(),
+    std::stable_sort(partitions.begin(), partitions.end(),
                      [](PendingPartition const& a, PendingPartition const& b) {
                          return a.partition < b.partition;
                      });
     LeaderAndIsrRequest request;
     request.from = header_for(broker);
     std::set<BrokerId> leaders;
-    for (PendingPartition const& one : told) {
-        if (!request.partitions.empty() && request.partitions.back().partition == one.partition) {
-            request.partitions.back().is_new |= one.is_new;
+    for (PendingPartition const& pending : partitions) {
+        if (!request.partitions.empty() &&
+            request.partitions.back().partition == pending.partition) {
+            request.partitions.back().is_new |= pending.is_new;
             continue;
         }
-        PartitionRegistration const* const is = thread_.context.leadership(one.partition);
-        if (is == nullptr)
+        PartitionRegistration const* const registration =
+            thread_.context.leadership(pending.partition);
+        if (registration == nullptr)
             continue;
-        name_topic_of(one.partition, image, request.topics);
-        request.partitions.push_back({one.partition, thread_.context.epoch, is->leader,
-                                      is->leader_epoch, is->isr, is->partition_epoch, is->replicas,
-                                      is->adding, is->removing, one.is_new, is->recovery});
-        leaders.insert(is->leader);
+        add_topic_name(pending.partition, image, request.topics);
+        request.partitions.push_back(
+            {pending.partition, thread_.context.epoch, registration->leader,
+             registration->leader_epoch, registration->isr, registration->partition_epoch,
+             registration->replicas, registration->adding, registration->removing, pending.is_new,
+             registration->recovery});
+        leaders.insert(registration->leader);
     }
     for (BrokerRegistration const& live : image.brokers())
         if (leaders.count(live.id) != 0)
@@ -106,39 +110,43 @@ void ControllerRequestBatch::send_update_metadata()
     sim::Ref<MetadataUpdate> shared;
     MetadataUpdate& update = sim::own(shared);
     for (TopicPartition const partition : updated_) {
-        PartitionRegistration const* is = thread_.context.leadership(partition);
-        if (is == nullptr)
+        PartitionRegistration const* registration = thread_.context.leadership(partition);
+        if (registration == nullptr)
             continue;
         if (auto const at = outdated_.find(partition); at != outdated_.end())
-            is = &at->second;
-        name_topic_of(partition, image, update.topics);
-        UpdateMetadataPartition told{
-            partition, thread_.context.epoch, is->leader,  is->leader_epoch,
-            is->isr,   is->partition_epoch,   is->replicas};
+            registration = &at->second;
+        add_topic_name(partition, image, update.topics);
+        UpdateMetadataPartition entry{partition,
+                                      thread_.context.epoch,
+                                      registration->leader,
+                                      registration->leader_epoch,
+                                      registration->isr,
+                                      registration->partition_epoch,
+                                      registration->replicas};
         if (thread_.context.is_to_be_deleted(partition.topic)) {
-            told.leader = UpdateMetadataPartition::leader_during_delete;
-            told.leader_epoch = Epoch{0};
-            told.partition_epoch = PartitionEpoch{0};
+            entry.leader = UpdateMetadataPartition::leader_during_delete;
+            entry.leader_epoch = Epoch{0};
+            entry.partition_epoch = PartitionEpoch{0};
         }
-        update.partitions.push_back(std::move(told));
+        update.partitions.push_back(std::move(entry));
     }
-    for (NamedTopic const& named : update.topics)
-        if (is_internal_topic_name(named.name))
+    for (NamedTopic const& topic : update.topics)
+        if (is_internal_topic_name(topic.name))
             update.last_internal_partitions.push_back(
-                {named.topic, image.topic(named.topic)->partition_count() - 1});
+                {topic.topic, image.topic(topic.topic)->partition_count() - 1});
     for (BrokerRegistration const& live : image.brokers())
         update.brokers.push_back(to_live_broker(live));
     for (BrokerRegistration const& live : image.brokers())
-        if (update_everybody_ || update_metadata_.count(live.id) != 0)
+        if (update_all_brokers_ || update_metadata_.count(live.id) != 0)
             thread_.send(live.id, UpdateMetadataRequest{header_for(live.id), false, shared});
 }
 
 void ControllerRequestBatch::send_stop_replica(
-    BrokerId broker, std::map<TopicPartition, StopReplicaPartition> const& told)
+    BrokerId broker, std::map<TopicPartition, StopReplicaPartition> const& partitions)
 {
     StopReplicaRequest request{header_for(broker), {}};
-    for (auto const& [partition, one] : told)
-        request.partitions.push_back(one);
+    for (auto const& [partition, entry] : partitions)
+        request.partitions.push_back(entry);
     thread_.send(broker, std::move(request));
 }
 
@@ -147,14 +155,14 @@ void ControllerRequestBatch::send()
     if (!thread_.zk.is_new())
         return;
     MetadataImage const& image = thread_.context.image();
-    for (auto& [broker, told] : leader_and_isr_)
+    for (auto& [broker, partitions] : leader_and_isr_)
         if (image.broker(broker) != nullptr)
-            send_leader_and_isr(broker, std::move(told));
-    if (update_everybody_ || !update_metadata_.empty())
+            send_leader_and_isr(broker, std::move(partitions));
+    if (update_all_brokers_ || !update_metadata_.empty())
         send_update_metadata();
-    for (auto const& [broker, told] : stop_replica_)
+    for (auto const& [broker, partitions] : stop_replica_)
         if (image.broker(broker) != nullptr)
-            send_stop_replica(broker, told);
+            send_stop_replica(broker, partitions);
 }
 
 void send_update_metadata(ControllerThread& thread, std::vector<BrokerId> const& brokers,

@@ -26,7 +26,7 @@ public:
     void add_update_metadata(std::vector<BrokerId> const& brokers,
                              std::vector<TopicPartition> const& partitions);
     // Before KAFKA-9212: UpdateMetadata carries an older partition state than LeaderAndIsr.
-    void tell_everybody(TopicPartition partition, PartitionRegistration outdated);
+    void use_outdated_state(TopicPartition partition, PartitionRegistration outdated);
     void send();
 
 private:
@@ -35,14 +35,14 @@ private:
         bool is_new{false};
     };
     ControllerHeader header_for(BrokerId broker) const;
-    void send_leader_and_isr(BrokerId broker, std::vector<PendingPartition> told);
+    void send_leader_and_isr(BrokerId broker, std::vector<PendingPartition> partitions);
     void send_update_metadata();
     void send_stop_replica(BrokerId broker, std::map<TopicPartition, StopReplicaPartition> const&);
 
     ControllerThread& thread_;
     std::map<BrokerId, std::vector<PendingPartition>> leader_and_isr_;
     std::set<BrokerId> update_metadata_;
-    bool update_everybody_{false};
+    bool update_all_brokers_{false};
     std::vector<TopicPartition> updated_;
     std::map<BrokerId, std::map<TopicPartition, StopReplicaPartition>> stop_replica_;
     std::map<TopicPartition, PartitionRegistration> outdated_;

@@ -47,33 +47,33 @@ void on_controller_request(ControllerThread& thread, controller_event::Request c
                               : ListPartitionReassignmentsResponse{Error::not_controller, {}});
 }
 
-std::optional<Message> refusal_of(Message const& request, Interrupted why)
+std::optional<Message> interruption_response(Message const& request, Interrupted reason)
 {
-    bool const waits = why == Interrupted::while_waiting;
-    Error const moved = waits ? Error::not_controller : Error::unknown_server_error;
+    bool const was_queued = reason == Interrupted::while_queued;
+    Error const error = was_queued ? Error::not_controller : Error::unknown_server_error;
     if (get_if<ControlledShutdownRequest>(&request) != nullptr)
-        return ControlledShutdownResponse{why == Interrupted::by_expiry
+        return ControlledShutdownResponse{reason == Interrupted::by_expiry
                                               ? Error::unknown_server_error
                                               : Error::stale_controller_epoch,
                                           {}};
-    if (get_if<AlterPartitionRequest>(&request) != nullptr && !waits)
+    if (get_if<AlterPartitionRequest>(&request) != nullptr && !was_queued)
         return AlterPartitionResponse{Error::unknown_server_error, {}};
-    if (get_if<AllocateProducerIdsRequest>(&request) != nullptr && !waits)
+    if (get_if<AllocateProducerIdsRequest>(&request) != nullptr && !was_queued)
         return AllocateProducerIdsResponse{Error::unknown_server_error, {}, 0};
     if (holds_alternative<FindTopicsRequest>(request))
         return FindTopicsResponse{Error::not_controller, {}};
-    if (why == Interrupted::by_successor)
+    if (reason == Interrupted::by_fencing)
         return std::nullopt;
     if (auto const* leaders = get_if<ElectLeadersRequest>(&request)) {
         ElectLeadersResponse response;
         for (TopicPartition const partition : leaders->partitions)
-            response.partitions.push_back({partition, moved});
+            response.partitions.push_back({partition, error});
         return response;
     }
     if (get_if<AlterPartitionReassignmentsRequest>(&request) != nullptr)
-        return AlterPartitionReassignmentsResponse{moved, {}};
+        return AlterPartitionReassignmentsResponse{error, {}};
     if (get_if<ListPartitionReassignmentsRequest>(&request) != nullptr)
-        return ListPartitionReassignmentsResponse{moved, {}};
+        return ListPartitionReassignmentsResponse{error, {}};
     return std::nullopt;
 }
 

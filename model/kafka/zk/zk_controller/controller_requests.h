@@ -10,11 +10,11 @@ void on_controller_request(ControllerThread& thread, controller_event::Request c
 
 // The reason why a request was not completed.
 enum class Interrupted : std::uint8_t {
-    while_waiting,  // It was still queued when the controller resigned.
-    by_expiry,      // The session expired while it was processed.
-    by_successor,   // ZooKeeper fenced the controller's write.
+    while_queued,  // It was still queued when the controller resigned.
+    by_expiry,     // The session expired while it was processed.
+    by_fencing,    // ZooKeeper fenced the controller's write.
 };
 // The error response to an interrupted request, or nullopt if it gets no response.
-std::optional<Message> refusal_of(Message const& request, Interrupted why);
+std::optional<Message> interruption_response(Message const& request, Interrupted reason);
 
 }  // namespace odradek::kafka

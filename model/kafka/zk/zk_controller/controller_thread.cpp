@@ -8,32 +8,34 @@ namespace odradek::kafka {
 
 void ControllerThread::put_leadership(TopicPartition partition, LeaderAndIsr const& state)
 {
-    PartitionRegistration const* const known = context.leadership(partition);
-    PartitionEpoch const before = known != nullptr ? known->partition_epoch : PartitionEpoch{-1};
-    BrokerId const led_before = known != nullptr ? known->leader : no_broker;
-    bool const was_in_isr = known == nullptr || known->in_isr(state.leader);
+    PartitionRegistration const* const registration = context.leadership(partition);
+    PartitionEpoch const previous_epoch =
+        registration != nullptr ? registration->partition_epoch : PartitionEpoch{-1};
+    BrokerId const previous_leader = registration != nullptr ? registration->leader : no_broker;
+    bool const was_in_isr = registration == nullptr || registration->in_isr(state.leader);
     context.set_leadership(partition, state);
-    if (state.partition_epoch <= before || !zk.is_new())
+    if (state.partition_epoch <= previous_epoch || !zk.is_new())
         return;
-    PartitionRegistration const& now = *context.leadership(partition);
+    PartitionRegistration const& current = *context.leadership(partition);
     PartitionChanged change;
     change.partition = partition;
-    change.leader = now.leader;
-    change.leader_epoch = now.leader_epoch;
-    change.partition_epoch = now.partition_epoch;
-    change.replicas = now.replicas;
+    change.leader = current.leader;
+    change.leader_epoch = current.leader_epoch;
+    change.partition_epoch = current.partition_epoch;
+    change.replicas = current.replicas;
     // At the end of a reassignment, removed replicas briefly remain in the ISR. They are omitted,
     // because the leader no longer waits for them and the controller would not elect them.
-    for (BrokerId const member : now.isr)
-        if (now.has_replica(member))
+    for (BrokerId const member : current.isr)
+        if (current.has_replica(member))
             change.isr.push_back(member);
     // The initial leader of a partition does not count as a leader change.
-    change.leader_changed = now.leader != led_before && now.partition_epoch > PartitionEpoch{0};
-    change.unclean = change.leader_changed && now.has_leader() && !was_in_isr;
-    change.adding = now.adding;
-    change.removing = now.removing;
-    change.min_isr =
-        std::min(is.config.min_insync_replicas, static_cast<std::int32_t>(now.replicas.size()));
+    change.leader_changed =
+        current.leader != previous_leader && current.partition_epoch > PartitionEpoch{0};
+    change.unclean = change.leader_changed && current.has_leader() && !was_in_isr;
+    change.adding = current.adding;
+    change.removing = current.removing;
+    change.min_isr = std::min(identity.config.min_insync_replicas,
+                              static_cast<std::int32_t>(current.replicas.size()));
     observe(std::move(change));
 }
 
@@ -46,18 +48,18 @@ void ControllerThread::put_broker(BrokerRegistration broker)
 void ControllerThread::remove_broker(BrokerId broker)
 {
     if (context.image().broker(broker) != nullptr)
-        observe_gone(broker);
+        observe_broker_lost(broker);
     context.remove_broker(broker);
 }
 
 // KRaft fences a lost broker. Report the same here, for observers that wait for the fencing.
-void ControllerThread::observe_gone(BrokerId broker)
+void ControllerThread::observe_broker_lost(BrokerId broker)
 {
     observe(BrokerFenced{broker});
     observe(BrokerUnregistered{broker});
 }
 
-words::Partition ControllerThread::named(TopicPartition partition) const
+words::Partition ControllerThread::trace_name(TopicPartition partition) const
 {
     return {context.image().topic(partition.topic)->name(), partition.partition};
 }

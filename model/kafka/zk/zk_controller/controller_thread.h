@@ -34,38 +34,39 @@ struct ControllerIdentity {
 
 class ControllerThread {
 public:
-    ControllerThread(Env const& at, ControllerIdentity const& identity, ControllerContext& memory,
-                     zookeeper::ResumableTask& task, ControllerChannelManager& brokers,
-                     std::deque<ControllerEvent>& queue, bool& replied, Out& wishes)
-        : env(at),
-          is(identity),
-          context(memory),
+    ControllerThread(Env const& environment, ControllerIdentity const& self,
+                     ControllerContext& state, zookeeper::ResumableTask& task,
+                     ControllerChannelManager& brokers, std::deque<ControllerEvent>& queue,
+                     bool& replied, Out& out)
+        : env(environment),
+          identity(self),
+          context(state),
           zk(task),
           channels_(brokers),
           queue_(queue),
           replied_(replied),
-          out_(wishes)
+          out_(out)
     {
         replied_ = false;
     }
 
     Env const& env;
-    ControllerIdentity const& is;
+    ControllerIdentity const& identity;
     ControllerContext& context;
     zookeeper::ResumableTask& zk;
 
     // -- Effects, which are suppressed during a replay --------------------------------------------
-    template <class Fact>
-    void note(Fact const& fact)
+    template <class Event>
+    void note(Event const& event)
     {
         if (zk.is_new())
-            out_.note(fact);
+            out_.note(event);
     }
-    bool is_heard() const { return zk.is_new() && out_.listening(); }
-    void observe(Observation fact)
+    bool is_tracing() const { return zk.is_new() && out_.listening(); }
+    void observe(Observation observation)
     {
         if (zk.is_new())
-            out_.observe(std::move(fact));
+            out_.observe(std::move(observation));
     }
     bool replied() const { return replied_; }
     void reply(RequestId request, Message response)
@@ -75,13 +76,13 @@ public:
             out_.reply(request, std::move(response));
     }
     // Responds after this broker's metadata cache has received the change (DelayedElectLeader).
-    void reply_when_known(RequestId request, Message response)
+    void reply_after_metadata_update(RequestId request, Message response)
     {
         replied_ = true;
         if (zk.is_new())
-            channels_.reply_after(is.id, request, std::move(response), out_);
+            channels_.reply_after(identity.id, request, std::move(response), out_);
     }
-    void put(ControllerEvent event)
+    void enqueue(ControllerEvent event)
     {
         if (zk.is_new())
             queue_.push_back(std::move(event));
@@ -118,18 +119,18 @@ public:
     }
 
     // Schedules an event directly after this one, to split long work into separately saved steps.
-    void then(ControllerEvent event) { next_ = std::move(event); }
+    void schedule_next(ControllerEvent event) { next_ = std::move(event); }
     std::optional<ControllerEvent> take_next() { return std::exchange(next_, {}); }
 
-    bool is_active() const { return context.controller == is.id; }
+    bool is_active() const { return context.controller == identity.id; }
 
     // -- State changes that checkers observe ------------------------------------------------------
     // Records a partition state that was written to or read from ZooKeeper.
     void put_leadership(TopicPartition partition, LeaderAndIsr const& state);
     void put_broker(BrokerRegistration broker);
     void remove_broker(BrokerId broker);
-    void observe_gone(BrokerId broker);
-    words::Partition named(TopicPartition partition) const;  // Valid while the topic exists.
+    void observe_broker_lost(BrokerId broker);
+    words::Partition trace_name(TopicPartition partition) const;  // Valid while the topic exists.
 
 private:
     ControllerChannelManager& channels_;

@@ -29,7 +29,7 @@ ControllerZkClient::Written unwrap(ClientResponse const& response)
 
 Result const& ControllerZkClient::read(Operation operation)
 {
-    return thread_.zk.ask({std::move(operation)}).results.front();
+    return thread_.zk.call({std::move(operation)}).results.front();
 }
 
 std::vector<ClientResponse> const&
@@ -39,12 +39,12 @@ ControllerZkClient::read_all(std::size_t count, std::function<Operation(std::siz
     if (thread_.zk.is_new())
         for (std::size_t i = 0; i < count; ++i)
             requests[i] = {make(i)};
-    return thread_.zk.ask(std::move(requests));
+    return thread_.zk.call(std::move(requests));
 }
 
 zookeeper::ResumableTask::Request ControllerZkClient::fenced(Operation operation) const
 {
-    if (!thread_.is.switches.controller_writes_fenced)
+    if (!thread_.identity.switches.controller_writes_fenced)
         return {std::move(operation)};
     return {Operation{.verb = OpCode::check,
                       .path = ControllerEpochZNode::path(),
@@ -60,7 +60,7 @@ ControllerZkClient::write_all(std::size_t count, std::function<Operation(std::si
         for (std::size_t i = 0; i < count; ++i)
             requests[i] = fenced(make(i));
     std::vector<Written> written;
-    for (ClientResponse const& response : thread_.zk.ask(std::move(requests)))
+    for (ClientResponse const& response : thread_.zk.call(std::move(requests)))
         written.push_back(unwrap(response));
     return written;
 }
@@ -106,11 +106,11 @@ std::vector<ControllerZkClient::Written> ControllerZkClient::set_partition_state
     std::vector<std::pair<TopicPartition, LeaderAndIsr>> const& states)
 {
     return write_all(states.size(), [&](std::size_t i) {
-        auto const& [partition, is] = states[i];
+        auto const& [partition, leader_and_isr] = states[i];
         return Operation{.verb = OpCode::set_data,
                          .path = state_path(partition),
-                         .data = znode(is.written_by(thread_.context.epoch)),
-                         .version = is.partition_epoch.value};
+                         .data = znode(leader_and_isr.to_znode(thread_.context.epoch)),
+                         .version = leader_and_isr.partition_epoch.value};
     });
 }
 
@@ -118,7 +118,7 @@ std::vector<ControllerZkClient::Written> ControllerZkClient::create_partition_st
     std::vector<std::pair<TopicPartition, LeaderAndIsr>> const& states)
 {
     std::vector<std::string> topics;
-    for (auto const& [partition, is] : states) {
+    for (auto const& [partition, leader_and_isr] : states) {
         std::string const& name = thread_.context.image().topic(partition.topic)->name();
         if (topics.empty() || topics.back() != name)
             topics.push_back(name);
@@ -134,22 +134,22 @@ std::vector<ControllerZkClient::Written> ControllerZkClient::create_partition_st
                 thread_.context.image().topic(partition.topic)->name(), partition.partition)};
     });
     return write_all(states.size(), [&](std::size_t i) {
-        auto const& [partition, is] = states[i];
+        auto const& [partition, leader_and_isr] = states[i];
         return Operation{.verb = OpCode::create,
                          .path = state_path(partition),
-                         .data = znode(is.written_by(thread_.context.epoch))};
+                         .data = znode(leader_and_isr.to_znode(thread_.context.epoch))};
     });
 }
 
 void ControllerZkClient::set_topic_assignment(TopicId topic)
 {
     auto const view = thread_.context.image().topic(topic);
-    TopicZNode says{topic, {}};
+    TopicZNode node{topic, {}};
     for (std::int32_t i = 0; i < view->partition_count(); ++i)
-        says.partitions.push_back(thread_.context.assignment({topic, i}));
+        node.partitions.push_back(thread_.context.assignment({topic, i}));
     write({.verb = OpCode::set_data,
            .path = TopicZNode::path(view->name()),
-           .data = znode(std::move(says)),
+           .data = znode(std::move(node)),
            .version = any_version});
 }
 

@@ -24,7 +24,7 @@ public:
         std::int32_t version{0};  // The znode's new version.
     };
     struct PartitionStateRead {
-        LeaderAndIsr is;
+        LeaderAndIsr leader_and_isr;
         Epoch controller_epoch;  // The epoch of the controller that wrote the state.
     };
 

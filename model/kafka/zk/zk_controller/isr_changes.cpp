@@ -27,61 +27,66 @@ struct IsrValidation {
     bool already_applied{false};  // The request is a retry, and the ISR already matches.
 };
 
-std::vector<BrokerId> members_of(AlterPartitionPartition const& wanted)
+std::vector<BrokerId> members_of(AlterPartitionPartition const& requested)
 {
     std::vector<BrokerId> members;
-    for (IsrMember const& member : wanted.new_isr)
+    for (IsrMember const& member : requested.new_isr)
         members.push_back(member.broker);
     return members;
 }
 
 IsrValidation validate_isr_request(ControllerThread const& thread, BrokerId leader,
-                                   AlterPartitionPartition const& wanted)
+                                   AlterPartitionPartition const& requested)
 {
-    ProtocolSwitches const& switches = thread.is.switches;
-    PartitionRegistration const* const now = thread.context.leadership(wanted.partition);
-    if (now == nullptr)
+    ProtocolSwitches const& switches = thread.identity.switches;
+    PartitionRegistration const* const current = thread.context.leadership(requested.partition);
+    if (current == nullptr)
         return {Error::unknown_topic_or_partition, {Reason::no_partition}};
-    Objection const leader_epoch{Reason::leader_epoch, no_broker, wanted.leader_epoch.value,
-                                 now->leader_epoch.value};
+    Objection const leader_epoch{Reason::leader_epoch, no_broker, requested.leader_epoch.value,
+                                 current->leader_epoch.value};
     Objection const partition_epoch{Reason::partition_epoch, no_broker,
-                                    wanted.partition_epoch.value, now->partition_epoch.value};
-    std::vector<BrokerId> const members = members_of(wanted);
+                                    requested.partition_epoch.value,
+                                    current->partition_epoch.value};
+    std::vector<BrokerId> const members = members_of(requested);
     // An epoch that is ahead of this controller must come from a newer one (KAFKA-14154).
-    if (switches.newer_epochs_mean_not_controller && wanted.partition_epoch > now->partition_epoch)
+    if (switches.newer_epochs_mean_not_controller &&
+        requested.partition_epoch > current->partition_epoch)
         return {Error::not_controller, partition_epoch};
-    if (switches.newer_epochs_mean_not_controller && wanted.leader_epoch > now->leader_epoch)
+    if (switches.newer_epochs_mean_not_controller && requested.leader_epoch > current->leader_epoch)
         return {Error::not_controller, leader_epoch};
-    if (wanted.leader_epoch != now->leader_epoch)
+    if (requested.leader_epoch != current->leader_epoch)
         return {Error::fenced_leader_epoch, leader_epoch};
     // KAFKA-14144: if the state already matches, the response to an earlier request was lost.
-    if (leader == now->leader && members == now->isr && wanted.recovery == now->recovery &&
-        (switches.isr_written_already_is_success || wanted.partition_epoch == now->partition_epoch))
+    if (leader == current->leader && members == current->isr &&
+        requested.recovery == current->recovery &&
+        (switches.isr_written_already_is_success ||
+         requested.partition_epoch == current->partition_epoch))
         return {Error::none, {}, true};
-    if (wanted.partition_epoch != now->partition_epoch)
+    if (requested.partition_epoch != current->partition_epoch)
         return {Error::invalid_update_version, partition_epoch};
-    if (wanted.recovery == LeaderRecoveryState::recovering && members.size() > 1)
+    if (requested.recovery == LeaderRecoveryState::recovering && members.size() > 1)
         return {Error::invalid_request, {Reason::recovering_not_alone}};
-    if (wanted.recovery == LeaderRecoveryState::recovering &&
-        now->recovery == LeaderRecoveryState::recovered)
+    if (requested.recovery == LeaderRecoveryState::recovering &&
+        current->recovery == LeaderRecoveryState::recovered)
         return {Error::invalid_request, {Reason::recovering_again}};
     for (BrokerId const member : members) {
-        BrokerRegistration const* const known = thread.context.image().broker(member);
-        if (known == nullptr)
+        BrokerRegistration const* const registration = thread.context.image().broker(member);
+        if (registration == nullptr)
             return {Error::ineligible_replica, {Reason::not_registered, member}};
-        if (switches.isr_members_active && known->in_controlled_shutdown)
+        if (switches.isr_members_active && registration->in_controlled_shutdown)
             return {Error::ineligible_replica, {Reason::shutting_down, member}};
     }
     return {};
 }
 
-void fill_isr_response(PartitionRegistration const& now, AlterPartitionPartitionResponse& answer)
+void fill_isr_response(PartitionRegistration const& current,
+                       AlterPartitionPartitionResponse& result)
 {
-    answer.leader = now.leader;
-    answer.leader_epoch = now.leader_epoch;
-    answer.isr = now.isr;
-    answer.partition_epoch = now.partition_epoch;
-    answer.recovery = now.recovery;
+    result.leader = current.leader;
+    result.leader_epoch = current.leader_epoch;
+    result.isr = current.isr;
+    result.partition_epoch = current.partition_epoch;
+    result.recovery = current.recovery;
 }
 
 // Writes the validated ISRs and reads them back.
@@ -90,21 +95,22 @@ void write_isrs(ControllerThread& thread,
                 AlterPartitionResponse& response)
 {
     std::vector<std::pair<TopicPartition, LeaderAndIsr>> states;
-    for (auto const& [place, is] : isrs)
-        states.emplace_back(response.partitions[place].partition, is);
+    for (auto const& [index, state] : isrs)
+        states.emplace_back(response.partitions[index].partition, state);
     ControllerZkClient zk(thread);
     auto const written = zk.set_partition_states(states);
     // A rejected write may be the retry of a successful one whose response was lost.
-    bool const looks = proposed_fix(thread.is.switches.written_isr_recognized);
+    bool const rereads_rejected = proposed_fix(thread.identity.switches.written_isr_recognized);
     std::vector<std::size_t> to_read;
     for (std::size_t i = 0; i < states.size(); ++i) {
-        bool const is_refused = written[i].code == zookeeper::Code::bad_version;
+        bool const is_rejected = written[i].code == zookeeper::Code::bad_version;
         if (written[i].code == zookeeper::Code::ok ||
-            (is_refused && fixed_or_hit(looks, "written-isr-recognized", {states[i].first})))
+            (is_rejected &&
+             fixed_or_hit(rereads_rejected, "written-isr-recognized", {states[i].first})))
             to_read.push_back(i);
         if (written[i].code != zookeeper::Code::ok)
             response.partitions[isrs[i].first].error =
-                is_refused ? Error::invalid_update_version : Error::unknown_server_error;
+                is_rejected ? Error::invalid_update_version : Error::unknown_server_error;
     }
     std::vector<TopicPartition> partitions;
     for (std::size_t const i : to_read)
@@ -113,16 +119,16 @@ void write_isrs(ControllerThread& thread,
     for (std::size_t n = 0; n < to_read.size(); ++n) {
         if (!read_again[n])
             continue;
-        LeaderAndIsr const& is = read_again[n]->is;
-        LeaderAndIsr const& wanted = states[to_read[n]].second;
-        thread.put_leadership(partitions[n], is);
-        if (is.leader_epoch == wanted.leader_epoch && is.isr == wanted.isr)
+        LeaderAndIsr const& state = read_again[n]->leader_and_isr;
+        LeaderAndIsr const& requested = states[to_read[n]].second;
+        thread.put_leadership(partitions[n], state);
+        if (state.leader_epoch == requested.leader_epoch && state.isr == requested.isr)
             response.partitions[isrs[to_read[n]].first].error = Error::none;
     }
-    for (auto const& [place, is] : isrs)
-        if (AlterPartitionPartitionResponse& answer = response.partitions[place];
-            answer.error == Error::none)
-            fill_isr_response(*thread.context.leadership(answer.partition), answer);
+    for (auto const& [index, state] : isrs)
+        if (AlterPartitionPartitionResponse& result = response.partitions[index];
+            result.error == Error::none)
+            fill_isr_response(*thread.context.leadership(result.partition), result);
 }
 
 }  // namespace
@@ -143,41 +149,43 @@ void on_alter_partition(ControllerThread& thread, RequestId request,
     }
     std::vector<std::pair<std::size_t, LeaderAndIsr>> to_write;
     std::vector<TopicPartition> touched;
-    for (AlterPartitionPartition const& wanted : message.partitions) {
-        AlterPartitionPartitionResponse& answer = response.partitions.emplace_back();
-        answer.partition = wanted.partition;
-        if (!context.image().topic(wanted.partition.topic)) {
-            answer.error = Error::unknown_topic_id;
+    for (AlterPartitionPartition const& requested : message.partitions) {
+        AlterPartitionPartitionResponse& result = response.partitions.emplace_back();
+        result.partition = requested.partition;
+        if (!context.image().topic(requested.partition.topic)) {
+            result.error = Error::unknown_topic_id;
             continue;
         }
-        touched.push_back(wanted.partition);
-        std::vector<BrokerId> members = members_of(wanted);
-        IsrValidation const validation = validate_isr_request(thread, message.broker, wanted);
-        answer.error = validation.error;
+        touched.push_back(requested.partition);
+        std::vector<BrokerId> members = members_of(requested);
+        IsrValidation const validation = validate_isr_request(thread, message.broker, requested);
+        result.error = validation.error;
         if (validation.error != Error::none) {
-            thread.note(words::IsrRefused{thread.named(wanted.partition), message.broker, members,
-                                          validation.objection, validation.error});
+            thread.note(words::IsrRefused{thread.trace_name(requested.partition), message.broker,
+                                          members, validation.objection, validation.error});
             continue;
         }
-        PartitionRegistration const& now = *context.leadership(wanted.partition);
-        fill_isr_response(now, answer);
+        PartitionRegistration const& current = *context.leadership(requested.partition);
+        fill_isr_response(current, result);
         if (validation.already_applied)
             continue;
         thread.note(words::IsrAccepted{
-            thread.named(wanted.partition),
-            {now.leader, now.leader_epoch, now.partition_epoch, now.replicas, now.isr, no_members},
-            {message.broker, now.leader_epoch, now.partition_epoch.next(), now.replicas, members,
-             no_members}});
+            thread.trace_name(requested.partition),
+            {current.leader, current.leader_epoch, current.partition_epoch, current.replicas,
+             current.isr, no_members},
+            {message.broker, current.leader_epoch, current.partition_epoch.next(), current.replicas,
+             members, no_members}});
         to_write.emplace_back(response.partitions.size() - 1,
-                              LeaderAndIsr{message.broker, wanted.leader_epoch, std::move(members),
-                                           wanted.recovery, wanted.partition_epoch});
+                              LeaderAndIsr{message.broker, requested.leader_epoch,
+                                           std::move(members), requested.recovery,
+                                           requested.partition_epoch});
     }
     write_isrs(thread, to_write, response);
     send_update_metadata(thread, context.live_or_shutting_down(), touched);
     thread.reply(request, response);
-    for (AlterPartitionPartitionResponse const& answer : response.partitions)
-        if (answer.error == Error::none)
-            PartitionReassignment(thread).on_isr_change(answer.partition);
+    for (AlterPartitionPartitionResponse const& result : response.partitions)
+        if (result.error == Error::none)
+            PartitionReassignment(thread).on_isr_change(result.partition);
 }
 
 }  // namespace odradek::kafka

@@ -30,54 +30,54 @@ struct ControllerEventDispatcher {
         maybe_resign(thread);
         elect_controller(thread);
     }
-    void operator()(event::Request const& is) const { on_controller_request(thread, is); }
+    void operator()(event::Request const& current) const { on_controller_request(thread, current); }
     template <class Other>
-    void operator()(Other const& is) const
+    void operator()(Other const& current) const
     {
         if (thread.is_active())
-            act(is);
+            handle(current);
     }
 
 private:
-    void act(event::Failover const& is) const { fail_over(thread, is.step); }
-    void act(event::BrokerChange const&) const { on_broker_change(thread); }
-    void act(event::TopicChange const&) const { on_topic_change(thread); }
-    void act(event::PartitionModifications const& is) const
+    void handle(event::Failover const& current) const { fail_over(thread, current.step); }
+    void handle(event::BrokerChange const&) const { on_broker_change(thread); }
+    void handle(event::TopicChange const&) const { on_topic_change(thread); }
+    void handle(event::PartitionModifications const& current) const
     {
-        on_partition_modifications(thread, is.topic);
+        on_partition_modifications(thread, current.topic);
     }
-    void act(event::TopicDeletion const&) const
+    void handle(event::TopicDeletion const&) const
     {
         TopicDeletionManager(thread).on_topic_deletion();
     }
-    void act(event::CompleteDeleteTopic const& is) const
+    void handle(event::CompleteDeleteTopic const& current) const
     {
-        TopicDeletionManager(thread).complete_delete(is.topic);
+        TopicDeletionManager(thread).complete_delete(current.topic);
     }
-    void act(event::LogDirEventNotification const&) const { on_log_dir_event(thread); }
-    void act(event::AutoPreferredReplicaLeaderElection const&) const { balance_leaders(thread); }
-    void act(event::UncleanLeaderElectionEnable const& is) const
+    void handle(event::LogDirEventNotification const&) const { on_log_dir_event(thread); }
+    void handle(event::AutoPreferredReplicaLeaderElection const&) const { balance_leaders(thread); }
+    void handle(event::UncleanLeaderElectionEnable const& current) const
     {
-        on_unclean_enabled(thread, is.topic);
+        on_unclean_enabled(thread, current.topic);
     }
-    void act(event::LeaderAndIsrResponseReceived const& is) const
+    void handle(event::LeaderAndIsrResponseReceived const& current) const
     {
-        on_leader_and_isr_response(thread, is);
+        on_leader_and_isr_response(thread, current);
     }
-    void act(event::TopicDeletionStopReplicaResponseReceived const& is) const
+    void handle(event::TopicDeletionStopReplicaResponseReceived const& current) const
     {
-        TopicDeletionManager(thread).on_stop_replica_response(is);
+        TopicDeletionManager(thread).on_stop_replica_response(current);
     }
 };
 
 // Fails the current request if it has an error response, and otherwise checks whether to resign.
-void on_controller_moved(ControllerThread& thread, ControllerEvent const& is)
+void on_controller_moved(ControllerThread& thread, ControllerEvent const& current)
 {
     thread.note(words::ControllerFenced{thread.context.epoch});
-    if (auto const* request = std::get_if<event::Request>(&is);
+    if (auto const* request = std::get_if<event::Request>(&current);
         request != nullptr && !thread.replied())
-        if (auto refusal = refusal_of(request->message, Interrupted::by_successor))
-            return thread.reply(request->request, std::move(*refusal));
+        if (auto response = interruption_response(request->message, Interrupted::by_fencing))
+            return thread.reply(request->request, std::move(*response));
     maybe_resign(thread);
 }
 
@@ -85,7 +85,7 @@ void on_controller_moved(ControllerThread& thread, ControllerEvent const& is)
 
 KafkaController::KafkaController(BrokerId id, ControllerConfig config, KafkaVersion version,
                                  ProtocolSwitches switches)
-    : is_{id, std::move(config), version, switches}
+    : identity_{id, std::move(config), version, switches}
 {
 }
 
@@ -93,26 +93,27 @@ void KafkaController::start(Env const& env, BrokerEpoch, zookeeper::Client& clie
 {
     has_session_ = true;
     if (std::exchange(had_session_, true))
-        put(env, event::Reelect{}, client, out);
+        enqueue(env, event::Reelect{}, client, out);
     else
-        put(env, event::Startup{}, client, out);
+        enqueue(env, event::Startup{}, client, out);
 }
 
-void KafkaController::on_zookeeper(Env const& env, zookeeper::Client::Event const& is,
+void KafkaController::on_zookeeper(Env const& env, zookeeper::Client::Event const& notification,
                                    zookeeper::Client& client, Out& out)
 {
     using Kind = zookeeper::Client::Event::Kind;
-    if (is.kind == Kind::expired)
+    if (notification.kind == Kind::expired)
         return deactivate(true, out);
     if (!has_session_)
         return;
-    if (is.kind == Kind::changed)
-        if (std::optional<ControllerEvent> told = event_of(is.watch))
-            return put(env, std::move(*told), client, out);
+    if (notification.kind == Kind::watch_fired)
+        if (std::optional<ControllerEvent> triggered = event_of(notification.watch))
+            return enqueue(env, std::move(*triggered), client, out);
     // The `expired` event deals with the requests of an expired session.
-    if (is.kind == Kind::answered && is.response.code == zookeeper::Code::session_expired)
+    if (notification.kind == Kind::response &&
+        notification.response.code == zookeeper::Code::session_expired)
         return;
-    if (task_.take(env, client, is, out))
+    if (task_.on_event(env, client, notification, out))
         process_queue(env, client, out);
 }
 
@@ -152,26 +153,26 @@ std::optional<ControllerEvent> KafkaController::event_of(zookeeper::WatcherEvent
 void KafkaController::on_request(Env const& env, RequestId request, Message const& message,
                                  zookeeper::Client& client, Out& out)
 {
-    put(env, event::Request{request, message}, client, out);
+    enqueue(env, event::Request{request, message}, client, out);
 }
 
-void KafkaController::on_channel(Env const& env, ChannelEvent const& is, zookeeper::Client& client,
-                                 Out& out)
+void KafkaController::on_channel(Env const& env, ChannelEvent const& channel_event,
+                                 zookeeper::Client& client, Out& out)
 {
-    if (std::optional<ControllerEvent> told = channels_.on_channel(env, is, out))
-        put(env, std::move(*told), client, out);
+    if (std::optional<ControllerEvent> triggered = channels_.on_channel(env, channel_event, out))
+        enqueue(env, std::move(*triggered), client, out);
 }
 
 void KafkaController::on_timer(Env const& env, Timer, zookeeper::Client& client, Out& out)
 {
-    put(env, event::AutoPreferredReplicaLeaderElection{}, client, out);
+    enqueue(env, event::AutoPreferredReplicaLeaderElection{}, client, out);
 }
 
 void KafkaController::on_unclean_election_enabled(Env const& env, std::string_view topic,
                                                   zookeeper::Client& client, Out& out)
 {
     if (is_active())
-        put(env, event::UncleanLeaderElectionEnable{std::string(topic)}, client, out);
+        enqueue(env, event::UncleanLeaderElectionEnable{std::string(topic)}, client, out);
 }
 
 void KafkaController::set_unclean_default(Env const& env, bool enabled, zookeeper::Client& client,
@@ -187,13 +188,13 @@ void KafkaController::shut_down(Env const&, zookeeper::Client&, Out& out)
     deactivate(false, out);
 }
 
-void KafkaController::put(Env const& env, ControllerEvent event, zookeeper::Client& client,
-                          Out& out)
+void KafkaController::enqueue(Env const& env, ControllerEvent event, zookeeper::Client& client,
+                              Out& out)
 {
     if (queue_.empty())
-        is_.config.unclean_leader_election_enable = unclean_default_;
+        identity_.config.unclean_leader_election_enable = unclean_default_;
     queue_.push_back(std::move(event));
-    if (!task_.waits_for_answers())
+    if (!task_.waits_for_responses())
         process_queue(env, client, out);
 }
 
@@ -201,49 +202,50 @@ void KafkaController::process_queue(Env const& env, zookeeper::Client& client, O
 {
     while (!queue_.empty()) {
         ControllerContext next;
-        std::optional<ControllerEvent> then;
-        bool const done = task_.go_on(env, client, out, [&](zookeeper::ResumableTask& zk) {
+        std::optional<ControllerEvent> follow_up;
+        bool const done = task_.run(env, client, out, [&](zookeeper::ResumableTask& zk) {
             next = context_;
-            ControllerThread thread(env, is_, next, zk, channels_, queue_, is_answered_, out);
+            ControllerThread thread(env, identity_, next, zk, channels_, queue_, has_replied_, out);
             try {
                 std::visit(ControllerEventDispatcher{thread}, queue_.front());
             } catch (ControllerMoved const&) {
                 thread.take_next();
                 on_controller_moved(thread, queue_.front());
             }
-            then = thread.take_next();
+            follow_up = thread.take_next();
         });
         if (!done)
             return;
         context_ = std::move(next);
         queue_.pop_front();
-        is_.config.unclean_leader_election_enable = unclean_default_;
-        if (then)
-            queue_.push_front(std::move(*then));
+        identity_.config.unclean_leader_election_enable = unclean_default_;
+        if (follow_up)
+            queue_.push_front(std::move(*follow_up));
     }
 }
 
-void KafkaController::deactivate(bool session_over, Out& out)
+void KafkaController::deactivate(bool session_expired, Out& out)
 {
     has_session_ = false;
     bool is_first = true;
-    for (ControllerEvent const& waiting : std::exchange(queue_, {})) {
-        auto const* request = std::get_if<event::Request>(&waiting);
-        if (request != nullptr && !(is_first && is_answered_))
-            if (auto refusal = refusal_of(request->message, is_first ? Interrupted::by_expiry
-                                                                     : Interrupted::while_waiting))
-                out.reply(request->request, std::move(*refusal));
+    for (ControllerEvent const& queued : std::exchange(queue_, {})) {
+        auto const* request = std::get_if<event::Request>(&queued);
+        if (request != nullptr && !(is_first && has_replied_))
+            if (auto response =
+                    interruption_response(request->message, is_first ? Interrupted::by_expiry
+                                                                     : Interrupted::while_queued))
+                out.reply(request->request, std::move(*response));
         is_first = false;
     }
     task_ = {};
     if (is_active()) {
         using Because = words::ControllerDeposed::Because;
-        out.note(words::ControllerDeposed{context_.epoch, session_over ? Because::session_over
-                                                                       : Because::shutting_down});
+        out.note(words::ControllerDeposed{
+            context_.epoch, session_expired ? Because::session_over : Because::shutting_down});
         out.cancel(leader_balance_timer);
     }
     channels_.shut_down(out);
-    context_ = context_.after_term(is_.switches.former_reassignments_forgotten);
+    context_ = context_.after_resignation(identity_.switches.former_reassignments_forgotten);
 }
 
 }  // namespace odradek::kafka

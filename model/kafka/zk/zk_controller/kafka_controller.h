@@ -34,13 +34,13 @@ public:
     void start(Env const& env, BrokerEpoch epoch, zookeeper::Client& client, Out& out);
     // Receives all events of the ZooKeeper client, in order. After `expired`, the controller is
     // idle until the next start().
-    void on_zookeeper(Env const& env, zookeeper::Client::Event const& event,
+    void on_zookeeper(Env const& env, zookeeper::Client::Event const& notification,
                       zookeeper::Client& client, Out& out);
     // AlterPartition, AllocateProducerIds, ElectLeaders, AlterPartitionReassignments,
     // ListPartitionReassignments, UpdateFeatures, ControlledShutdown.
     void on_request(Env const& env, RequestId request, Message const& message,
                     zookeeper::Client& client, Out& out);
-    void on_channel(Env const& env, ChannelEvent const& event, zookeeper::Client& client,
+    void on_channel(Env const& env, ChannelEvent const& channel_event, zookeeper::Client& client,
                     Out& out);  // Channel::control
     void on_timer(Env const& env, Timer timer, zookeeper::Client& client, Out& out);
     // Unclean leader election has been enabled for `topic`, or as the default if `topic` is empty.
@@ -52,10 +52,10 @@ public:
     // Resigns before the broker closes its session.
     void shut_down(Env const& env, zookeeper::Client& client, Out& out);
 
-    BrokerId id() const { return is_.id; }
-    ControllerConfig const& config() const { return is_.config; }
-    KafkaVersion version() const { return is_.version; }
-    bool is_active() const { return context_.controller == is_.id; }
+    BrokerId id() const { return identity_.id; }
+    ControllerConfig const& config() const { return identity_.config; }
+    KafkaVersion version() const { return identity_.version; }
+    bool is_active() const { return context_.controller == identity_.id; }
     // Whether this controller is active and has completed its failover.
     bool has_taken_over() const;
     Epoch epoch() const { return context_.epoch; }                      // 0 if it is not active.
@@ -65,22 +65,22 @@ public:
     MetadataImage const& image() const { return context_.image(); }
 
 private:
-    void put(Env const& env, ControllerEvent event, zookeeper::Client& client, Out& out);
+    void enqueue(Env const& env, ControllerEvent event, zookeeper::Client& client, Out& out);
     // Processes events until the queue is empty or an event waits for ZooKeeper.
     void process_queue(Env const& env, zookeeper::Client& client, Out& out);
     std::optional<ControllerEvent> event_of(zookeeper::WatcherEvent const& watch) const;
     // Clears the event queue and the controller's state.
-    void deactivate(bool session_over, Out& out);
+    void deactivate(bool session_expired, Out& out);
 
-    ControllerIdentity is_;
-    // Copied to is_ between events only: an event is replayed after each ZooKeeper response, and
-    // must make the same decisions each time.
-    bool unclean_default_{is_.config.unclean_leader_election_enable};
+    ControllerIdentity identity_;
+    // Copied to identity_ between events only: an event is replayed after each ZooKeeper response,
+    // and must make the same decisions each time.
+    bool unclean_default_{identity_.config.unclean_leader_election_enable};
     ControllerContext context_;
     ControllerChannelManager channels_;
     std::deque<ControllerEvent> queue_;  // The first event is in progress.
     zookeeper::ResumableTask task_;
-    bool is_answered_{false};  // Whether the current request has its response.
+    bool has_replied_{false};  // Whether the current request has its response.
     bool has_session_{false};
     bool had_session_{false};
 };

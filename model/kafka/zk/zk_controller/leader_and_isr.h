@@ -22,7 +22,7 @@ struct LeaderAndIsr {
     {
         return {new_leader, leader_epoch.next(), std::move(new_isr), recovery, partition_epoch};
     }
-    TopicPartitionStateZNode written_by(Epoch controller) const
+    TopicPartitionStateZNode to_znode(Epoch controller) const
     {
         return {leader, leader_epoch, isr, controller, recovery};
     }

@@ -18,35 +18,36 @@ std::optional<BrokerId> first_in_both(Brokers const& candidates, Brokers const& 
 }
 
 ElectedLeader elect_offline(ControllerContext const& context, TopicPartition partition,
-                            Brokers const& replicas, LeaderAndIsr const& now, bool unclean,
+                            Brokers const& replicas, LeaderAndIsr const& current, bool unclean,
                             bool recovers)
 {
-    ElectedLeader elected{std::nullopt, context.online_of(replicas, partition)};
+    ElectedLeader elected{std::nullopt, context.online_replicas(replicas, partition)};
     Brokers const& live = elected.recipients;
-    if (std::optional<BrokerId> const leader = first_in_both(live, now.isr)) {
-        elected.is = now.with(*leader, context.online_of(now.isr, partition));
+    if (std::optional<BrokerId> const leader = first_in_both(live, current.isr)) {
+        elected.leader_and_isr =
+            current.with(*leader, context.online_replicas(current.isr, partition));
     } else if (unclean && !live.empty()) {
-        elected.is = now.with(live.front(), {live.front()});
+        elected.leader_and_isr = current.with(live.front(), {live.front()});
         if (recovers)
-            elected.is->recovery = LeaderRecoveryState::recovering;
+            elected.leader_and_isr->recovery = LeaderRecoveryState::recovering;
     }
     return elected;
 }
 
 ElectedLeader elect_for_shutdown(ControllerContext const& context, TopicPartition partition,
-                                 Brokers const& replicas, LeaderAndIsr const& now)
+                                 Brokers const& replicas, LeaderAndIsr const& current)
 {
-    ElectedLeader elected{std::nullopt, context.online_of(replicas, partition, true)};
-    auto const leaves = [&](BrokerId broker) {
-        BrokerRegistration const* const known = context.image().broker(broker);
-        return known != nullptr && known->in_controlled_shutdown;
+    ElectedLeader elected{std::nullopt, context.online_replicas(replicas, partition, true)};
+    auto const is_shutting_down = [&](BrokerId broker) {
+        BrokerRegistration const* const registration = context.image().broker(broker);
+        return registration != nullptr && registration->in_controlled_shutdown;
     };
     Brokers candidates = elected.recipients;
-    std::erase_if(candidates, leaves);
-    if (std::optional<BrokerId> const leader = first_in_both(candidates, now.isr)) {
-        Brokers isr = now.isr;
-        std::erase_if(isr, leaves);
-        elected.is = now.with(*leader, std::move(isr));
+    std::erase_if(candidates, is_shutting_down);
+    if (std::optional<BrokerId> const leader = first_in_both(candidates, current.isr)) {
+        Brokers isr = current.isr;
+        std::erase_if(isr, is_shutting_down);
+        elected.leader_and_isr = current.with(*leader, std::move(isr));
     }
     return elected;
 }
@@ -54,16 +55,16 @@ ElectedLeader elect_for_shutdown(ControllerContext const& context, TopicPartitio
 }  // namespace
 
 ElectedLeader elect_leader_by(ElectionStrategy strategy, ControllerContext const& context,
-                              TopicPartition partition, LeaderAndIsr const& now, bool unclean,
+                              TopicPartition partition, LeaderAndIsr const& current, bool unclean,
                               bool recovers)
 {
     ReplicaAssignment const assignment = context.assignment(partition);
     switch (strategy) {
     case ElectionStrategy::offline:
     case ElectionStrategy::offline_or_unclean:
-        return elect_offline(context, partition, assignment.replicas, now, unclean, recovers);
+        return elect_offline(context, partition, assignment.replicas, current, unclean, recovers);
     case ElectionStrategy::controlled_shutdown:
-        return elect_for_shutdown(context, partition, assignment.replicas, now);
+        return elect_for_shutdown(context, partition, assignment.replicas, current);
     case ElectionStrategy::reassign:
     case ElectionStrategy::preferred:
         break;
@@ -74,39 +75,40 @@ ElectedLeader elect_leader_by(ElectionStrategy strategy, ControllerContext const
     Brokers candidates = elected.recipients;
     if (strategy == ElectionStrategy::preferred)
         candidates.resize(std::min<std::size_t>(candidates.size(), 1));
-    if (auto const leader = first_in_both(context.online_of(candidates, partition), now.isr))
-        elected.is = now.with(*leader, now.isr);
+    if (auto const leader =
+            first_in_both(context.online_replicas(candidates, partition), current.isr))
+        elected.leader_and_isr = current.with(*leader, current.isr);
     return elected;
 }
 
-words::Contest contest_by(ElectionStrategy strategy, ControllerContext const& context,
-                          TopicPartition partition, LeaderAndIsr const& now,
-                          ElectedLeader const& elected, bool unclean)
+words::Contest describe_election(ElectionStrategy strategy, ControllerContext const& context,
+                                 TopicPartition partition, LeaderAndIsr const& current,
+                                 ElectedLeader const& elected, bool unclean)
 {
     using Because = words::Candidate::Because;
     words::Contest contest;
     contest.may_be_unclean = unclean;
-    BrokerId const leader = elected.is ? elected.is->leader : no_broker;
+    BrokerId const leader = elected.leader_and_isr ? elected.leader_and_isr->leader : no_broker;
     bool chosen = false;
     for (BrokerId const broker : context.assignment(partition).replicas) {
-        BrokerRegistration const* const known = context.image().broker(broker);
-        bool const in_sync = contains(now.isr, broker);
-        Because because = chosen ? Because::comes_later : Because::would_do;
+        BrokerRegistration const* const registration = context.image().broker(broker);
+        bool const in_sync = contains(current.isr, broker);
+        Because reason = chosen ? Because::comes_later : Because::would_do;
         if (broker == leader) {
             chosen = true;
-            because = !in_sync                                  ? Because::is_alive
-                      : strategy == ElectionStrategy::preferred ? Because::is_preferred
-                                                                : Because::is_in_isr;
-        } else if (known == nullptr) {
-            because = Because::not_registered;
-        } else if (known->in_controlled_shutdown) {
-            because = Because::shutting_down;
+            reason = !in_sync                                  ? Because::is_alive
+                     : strategy == ElectionStrategy::preferred ? Because::is_preferred
+                                                               : Because::is_in_isr;
+        } else if (registration == nullptr) {
+            reason = Because::not_registered;
+        } else if (registration->in_controlled_shutdown) {
+            reason = Because::shutting_down;
         } else if (!in_sync) {
-            because = Because::not_in_isr;
+            reason = Because::not_in_isr;
         } else if (!context.is_online(broker, partition)) {
-            because = Because::leaving;
+            reason = Because::leaving;
         }
-        contest.candidates.push_back({broker, because});
+        contest.candidates.push_back({broker, reason});
     }
     return contest;
 }

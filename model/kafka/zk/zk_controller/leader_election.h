@@ -21,19 +21,19 @@ enum class ElectionStrategy : std::uint8_t {
 };
 
 struct ElectedLeader {
-    std::optional<LeaderAndIsr> is;    // nullopt if no replica can lead.
-    std::vector<BrokerId> recipients;  // The brokers that get a LeaderAndIsr.
+    std::optional<LeaderAndIsr> leader_and_isr;  // nullopt if no replica can lead.
+    std::vector<BrokerId> recipients;            // The brokers that get a LeaderAndIsr.
 };
 
 // `unclean` allows an out-of-sync leader, which may lose records. `recovers` marks such a leader as
 // recovering (KIP-704).
 ElectedLeader elect_leader_by(ElectionStrategy strategy, ControllerContext const& context,
-                              TopicPartition partition, LeaderAndIsr const& now, bool unclean,
+                              TopicPartition partition, LeaderAndIsr const& current, bool unclean,
                               bool recovers);
 
 // For the trace: the replicas in assignment order, and why each was or was not chosen.
-words::Contest contest_by(ElectionStrategy strategy, ControllerContext const& context,
-                          TopicPartition partition, LeaderAndIsr const& now,
-                          ElectedLeader const& elected, bool unclean);
+words::Contest describe_election(ElectionStrategy strategy, ControllerContext const& context,
+                                 TopicPartition partition, LeaderAndIsr const& current,
+                                 ElectedLeader const& elected, bool unclean);
 
 }  // namespace odradek::kafka

@@ -22,18 +22,18 @@ namespace odradek::kafka {
 
 namespace {
 
-using Ids = std::vector<BrokerId>;
+using BrokerIds = std::vector<BrokerId>;
 using ReplicaState = ControllerContext::ReplicaState;
 
-Ids origin_of(ReplicaAssignment const& assignment)
+BrokerIds original_replicas(ReplicaAssignment const& assignment)
 {
     return without(assignment.replicas, assignment.adding);
 }
 
 // ReplicaAssignment.reassignTo
-ReplicaAssignment reassigned(ReplicaAssignment const& now, Ids const& target)
+ReplicaAssignment reassigned(ReplicaAssignment const& current, BrokerIds const& target)
 {
-    Ids const origin = origin_of(now);
+    BrokerIds const origin = original_replicas(current);
     ReplicaAssignment next{target};
     for (BrokerId const broker : without(origin, target))
         next.replicas.push_back(broker);
@@ -42,22 +42,22 @@ ReplicaAssignment reassigned(ReplicaAssignment const& now, Ids const& target)
     return next;
 }
 
-std::string reassignment_error_of(ControllerContext const& context, ReplicaAssignment const& now,
-                                  Ids const& target)
+std::string reassignment_error_of(ControllerContext const& context,
+                                  ReplicaAssignment const& current, BrokerIds const& target)
 {
     if (target.empty())
         return "Empty replica list specified in partition reassignment.";
     if (std::set<BrokerId>(target.begin(), target.end()).size() != target.size())
         return "Duplicate replica ids in partition reassignment replica list: " +
                words::ids(target);
-    if (std::any_of(target.begin(), target.end(), [](BrokerId one) { return one.value < 0; }))
+    if (std::any_of(target.begin(), target.end(), [](BrokerId broker) { return broker.value < 0; }))
         return "Invalid broker id in replica list: " + words::ids(target);
-    Ids const adding = reassigned(now, target).adding;
+    BrokerIds const adding = reassigned(current, target).adding;
     if (std::all_of(adding.begin(), adding.end(),
-                    [&](BrokerId one) { return context.is_live(one); }))
+                    [&](BrokerId broker) { return context.is_live(broker); }))
         return {};
-    Ids live = context.live_or_shutting_down();
-    std::erase_if(live, [&](BrokerId one) { return !context.is_live(one); });
+    BrokerIds live = context.live_or_shutting_down();
+    std::erase_if(live, [&](BrokerId broker) { return !context.is_live(broker); });
     return fmt::format("Replica assignment has brokers that are not alive. Replica list: {}, live "
                        "broker list: {}",
                        words::ids(adding), words::ids(live));
@@ -69,42 +69,48 @@ AlterPartitionReassignmentsResponse
 PartitionReassignment::alter(AlterPartitionReassignmentsRequest const& request)
 {
     AlterPartitionReassignmentsResponse response;
-    for (ReassignablePartition const& wanted : request.partitions) {
-        Refusal refusal = alter_one(wanted);
-        if (refusal.error != Error::none && thread_.context.image().topic(wanted.partition.topic))
-            thread_.note(words::ReassignmentRefused{thread_.named(wanted.partition), refusal.error,
-                                                    refusal.message});
+    for (ReassignablePartition const& requested : request.partitions) {
+        Refusal refusal = alter_partition(requested);
+        if (refusal.error != Error::none &&
+            thread_.context.image().topic(requested.partition.topic))
+            thread_.note(words::ReassignmentRefused{thread_.trace_name(requested.partition),
+                                                    refusal.error, refusal.message});
         response.partitions.push_back(
-            {wanted.partition, refusal.error, std::move(refusal.message)});
+            {requested.partition, refusal.error, std::move(refusal.message)});
     }
     return response;
 }
 
-PartitionReassignment::Refusal PartitionReassignment::alter_one(ReassignablePartition const& wanted)
+PartitionReassignment::Refusal
+PartitionReassignment::alter_partition(ReassignablePartition const& requested)
 {
     ControllerContext& context = thread_.context;
-    ReplicaAssignment const now = context.assignment(wanted.partition);
-    if (wanted.replicas)
-        if (std::string flaw = reassignment_error_of(context, now, *wanted.replicas); !flaw.empty())
-            return {Error::invalid_replica_assignment, std::move(flaw)};
-    if (!wanted.replicas && !now.being_reassigned())
+    ReplicaAssignment const current = context.assignment(requested.partition);
+    if (requested.replicas)
+        if (std::string problem = reassignment_error_of(context, current, *requested.replicas);
+            !problem.empty())
+            return {Error::invalid_replica_assignment, std::move(problem)};
+    if (!requested.replicas && !current.being_reassigned())
         return {Error::no_reassignment_in_progress, "No partition reassignment is in progress."};
-    if (now.replicas.empty() || context.is_to_be_deleted(wanted.partition.topic))
+    if (current.replicas.empty() || context.is_to_be_deleted(requested.partition.topic))
         return {Error::unknown_topic_or_partition, "The partition does not exist."};
-    ReplicaAssignment const next = reassigned(now, wanted.replicas.value_or(origin_of(now)));
-    PartitionRegistration const* const led = context.leadership(wanted.partition);
-    if (led != nullptr && without(led->isr, without(now.replicas, next.replicas)).empty() &&
-        fixed_or_hit(proposed_fix(thread_.is.switches.last_in_sync_not_called_off),
-                     "last-in-sync-not-called-off", {wanted.partition}))
+    ReplicaAssignment const next =
+        reassigned(current, requested.replicas.value_or(original_replicas(current)));
+    PartitionRegistration const* const leadership = context.leadership(requested.partition);
+    if (leadership != nullptr &&
+        without(leadership->isr, without(current.replicas, next.replicas)).empty() &&
+        fixed_or_hit(proposed_fix(thread_.identity.switches.last_in_sync_not_called_off),
+                     "last-in-sync-not-called-off", {requested.partition}))
         return {Error::invalid_replica_assignment,
                 "It would delete all replicas that are in sync."};
-    if (wanted.replicas)
-        thread_.note(words::ReassignmentDecided{thread_.named(wanted.partition), now.replicas,
-                                                *wanted.replicas, next.adding, next.removing});
-    else if (led != nullptr)
-        thread_.note(
-            words::ReassignmentCalledOff{thread_.named(wanted.partition), next.replicas, led->isr});
-    advance(wanted.partition, next);
+    if (requested.replicas)
+        thread_.note(words::ReassignmentDecided{thread_.trace_name(requested.partition),
+                                                current.replicas, *requested.replicas, next.adding,
+                                                next.removing});
+    else if (leadership != nullptr)
+        thread_.note(words::ReassignmentCalledOff{thread_.trace_name(requested.partition),
+                                                  next.replicas, leadership->isr});
+    advance(requested.partition, next);
     return {};
 }
 
@@ -113,9 +119,10 @@ PartitionReassignment::list(ListPartitionReassignmentsRequest const& request) co
 {
     ListPartitionReassignmentsResponse response;
     auto const add = [&](TopicPartition partition) {
-        ReplicaAssignment const now = thread_.context.assignment(partition);
-        if (now.being_reassigned())
-            response.partitions.push_back({partition, now.replicas, now.adding, now.removing});
+        ReplicaAssignment const current = thread_.context.assignment(partition);
+        if (current.being_reassigned())
+            response.partitions.push_back(
+                {partition, current.replicas, current.adding, current.removing});
     };
     if (request.partitions)
         std::for_each(request.partitions->begin(), request.partitions->end(), add);
@@ -127,75 +134,77 @@ PartitionReassignment::list(ListPartitionReassignmentsRequest const& request) co
 void PartitionReassignment::resume(std::optional<std::vector<BrokerId>> const& brokers)
 {
     for (TopicPartition const partition : thread_.context.image().reassigning().list()) {
-        ReplicaAssignment const now = thread_.context.assignment(partition);
-        Ids const target = now.target();
+        ReplicaAssignment const current = thread_.context.assignment(partition);
+        BrokerIds const target = current.target();
         if (!brokers || std::any_of(target.begin(), target.end(),
-                                    [&](BrokerId one) { return contains(*brokers, one); }))
-            advance(partition, now);
+                                    [&](BrokerId broker) { return contains(*brokers, broker); }))
+            advance(partition, current);
     }
     if (brokers)
         return;
     for (auto const& [partition, target] : std::exchange(thread_.context.former_reassignments, {}))
-        if (ReplicaAssignment const now = thread_.context.assignment(partition);
-            !now.replicas.empty())
-            advance(partition, reassigned(now, target));
+        if (ReplicaAssignment const current = thread_.context.assignment(partition);
+            !current.replicas.empty())
+            advance(partition, reassigned(current, target));
 }
 
 void PartitionReassignment::on_isr_change(TopicPartition partition)
 {
-    ReplicaAssignment const now = thread_.context.assignment(partition);
-    if (now.being_reassigned() && is_complete(partition, now))
-        advance(partition, now);
+    ReplicaAssignment const current = thread_.context.assignment(partition);
+    if (current.being_reassigned() && is_complete(partition, current))
+        advance(partition, current);
 }
 
-void PartitionReassignment::advance(TopicPartition partition, ReplicaAssignment const& wanted)
+void PartitionReassignment::advance(TopicPartition partition, ReplicaAssignment const& assignment)
 {
     ControllerContext& context = thread_.context;
     TopicDeletionManager(thread_).halt_for_reassignment(partition.topic);
-    if (ReplicaAssignment const before = context.assignment(partition); before != wanted) {
-        write_assignment(partition, wanted);
+    if (ReplicaAssignment const before = context.assignment(partition); before != assignment) {
+        write_assignment(partition, assignment);
         // Stop the extra replicas of a cancelled or replaced reassignment.
-        stop_replicas(partition, without(before.replicas, wanted.replicas));
-        if (wanted.being_reassigned())
-            thread_.observe(
-                ReassignmentStarted{partition, wanted.replicas, wanted.adding, wanted.removing});
+        stop_replicas(partition, without(before.replicas, assignment.replicas));
+        if (assignment.being_reassigned())
+            thread_.observe(ReassignmentStarted{partition, assignment.replicas, assignment.adding,
+                                                assignment.removing});
         else if (before.being_reassigned())
-            thread_.observe(ReassignmentCompleted{partition, wanted.replicas,
+            thread_.observe(ReassignmentCompleted{partition, assignment.replicas,
                                                   context.leadership(partition)->isr, true});
     }
-    if (is_complete(partition, wanted))
-        return complete(partition, wanted);
-    raise_leader_epoch(partition, wanted);
-    for (BrokerId const broker : wanted.adding)
+    if (is_complete(partition, assignment))
+        return complete(partition, assignment);
+    raise_leader_epoch(partition, assignment);
+    for (BrokerId const broker : assignment.adding)
         ReplicaStateMachine(thread_).change({{partition, broker}}, ReplicaState::created);
 }
 
 void PartitionReassignment::write_assignment(TopicPartition partition,
-                                             ReplicaAssignment const& wanted)
+                                             ReplicaAssignment const& assignment)
 {
-    thread_.context.set_assignment(partition, wanted);
+    thread_.context.set_assignment(partition, assignment);
     ControllerZkClient(thread_).set_topic_assignment(partition.topic);
 }
 
-bool PartitionReassignment::is_complete(TopicPartition partition, ReplicaAssignment const& wanted)
+bool PartitionReassignment::is_complete(TopicPartition partition,
+                                        ReplicaAssignment const& assignment)
 {
-    if (!wanted.being_reassigned())
+    if (!assignment.being_reassigned())
         return true;
     auto const state = ControllerZkClient(thread_).partition_states({partition}).front();
-    return state && without(wanted.target(), state->is.isr).empty();
+    return state && without(assignment.target(), state->leader_and_isr.isr).empty();
 }
 
-void PartitionReassignment::complete(TopicPartition partition, ReplicaAssignment const& wanted)
+void PartitionReassignment::complete(TopicPartition partition, ReplicaAssignment const& assignment)
 {
     ControllerContext& context = thread_.context;
-    ReplicaAssignment const target{wanted.target()};
-    ReplicaStateMachine(thread_).change(replicas(partition, wanted.adding), ReplicaState::online);
+    ReplicaAssignment const target{assignment.target()};
+    ReplicaStateMachine(thread_).change(replicas(partition, assignment.adding),
+                                        ReplicaState::online);
     context.set_assignment(partition, target);
     move_leader_if_required(partition, target);
-    if (wanted.being_reassigned())
+    if (assignment.being_reassigned())
         thread_.observe(ReassignmentCompleted{partition, target.replicas,
                                               context.leadership(partition)->isr, false});
-    stop_replicas(partition, wanted.removing);
+    stop_replicas(partition, assignment.removing);
     // Written last, so that a controller that takes over earlier repeats all of these steps.
     write_assignment(partition, target);
     send_update_metadata(thread_, context.live_or_shutting_down(), {partition});
@@ -203,7 +212,7 @@ void PartitionReassignment::complete(TopicPartition partition, ReplicaAssignment
 }
 
 void PartitionReassignment::raise_leader_epoch(TopicPartition partition,
-                                               ReplicaAssignment const& told)
+                                               ReplicaAssignment const& assignment)
 {
     ControllerZkClient zk(thread_);
     PartitionRegistration const before = *thread_.context.leadership(partition);
@@ -212,7 +221,8 @@ void PartitionReassignment::raise_leader_epoch(TopicPartition partition,
         // A state from a later epoch means that this controller has been deposed.
         if (!state || state->controller_epoch > thread_.context.epoch)
             return;
-        LeaderAndIsr next = state->is.with(state->is.leader, state->is.isr);
+        LeaderAndIsr next =
+            state->leader_and_isr.with(state->leader_and_isr.leader, state->leader_and_isr.isr);
         ControllerZkClient::Written const written =
             zk.set_partition_states({{partition, next}}).front();
         if (written.code == zookeeper::Code::bad_version)
@@ -224,10 +234,10 @@ void PartitionReassignment::raise_leader_epoch(TopicPartition partition,
         break;
     }
     ControllerRequestBatch batch(thread_);
-    if (!thread_.is.switches.raised_epoch_remembered)
-        batch.tell_everybody(partition, before);
-    batch.add_leader_and_isr(origin_of(told), partition);
-    batch.add_leader_and_isr(told.adding, partition, true);
+    if (!thread_.identity.switches.raised_epoch_remembered)
+        batch.use_outdated_state(partition, before);
+    batch.add_leader_and_isr(original_replicas(assignment), partition);
+    batch.add_leader_and_isr(assignment.adding, partition, true);
     batch.send();
 }
 
@@ -254,10 +264,10 @@ std::vector<ControllerContext::Replica>
 PartitionReassignment::replicas(TopicPartition partition,
                                 std::vector<BrokerId> const& brokers) const
 {
-    std::vector<ControllerContext::Replica> those;
+    std::vector<ControllerContext::Replica> result;
     for (BrokerId const broker : brokers)
-        those.push_back({partition, broker});
-    return those;
+        result.push_back({partition, broker});
+    return result;
 }
 
 }  // namespace odradek::kafka

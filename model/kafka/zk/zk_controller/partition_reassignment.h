@@ -29,14 +29,14 @@ private:
         Error error{Error::none};
         std::string message{};
     };
-    Refusal alter_one(ReassignablePartition const& wanted);
+    Refusal alter_partition(ReassignablePartition const& requested);
     // Advances the reassignment as far as is currently possible.
-    void advance(TopicPartition partition, ReplicaAssignment const& wanted);
-    void write_assignment(TopicPartition partition, ReplicaAssignment const& wanted);
-    bool is_complete(TopicPartition partition, ReplicaAssignment const& wanted);
-    void complete(TopicPartition partition, ReplicaAssignment const& wanted);
+    void advance(TopicPartition partition, ReplicaAssignment const& assignment);
+    void write_assignment(TopicPartition partition, ReplicaAssignment const& assignment);
+    bool is_complete(TopicPartition partition, ReplicaAssignment const& assignment);
+    void complete(TopicPartition partition, ReplicaAssignment const& assignment);
     // An unchanged leader needs a new epoch to accept the new assignment.
-    void raise_leader_epoch(TopicPartition partition, ReplicaAssignment const& told);
+    void raise_leader_epoch(TopicPartition partition, ReplicaAssignment const& assignment);
     void move_leader_if_required(TopicPartition partition, ReplicaAssignment const& target);
     void stop_replicas(TopicPartition partition, std::vector<BrokerId> const& brokers);
     std::vector<ControllerContext::Replica> replicas(TopicPartition partition,

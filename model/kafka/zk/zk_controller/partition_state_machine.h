@@ -34,14 +34,14 @@ public:
 private:
     struct Candidate {
         TopicPartition partition;
-        LeaderAndIsr now;
+        LeaderAndIsr current;
         bool unclean{false};
     };
     void initialize(std::vector<TopicPartition> const& partitions);
     std::vector<Election> elect(std::vector<TopicPartition> partitions, ElectionStrategy strategy);
     // One attempt. Leaves in `partitions` those that need a retry after a version conflict.
     void elect_once(std::vector<TopicPartition>& partitions, ElectionStrategy strategy,
-                    std::vector<Election>& done);
+                    std::vector<Election>& results);
     void allow_unclean(std::vector<Candidate>& candidates, ElectionStrategy strategy);
     void trace_election(Candidate const& candidate, ElectionStrategy strategy,
                         ElectedLeader const& elected);

@@ -12,26 +12,28 @@ namespace odradek::kafka {
 
 namespace {
 
-using ReplicaIs = ControllerContext::ReplicaState;
+using ControllerReplicaState = ControllerContext::ReplicaState;
 
 // ReplicaState.validPreviousStates
-bool is_valid_replica_transition(ReplicaIs from, ReplicaIs to)
+bool is_valid_replica_transition(ControllerReplicaState from, ControllerReplicaState to)
 {
     switch (to) {
-    case ReplicaIs::created:
-        return from == ReplicaIs::non_existent;
-    case ReplicaIs::online:
-    case ReplicaIs::offline:
-        return from == ReplicaIs::created || from == ReplicaIs::online ||
-               from == ReplicaIs::offline || from == ReplicaIs::deletion_ineligible;
-    case ReplicaIs::deletion_started:
-        return from == ReplicaIs::offline;
-    case ReplicaIs::deletion_successful:
-        return from == ReplicaIs::deletion_started;
-    case ReplicaIs::deletion_ineligible:
-        return from == ReplicaIs::offline || from == ReplicaIs::deletion_started;
-    case ReplicaIs::non_existent:
-        return from == ReplicaIs::deletion_successful;
+    case ControllerReplicaState::created:
+        return from == ControllerReplicaState::non_existent;
+    case ControllerReplicaState::online:
+    case ControllerReplicaState::offline:
+        return from == ControllerReplicaState::created || from == ControllerReplicaState::online ||
+               from == ControllerReplicaState::offline ||
+               from == ControllerReplicaState::deletion_ineligible;
+    case ControllerReplicaState::deletion_started:
+        return from == ControllerReplicaState::offline;
+    case ControllerReplicaState::deletion_successful:
+        return from == ControllerReplicaState::deletion_started;
+    case ControllerReplicaState::deletion_ineligible:
+        return from == ControllerReplicaState::offline ||
+               from == ControllerReplicaState::deletion_started;
+    case ControllerReplicaState::non_existent:
+        return from == ControllerReplicaState::deletion_successful;
     }
     return false;
 }
@@ -44,8 +46,8 @@ void ReplicaStateMachine::start_up()
     std::vector<Replica> online;
     std::vector<Replica> offline;
     context.image().for_each_partition(
-        [&](TopicPartition partition, PartitionRegistration const& is) {
-            for (BrokerId const broker : is.replicas)
+        [&](TopicPartition partition, PartitionRegistration const& registration) {
+            for (BrokerId const broker : registration.replicas)
                 (context.is_online(broker, partition) ? online : offline)
                     .push_back({partition, broker});
         });
@@ -65,16 +67,16 @@ void ReplicaStateMachine::change(std::vector<Replica> const& replicas, State tar
         return;
     ControllerContext& context = thread_.context;
     ControllerRequestBatch batch(thread_);
-    for (auto const& [broker, those] : by_broker) {
+    for (auto const& [broker, broker_replicas] : by_broker) {
         if (target == State::offline) {
-            go_offline(broker, those, batch);
+            go_offline(broker, broker_replicas, batch);
             continue;
         }
-        for (Replica const replica : those) {
-            PartitionRegistration const* const led = context.leadership(replica.partition);
-            if (target == State::created && led != nullptr && led->leader == broker)
+        for (Replica const replica : broker_replicas) {
+            PartitionRegistration const* const leadership = context.leadership(replica.partition);
+            if (target == State::created && leadership != nullptr && leadership->leader == broker)
                 continue;
-            if (target == State::created && led != nullptr)
+            if (target == State::created && leadership != nullptr)
                 batch.add_leader_and_isr({broker}, replica.partition, true);
             if (target == State::online)
                 go_online(replica, batch);
@@ -98,17 +100,17 @@ void ReplicaStateMachine::go_offline(BrokerId broker, std::vector<Replica> const
                                      ControllerRequestBatch& batch)
 {
     ControllerContext& context = thread_.context;
-    std::vector<TopicPartition> led;
+    std::vector<TopicPartition> with_leadership;
     for (Replica const replica : replicas) {
         batch.add_stop_replica(broker, replica.partition, false);
         if (context.leadership(replica.partition) != nullptr) {
-            led.push_back(replica.partition);
+            with_leadership.push_back(replica.partition);
             continue;
         }
         batch.add_update_metadata(context.live_or_shutting_down(), {replica.partition});
         context.set_state(replica, State::offline);
     }
-    for (TopicPartition const partition : leave_isr(broker, std::move(led))) {
+    for (TopicPartition const partition : leave_isr(broker, std::move(with_leadership))) {
         if (!context.is_to_be_deleted(partition.topic))
             batch.add_leader_and_isr(without(context.assignment(partition).replicas, {broker}),
                                      partition);
@@ -119,7 +121,7 @@ void ReplicaStateMachine::go_offline(BrokerId broker, std::vector<Replica> const
 std::vector<TopicPartition> ReplicaStateMachine::leave_isr(BrokerId broker,
                                                            std::vector<TopicPartition> partitions)
 {
-    static std::vector<BrokerId> const nobody;
+    static std::vector<BrokerId> const no_elr;
     ControllerZkClient zk(thread_);
     std::vector<TopicPartition> done;
     while (!partitions.empty()) {
@@ -129,36 +131,38 @@ std::vector<TopicPartition> ReplicaStateMachine::leave_isr(BrokerId broker,
             // A state from a later epoch means that this controller has been deposed.
             if (!states[i] || states[i]->controller_epoch > thread_.context.epoch)
                 continue;
-            LeaderAndIsr const& now = states[i]->is;
-            if (!contains(now.isr, broker)) {
-                thread_.put_leadership(partitions[i], now);
+            LeaderAndIsr const& current = states[i]->leader_and_isr;
+            if (!contains(current.isr, broker)) {
+                thread_.put_leadership(partitions[i], current);
                 done.push_back(partitions[i]);
                 continue;
             }
-            changed.emplace_back(
-                partitions[i],
-                now.with(now.leader == broker ? no_broker : now.leader,
-                         now.isr.size() == 1 ? now.isr : without(now.isr, {broker})));
-            if (!thread_.is_heard())
+            changed.emplace_back(partitions[i],
+                                 current.with(current.leader == broker ? no_broker : current.leader,
+                                              current.isr.size() == 1
+                                                  ? current.isr
+                                                  : without(current.isr, {broker})));
+            if (!thread_.is_tracing())
                 continue;
             std::vector<BrokerId> const replicas =
                 thread_.context.assignment(partitions[i]).replicas;
             LeaderAndIsr const& after = changed.back().second;
-            thread_.note(words::InSyncChanged{
-                thread_.named(partitions[i]),
-                {now.leader, now.leader_epoch, now.partition_epoch, replicas, now.isr, nobody},
-                {after.leader, after.leader_epoch, after.partition_epoch.next(), replicas,
-                 after.isr, nobody}});
+            thread_.note(
+                words::InSyncChanged{thread_.trace_name(partitions[i]),
+                                     {current.leader, current.leader_epoch, current.partition_epoch,
+                                      replicas, current.isr, no_elr},
+                                     {after.leader, after.leader_epoch,
+                                      after.partition_epoch.next(), replicas, after.isr, no_elr}});
         }
         partitions.clear();
         auto const written = zk.set_partition_states(changed);
         for (std::size_t i = 0; i < changed.size(); ++i) {
-            auto& [partition, is] = changed[i];
+            auto& [partition, state] = changed[i];
             if (written[i].code == zookeeper::Code::bad_version) {
                 partitions.push_back(partition);
             } else if (written[i].code == zookeeper::Code::ok) {
-                is.partition_epoch = PartitionEpoch{written[i].version};
-                thread_.put_leadership(partition, is);
+                state.partition_epoch = PartitionEpoch{written[i].version};
+                thread_.put_leadership(partition, state);
                 done.push_back(partition);
             }
         }

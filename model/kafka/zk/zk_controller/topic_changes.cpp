@@ -23,12 +23,12 @@ std::vector<std::pair<std::string, TopicZNode>> read_topics(ControllerThread& th
                                                             std::vector<std::string> const& names)
 {
     std::vector<std::pair<std::string, TopicZNode>> topics;
-    auto const& answers = ControllerZkClient(thread).read_all(names.size(), [&](std::size_t i) {
+    auto const& responses = ControllerZkClient(thread).read_all(names.size(), [&](std::size_t i) {
         return Operation{
             .verb = OpCode::get_data, .path = TopicZNode::path(names[i]), .watch = true};
     });
     for (std::size_t i = 0; i < names.size(); ++i)
-        if (zookeeper::Result const& result = answers[i].results.front();
+        if (zookeeper::Result const& result = responses[i].results.front();
             result.code == zookeeper::Code::ok)
             topics.emplace_back(names[i], read<TopicZNode>(result.data));
     return topics;
@@ -75,18 +75,18 @@ void load_topics(ControllerThread& thread, std::vector<std::string> const& names
 void on_topic_change(ControllerThread& thread)
 {
     ControllerContext& context = thread.context;
-    std::vector<std::string> const there =
+    std::vector<std::string> const in_zookeeper =
         ControllerZkClient(thread).children(TopicZNode::parent());
     std::vector<std::string> added;
-    for (std::string const& name : there)
+    for (std::string const& name : in_zookeeper)
         if (!context.image().topic(name))
             added.push_back(name);
-    std::vector<TopicId> gone;
+    std::vector<TopicId> removed;
     for (TopicView const& topic : context.image().topics())
-        if (!std::binary_search(there.begin(), there.end(), topic.name()))
-            gone.push_back(topic.id());
+        if (!std::binary_search(in_zookeeper.begin(), in_zookeeper.end(), topic.name()))
+            removed.push_back(topic.id());
     auto const topics = read_topics(thread, added);
-    for (TopicId const topic : gone)
+    for (TopicId const topic : removed)
         context.remove_topic(topic);
     std::vector<TopicPartition> partitions;
     for (auto const& [name, node] : topics) {

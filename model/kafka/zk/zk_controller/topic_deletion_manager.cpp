@@ -39,8 +39,8 @@ void TopicDeletionManager::load()
             continue;
         context.topics_to_delete.insert(topic->id());
         std::vector<Replica> const replicas = context.replicas_of(topic->id());
-        bool const all_online = std::all_of(replicas.begin(), replicas.end(), [&](Replica one) {
-            return context.is_online(one.broker, one.partition);
+        bool const all_online = std::all_of(replicas.begin(), replicas.end(), [&](Replica replica) {
+            return context.is_online(replica.broker, replica.partition);
         });
         if (!all_online)
             halt(topic->id());
@@ -77,7 +77,7 @@ void TopicDeletionManager::on_topic_deletion()
 void TopicDeletionManager::halt(TopicId topic)
 {
     if (thread_.context.is_to_be_deleted(topic))
-        thread_.context.topics_not_to_delete_now.insert(topic);
+        thread_.context.topics_ineligible_for_deletion.insert(topic);
 }
 
 void TopicDeletionManager::halt_for_reassignment(TopicId topic)
@@ -93,7 +93,7 @@ void TopicDeletionManager::resume(std::set<TopicId> const& topics)
     bool any = false;
     for (TopicId const topic : topics)
         if (thread_.context.is_to_be_deleted(topic)) {
-            thread_.context.topics_not_to_delete_now.erase(topic);
+            thread_.context.topics_ineligible_for_deletion.erase(topic);
             any = true;
         }
     if (any)
@@ -108,17 +108,18 @@ void TopicDeletionManager::resume()
     for (TopicId const topic : context.topics_to_delete) {
         std::vector<Replica> const replicas = context.replicas_of(topic);
         auto const is_in = [&](DeletionState state) {
-            return [&context, state](Replica one) { return context.state_of(one) == state; };
+            return
+                [&context, state](Replica replica) { return context.state_of(replica) == state; };
         };
         if (std::all_of(replicas.begin(), replicas.end(),
                         is_in(DeletionState::deletion_successful)))
-            return thread_.then(controller_event::CompleteDeleteTopic{topic});
+            return thread_.schedule_next(controller_event::CompleteDeleteTopic{topic});
         if (std::any_of(replicas.begin(), replicas.end(), is_in(DeletionState::deletion_started)))
             continue;
         std::vector<Replica> const failed =
             context.replicas_in(topic, DeletionState::deletion_ineligible);
         to_retry.insert(to_retry.end(), failed.begin(), failed.end());
-        if (context.topics_not_to_delete_now.count(topic) == 0)
+        if (context.topics_ineligible_for_deletion.count(topic) == 0)
             to_begin.insert(topic);
     }
     ReplicaStateMachine(thread_).change(to_retry, DeletionState::offline);
@@ -133,12 +134,12 @@ void TopicDeletionManager::begin(std::set<TopicId> const& topics)
     for (TopicId const topic : topics) {
         std::vector<TopicPartition> const partitions = context.partitions_of(topic);
         all.insert(all.end(), partitions.begin(), partitions.end());
-        if (context.topics_deletion_begun.count(topic) != 0)
+        if (context.topics_with_deletion_started.count(topic) != 0)
             continue;
         trace_topic_deletion(thread_, topic, Step::begins);
         PartitionStateMachine(thread_).change(partitions, PartitionState::offline);
         PartitionStateMachine(thread_).change(partitions, PartitionState::non_existent);
-        context.topics_deletion_begun.insert(topic);
+        context.topics_with_deletion_started.insert(topic);
     }
     // Tell all brokers that these partitions no longer have a leader.
     send_update_metadata(thread_, context.live_or_shutting_down(), all);
@@ -193,11 +194,11 @@ void TopicDeletionManager::on_stop_replica_response(
 {
     std::vector<Replica> failed;
     std::vector<Replica> deleted;
-    for (LeaderAndIsrPartitionError const& one : event.partitions) {
-        if (thread_.context.topics_deletion_begun.count(one.partition.topic) == 0)
+    for (LeaderAndIsrPartitionError const& result : event.partitions) {
+        if (thread_.context.topics_with_deletion_started.count(result.partition.topic) == 0)
             continue;
-        bool const is_deleted = event.error == Error::none && one.error == Error::none;
-        (is_deleted ? deleted : failed).push_back({one.partition, event.broker});
+        bool const is_deleted = event.error == Error::none && result.error == Error::none;
+        (is_deleted ? deleted : failed).push_back({result.partition, event.broker});
     }
     fail(failed);
     if (deleted.empty())

@@ -39,13 +39,13 @@ public:
             connected,  // An existing session continues.
             disconnected,
             expired,  // The session and its ephemeral znodes are gone. A new session follows.
-            answered,
-            changed,  // A watch has fired.
+            response,
+            watch_fired,
         };
         Kind kind{};
-        std::uint32_t ticket{0};    // answered
-        ClientResponse response{};  // answered
-        WatcherEvent watch{};       // changed
+        std::uint32_t ticket{0};    // For Kind::response.
+        ClientResponse response{};  // For Kind::response.
+        WatcherEvent watch{};       // For Kind::watch_fired.
     };
 
     explicit Client(Config config);
@@ -61,7 +61,7 @@ public:
     // Queues one operation or an atomic multi-operation, and returns its ticket. Requests are sent
     // in order. Each gets one response: connection_loss if its outcome is unknown, and
     // session_expired if its session has ended.
-    std::uint32_t ask(Env const& env, std::vector<Operation> request, Out& out);
+    std::uint32_t submit(Env const& env, std::vector<Operation> request, Out& out);
     std::vector<Event> take_events() { return std::exchange(events_, {}); }
 
     // Its channel (Channel::zookeeper), and its timer (TimerKind::zookeeper_session).
@@ -69,7 +69,7 @@ public:
     void on_timer(Env const& env, Timer which, Out& out);
 
 private:
-    enum class State : std::uint8_t { closed, pausing, connecting, connected };
+    enum class State : std::uint8_t { closed, backing_off, connecting, connected };
     struct PendingRequest {
         std::uint32_t ticket{0};
         std::int32_t xid{0};
@@ -80,31 +80,31 @@ private:
     void begin_session(Env const& env, Out& out);
     void connect(Env const& env, Out& out);
     using SessionTraceEvent = kafka::words::ZooKeeperSession;
-    void tell(SessionTraceEvent::Now now, Out& out) const;
-    void lose(Env const& env, SessionTraceEvent::Now how, Out& out);
-    void try_next(Env const& env, Out& out);
-    void end(Out& out);
-    void fail(PendingRequest const& asked, Code code);
-    void send_waiting(Env const& env, Out& out);
+    void trace_session(SessionTraceEvent::Now change, Out& out) const;
+    void on_connection_lost(Env const& env, SessionTraceEvent::Now reason, Out& out);
+    void try_next_server(Env const& env, Out& out);
+    void finish_closing(Out& out);
+    void fail(PendingRequest const& pending, Code code);
+    void send_queued(Env const& env, Out& out);
     void on_message(Env const& env, std::int32_t correlation, kafka::Message const& message,
                     Out& out);
-    void on_granted(Env const& env, ConnectResponse const& granted, Out& out);
-    void on_response(Env const& env, std::int32_t xid, ClientResponse const& answer, Out& out);
-    Duration ping_after() const;
-    Instant silent_at() const;
-    void wake(Env const& env, Out& out) const;
+    void on_connect_response(Env const& env, ConnectResponse const& connect_response, Out& out);
+    void on_response(Env const& env, std::int32_t xid, ClientResponse const& response, Out& out);
+    Duration ping_interval() const;
+    Instant read_deadline() const;
+    void arm_timer(Env const& env, Out& out) const;
 
     Config config_;
     std::vector<Event> events_;
-    std::deque<PendingRequest> waiting_;    // Not sent yet.
+    std::deque<PendingRequest> queued_;     // Not sent yet.
     std::deque<PendingRequest> in_flight_;  // In the order of the expected responses.
     ClientWatches watches_;
-    std::vector<std::size_t> order_;  // The order in which servers are tried.
-    std::size_t at_{0};               // An index into `order_`.
+    std::vector<std::size_t> server_order_;  // The order in which servers are tried.
+    std::size_t server_index_{0};            // An index into `server_order_`.
     std::size_t last_connected_{0};
     Instant last_received_;
-    Instant sent_;
-    Instant until_;  // The end of the reconnect backoff.
+    Instant last_sent_;
+    Instant backoff_until_;  // The end of the reconnect backoff.
     Duration timeout_;
     SessionId session_{no_session};
     Zxid last_zxid_{0};

@@ -14,12 +14,12 @@ using kafka::RequestId;
 
 namespace {
 
-bool is_same(RequestId const& a, RequestId const& b)
+bool is_same_connection(RequestId const& a, RequestId const& b)
 {
     return a.connection == b.connection && a.generation == b.generation;
 }
 
-bool writes(ClientRequest const& request)
+bool has_write(ClientRequest const& request)
 {
     return request.operations.size() != 1 || request.operations.front().verb <= OpCode::check;
 }
@@ -29,23 +29,23 @@ bool is_write(Message const& message)
 {
     auto const* const request = get_if<ClientRequest>(&message);
     return holds_alternative<CloseSessionRequest>(message) ||
-           (request != nullptr && writes(*request));
+           (request != nullptr && has_write(*request));
 }
 
-RequestId without_correlation(RequestId way)
+RequestId without_correlation(RequestId handle)
 {
-    way.correlation = -1;
-    return way;
+    handle.correlation = -1;
+    return handle;
 }
 
 }  // namespace
 
 void ClientConnections::open(RequestId request, SessionId session)
 {
-    lose(request.client);
+    remove_client(request.client);
     // Drop the session's previous connection if its client has reconnected.
-    if (auto const before = clients_.find(session); before != clients_.end())
-        lose(before->second);
+    if (auto const previous = clients_.find(session); previous != clients_.end())
+        remove_client(previous->second);
     connections_[request.client] = {request, session, false, {}};
     clients_[session] = request.client;
 }
@@ -59,8 +59,9 @@ ClientConnections::Connection* ClientConnections::find(SessionId session)
 SessionId ClientConnections::session_of(RequestId request) const
 {
     auto const at = connections_.find(request.client);
-    return at != connections_.end() && is_same(at->second.way, request) ? at->second.session
-                                                                        : no_session;
+    return at != connections_.end() && is_same_connection(at->second.handle, request)
+               ? at->second.session
+               : no_session;
 }
 
 void ClientConnections::grant(SessionId session, bool is_valid, sim::Duration timeout, Out& out)
@@ -68,17 +69,17 @@ void ClientConnections::grant(SessionId session, bool is_valid, sim::Duration ti
     Connection* const connection = find(session);
     if (connection == nullptr || connection->is_granted)
         return;
-    out.tell(connection->way, ConnectResponse{is_valid ? session : no_session, timeout});
+    out.tell(connection->handle, ConnectResponse{is_valid ? session : no_session, timeout});
     connection->is_granted = true;
     if (!is_valid)
-        lose(connection->way.client);
+        remove_client(connection->handle.client);
 }
 
-std::optional<ForwardedRequest> ClientConnections::ask(RequestId request, Message const& message,
-                                                       DataTree const& tree, Out& out)
+std::optional<ForwardedRequest> ClientConnections::submit(RequestId request, Message const& message,
+                                                          DataTree const& tree, Out& out)
 {
     auto const at = connections_.find(request.client);
-    if (at == connections_.end() || !is_same(at->second.way, request)) {
+    if (at == connections_.end() || !is_same_connection(at->second.handle, request)) {
         out.hang_up(request);
         return std::nullopt;
     }
@@ -90,9 +91,9 @@ std::optional<ForwardedRequest> ClientConnections::ask(RequestId request, Messag
         return std::nullopt;
     }
     ForwardedRequest forwarded{Transaction::Kind::close_session, connection.session, {}, {}};
-    if (auto const* const asked = get_if<ClientRequest>(&message)) {
+    if (auto const* const client_request = get_if<ClientRequest>(&message)) {
         forwarded.kind = Transaction::Kind::changes;
-        forwarded.request = *asked;
+        forwarded.request = *client_request;
     }
     return forwarded;
 }
@@ -101,26 +102,26 @@ void ClientConnections::process_pending(NodeId client, Connection& connection, D
                                         Out& out)
 {
     while (!connection.waiting.empty() && !is_write(connection.waiting.front().message)) {
-        PendingRequest const asked = std::move(connection.waiting.front());
+        PendingRequest const pending = std::move(connection.waiting.front());
         connection.waiting.pop_front();
-        if (holds_alternative<PingRequest>(asked.message))
-            out.tell(asked.request, PingResponse{tree.last()});
-        else if (auto const* const before = get_if<SetWatchesRequest>(&asked.message)) {
-            watch_again(connection, *before, tree, out);
-            out.tell(asked.request, SetWatchesResponse{});
+        if (holds_alternative<PingRequest>(pending.message))
+            out.tell(pending.request, PingResponse{tree.last()});
+        else if (auto const* const set_watches = get_if<SetWatchesRequest>(&pending.message)) {
+            restore_watches(connection, *set_watches, tree, out);
+            out.tell(pending.request, SetWatchesResponse{});
         } else
-            read(client, asked, tree, out);
+            read(client, pending, tree, out);
     }
 }
 
-void ClientConnections::read(NodeId client, PendingRequest const& asked, DataTree const& tree,
+void ClientConnections::read(NodeId client, PendingRequest const& pending, DataTree const& tree,
                              Out& out)
 {
-    ClientRequest const& request = get<ClientRequest>(asked.message);
+    ClientRequest const& request = get<ClientRequest>(pending.message);
     ClientResponse response{request.xid, tree.last(), Code::ok, {}};
     response.results.push_back(read(client, request.operations.front(), tree));
     response.code = response.results.front().code;
-    out.tell(asked.request, std::move(response));
+    out.tell(pending.request, std::move(response));
 }
 
 Result ClientConnections::read(NodeId client, Operation const& operation, DataTree const& tree)
@@ -132,7 +133,7 @@ Result ClientConnections::read(NodeId client, Operation const& operation, DataTr
     if (node == nullptr)
         return {Code::no_node};
     Result result;
-    result.stat = node->shown();
+    result.stat = node->client_stat();
     if (operation.verb == OpCode::get_data)
         result.data = node->data;
     else if (operation.verb == OpCode::get_children) {
@@ -155,33 +156,33 @@ bool ClientConnections::waits_for(Transaction const& transaction) const
     return request != nullptr && request->xid == transaction->xid;
 }
 
-void ClientConnections::answer(Transaction const& transaction, std::vector<Result> results,
-                               DataTree const& tree, Out& out)
+void ClientConnections::respond(Transaction const& transaction, std::vector<Result> results,
+                                DataTree const& tree, Out& out)
 {
     Connection* const connection = find(transaction->session);
     if (connection == nullptr)
         return;
-    NodeId const client = connection->way.client;
+    NodeId const client = connection->handle.client;
     if (transaction->kind == Transaction::Kind::close_session) {
         std::deque<PendingRequest> const& waiting = connection->waiting;
         if (!waiting.empty() && holds_alternative<CloseSessionRequest>(waiting.front().message))
             out.tell(waiting.front().request, CloseSessionResponse{});
         else
-            out.hang_up(connection->way);
-        return lose(client);
+            out.hang_up(connection->handle);
+        return remove_client(client);
     }
     if (!waits_for(transaction))
         return;
-    PendingRequest const asked = std::move(connection->waiting.front());
+    PendingRequest const pending = std::move(connection->waiting.front());
     connection->waiting.pop_front();
-    results.resize(get<ClientRequest>(asked.message).operations.size(),
+    results.resize(get<ClientRequest>(pending.message).operations.size(),
                    Result{Code::runtime_inconsistency});
-    out.tell(asked.request, ClientResponse{transaction->xid, transaction->zxid, transaction->code,
-                                           std::move(results)});
+    out.tell(pending.request, ClientResponse{transaction->xid, transaction->zxid, transaction->code,
+                                             std::move(results)});
     process_pending(client, *connection, tree, out);
 }
 
-void ClientConnections::lose(NodeId client)
+void ClientConnections::remove_client(NodeId client)
 {
     auto const at = connections_.find(client);
     if (at == connections_.end())
@@ -191,10 +192,10 @@ void ClientConnections::lose(NodeId client)
     forget_watches(client);
 }
 
-void ClientConnections::hang_up(Out& out)
+void ClientConnections::close_all(Out& out)
 {
     for (auto const& [client, connection] : connections_)
-        out.hang_up(connection.way);
+        out.hang_up(connection.handle);
     connections_.clear();
     clients_.clear();
     data_watches_.clear();
@@ -205,10 +206,10 @@ void ClientConnections::hang_up(Out& out)
 
 void ClientConnections::watch(Watches& watches, std::string const& path, NodeId client)
 {
-    std::vector<NodeId>& who = watches[path];
-    auto const at = std::lower_bound(who.begin(), who.end(), client);
-    if (at == who.end() || *at != client)
-        who.insert(at, client);
+    std::vector<NodeId>& watchers = watches[path];
+    auto const at = std::lower_bound(watchers.begin(), watchers.end(), client);
+    if (at == watchers.end() || *at != client)
+        watchers.insert(at, client);
 }
 
 void ClientConnections::forget_watches(NodeId client)
@@ -220,56 +221,57 @@ void ClientConnections::forget_watches(NodeId client)
         }
 }
 
-void ClientConnections::tell(std::vector<WatcherEvent> const& changed, Out& out)
+void ClientConnections::fire_watches(std::vector<WatcherEvent> const& events, Out& out)
 {
-    std::vector<NodeId> who;
+    std::vector<NodeId> watchers;
     auto const take = [&](Watches& watches, std::string const& path) {
         auto const at = watches.find(path);
         if (at == watches.end())
             return;
-        std::vector<NodeId> both;
-        std::set_union(who.begin(), who.end(), at->second.begin(), at->second.end(),
-                       std::back_inserter(both));
-        who = std::move(both);
+        std::vector<NodeId> merged;
+        std::set_union(watchers.begin(), watchers.end(), at->second.begin(), at->second.end(),
+                       std::back_inserter(merged));
+        watchers = std::move(merged);
         watches.erase(at);
     };
-    for (WatcherEvent const& event : changed) {
-        who.clear();
+    for (WatcherEvent const& event : events) {
+        watchers.clear();
         if (event.change != Change::children_changed)
             take(data_watches_, event.path);
         if (event.change == Change::children_changed || event.change == Change::deleted)
             take(child_watches_, event.path);
-        for (NodeId const client : who)
-            out.tell(without_correlation(connections_.at(client).way), event);
+        for (NodeId const client : watchers)
+            out.tell(without_correlation(connections_.at(client).handle), event);
     }
 }
 
-void ClientConnections::watch_again(Connection const& connection, SetWatchesRequest const& before,
-                                    DataTree const& tree, Out& out)
+void ClientConnections::restore_watches(Connection const& connection,
+                                        SetWatchesRequest const& set_watches, DataTree const& tree,
+                                        Out& out)
 {
-    NodeId const client = connection.way.client;
+    NodeId const client = connection.handle.client;
     auto const missed = [&](Change change, std::string const& path) {
-        out.tell(without_correlation(connection.way), WatcherEvent{change, path});
+        out.tell(without_correlation(connection.handle), WatcherEvent{change, path});
     };
-    for (std::string const& path : before.data) {
+    for (std::string const& path : set_watches.data) {
         Znode const* const node = tree.find(path);
         if (node == nullptr)
             missed(Change::deleted, path);
-        else if (node->stat.mzxid > before.since)
+        else if (node->stat.mzxid > set_watches.since)
             missed(Change::data_changed, path);
         else
             watch(data_watches_, path, client);
     }
-    for (std::string const& path : before.existence)
+    for (std::string const& path : set_watches.existence)
         if (tree.find(path) != nullptr)
             missed(Change::created, path);
         else
             watch(data_watches_, path, client);
-    for (std::string const& path : before.children) {
+    for (std::string const& path : set_watches.children) {
         Znode const* const node = tree.find(path);
         if (node == nullptr)
             missed(Change::deleted, path);
-        else if (node->children_zxid > before.since)
+        else if (node->children_zxid > set_watches.since)
             missed(Change::children_changed, path);
         else
             watch(child_watches_, path, client);

@@ -22,16 +22,16 @@ public:
     // Tells the client whether its session is valid.
     void grant(SessionId session, bool is_valid, sim::Duration timeout, kafka::Out& out);
     // Queues a request in connection order. Returns a write that must be forwarded to the leader.
-    std::optional<ForwardedRequest> ask(kafka::RequestId request, kafka::Message const& message,
-                                        DataTree const& tree, kafka::Out& out);
-    // For an applied transaction: tell() notifies the watchers, and then answer() responds to the
-    // client if waits_for() is true.
+    std::optional<ForwardedRequest> submit(kafka::RequestId request, kafka::Message const& message,
+                                           DataTree const& tree, kafka::Out& out);
+    // For an applied transaction: call fire_watches() first. respond() then responds to the client
+    // if waits_for() is true.
     bool waits_for(Transaction const& transaction) const;
-    void tell(std::vector<WatcherEvent> const& changed, kafka::Out& out);
-    void answer(Transaction const& transaction, std::vector<Result> results, DataTree const& tree,
-                kafka::Out& out);
-    void lose(kafka::NodeId client);
-    void hang_up(kafka::Out& out);  // Closes all connections.
+    void fire_watches(std::vector<WatcherEvent> const& events, kafka::Out& out);
+    void respond(Transaction const& transaction, std::vector<Result> results, DataTree const& tree,
+                 kafka::Out& out);
+    void remove_client(kafka::NodeId client);
+    void close_all(kafka::Out& out);
 
     // The session of the request's connection, or no_session if the connection is closed.
     SessionId session_of(kafka::RequestId request) const;
@@ -43,7 +43,7 @@ private:
         kafka::Message message;
     };
     struct Connection {
-        kafka::RequestId way;  // Any request of the connection, used to address it.
+        kafka::RequestId handle;  // Any request of the connection, used to address it.
         SessionId session{no_session};
         bool is_granted{false};
         std::deque<PendingRequest> waiting;
@@ -53,11 +53,11 @@ private:
     Connection* find(SessionId session);
     void process_pending(kafka::NodeId client, Connection& connection, DataTree const& tree,
                          kafka::Out& out);
-    void read(kafka::NodeId client, PendingRequest const& asked, DataTree const& tree,
+    void read(kafka::NodeId client, PendingRequest const& pending, DataTree const& tree,
               kafka::Out& out);
     Result read(kafka::NodeId client, Operation const& operation, DataTree const& tree);
-    void watch_again(Connection const& connection, SetWatchesRequest const& before,
-                     DataTree const& tree, kafka::Out& out);
+    void restore_watches(Connection const& connection, SetWatchesRequest const& set_watches,
+                         DataTree const& tree, kafka::Out& out);
     static void watch(Watches& watches, std::string const& path, kafka::NodeId client);
     void forget_watches(kafka::NodeId client);
 

@@ -31,11 +31,11 @@ public:
     }
     SetWatchesRequest request(Zxid since) const
     {
-        return {since, all(data_), all(existence_), all(children_)};
+        return {since, to_vector(data_), to_vector(existence_), to_vector(children_)};
     }
 
 private:
-    static std::vector<std::string> all(std::set<std::string> const& paths)
+    static std::vector<std::string> to_vector(std::set<std::string> const& paths)
     {
         return {paths.begin(), paths.end()};
     }

@@ -22,11 +22,11 @@ std::uint64_t size_of(ContentsRef const& data) { return data ? data->size() : 0;
 
 }  // namespace
 
-Stat Znode::shown() const
+Stat Znode::client_stat() const
 {
-    Stat shown = stat;
-    shown.cversion = 2 * stat.cversion - static_cast<std::int32_t>(children.size());
-    return shown;
+    Stat result = stat;
+    result.cversion = 2 * stat.cversion - static_cast<std::int32_t>(children.size());
+    return result;
 }
 
 std::string_view parent_of(std::string_view path)
@@ -51,7 +51,7 @@ Znode const* DataTree::find(std::string_view path) const
     return node;
 }
 
-Znode* DataTree::own(std::string_view path)
+Znode* DataTree::mutable_node(std::string_view path)
 {
     Znode* node = &sim::own(root_);
     while (path.size() > 1) {
@@ -62,74 +62,74 @@ Znode* DataTree::own(std::string_view path)
     return node;
 }
 
-void DataTree::create(Transaction::Is const& by, ZnodeChange const& change)
+void DataTree::create(Transaction::Is const& txn, ZnodeChange const& change)
 {
-    Znode* const parent = own(parent_of(change.path));
+    Znode* const parent = mutable_node(parent_of(change.path));
     parent->stat.cversion = change.version;
-    parent->children_zxid = by.zxid;
+    parent->children_zxid = txn.zxid;
     sim::Ref<Znode>& node = parent->children[std::string(name_in_parent(change.path))];
     ENSURE(!node, "a new znode does not exist yet");
-    Znode& made = sim::own(node);
-    made.data = change.data;
-    made.stat = {by.zxid, by.zxid, 0, 0, change.ephemeral ? by.session : no_session};
-    made.children_zxid = by.zxid;
+    Znode& created = sim::own(node);
+    created.data = change.data;
+    created.stat = {txn.zxid, txn.zxid, 0, 0, change.ephemeral ? txn.session : no_session};
+    created.children_zxid = txn.zxid;
     if (change.ephemeral)
-        sessions_[by.session].ephemerals.insert(change.path);
+        sessions_[txn.session].ephemerals.insert(change.path);
     ++size_;
     bytes_ += change.path.size() + size_of(change.data);
 }
 
-void DataTree::remove(Transaction::Is const& by, std::string_view path)
+void DataTree::remove(Transaction::Is const& txn, std::string_view path)
 {
-    Znode* const parent = own(parent_of(path));
-    parent->children_zxid = by.zxid;
+    Znode* const parent = mutable_node(parent_of(path));
+    parent->children_zxid = txn.zxid;
     auto const at = parent->children.find(name_in_parent(path));
     ENSURE(at != parent->children.end(), "a deleted znode exists");
     if (SessionId const owner = at->second->stat.owner; owner != no_session)
         if (auto const session = sessions_.find(owner); session != sessions_.end())
-            if (auto const its = session->second.ephemerals.find(path);
-                its != session->second.ephemerals.end())
-                session->second.ephemerals.erase(its);
+            if (auto const ephemeral = session->second.ephemerals.find(path);
+                ephemeral != session->second.ephemerals.end())
+                session->second.ephemerals.erase(ephemeral);
     --size_;
     bytes_ -= path.size() + size_of(at->second->data);
     parent->children.erase(at);
 }
 
-void DataTree::set_data(Transaction::Is const& by, ZnodeChange const& change)
+void DataTree::set_data(Transaction::Is const& txn, ZnodeChange const& change)
 {
-    Znode* const node = own(change.path);
+    Znode* const node = mutable_node(change.path);
     bytes_ += size_of(change.data) - size_of(node->data);
     node->data = change.data;
     node->stat.version = change.version;
-    node->stat.mzxid = by.zxid;
+    node->stat.mzxid = txn.zxid;
 }
 
-void DataTree::apply(Transaction const& transaction, std::vector<WatcherEvent>& changed,
+void DataTree::apply(Transaction const& transaction, std::vector<WatcherEvent>& events,
                      std::vector<Result>* results)
 {
-    Transaction::Is const& is = *transaction;
-    last_ = is.zxid;
-    if (is.kind == Transaction::Kind::create_session)
-        sessions_[is.session].timeout = is.timeout;
-    else if (is.kind == Transaction::Kind::close_session)
-        sessions_.erase(is.session);
-    for (ZnodeChange const& change : is.changes) {
+    Transaction::Is const& txn = *transaction;
+    last_ = txn.zxid;
+    if (txn.kind == Transaction::Kind::create_session)
+        sessions_[txn.session].timeout = txn.timeout;
+    else if (txn.kind == Transaction::Kind::close_session)
+        sessions_.erase(txn.session);
+    for (ZnodeChange const& change : txn.changes) {
         Result result;
         switch (change.verb) {
         case OpCode::create:
-            create(is, change);
-            changed.push_back({Change::created, change.path});
-            changed.push_back({Change::children_changed, std::string(parent_of(change.path))});
+            create(txn, change);
+            events.push_back({Change::created, change.path});
+            events.push_back({Change::children_changed, std::string(parent_of(change.path))});
             result.path = change.path;
             break;
         case OpCode::remove:
-            remove(is, change.path);
-            changed.push_back({Change::deleted, change.path});
-            changed.push_back({Change::children_changed, std::string(parent_of(change.path))});
+            remove(txn, change.path);
+            events.push_back({Change::deleted, change.path});
+            events.push_back({Change::children_changed, std::string(parent_of(change.path))});
             break;
         case OpCode::set_data:
-            set_data(is, change);
-            changed.push_back({Change::data_changed, change.path});
+            set_data(txn, change);
+            events.push_back({Change::data_changed, change.path});
             break;
         default:
             break;
@@ -137,14 +137,14 @@ void DataTree::apply(Transaction const& transaction, std::vector<WatcherEvent>& 
         if (results == nullptr)
             continue;
         if (change.verb == OpCode::create || change.verb == OpCode::set_data)
-            result.stat = find(change.path)->shown();
+            result.stat = find(change.path)->client_stat();
         results->push_back(std::move(result));
     }
-    if (results != nullptr && is.kind == Transaction::Kind::error) {
+    if (results != nullptr && txn.kind == Transaction::Kind::error) {
         // Operations before the failed one were rolled back, and later ones never ran.
-        for (std::uint32_t i = 0; is.multi && i < is.failed; ++i)
+        for (std::uint32_t i = 0; txn.multi && i < txn.failed; ++i)
             results->emplace_back();
-        results->push_back({is.code});
+        results->push_back({txn.code});
     }
 }
 

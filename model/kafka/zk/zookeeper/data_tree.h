@@ -21,7 +21,7 @@ struct Znode : public sim::Shared {
     std::map<std::string, sim::Ref<Znode>, std::less<>> children;
 
     // The Stat that clients see, whose cversion also counts deleted children.
-    Stat shown() const;
+    Stat client_stat() const;
 };
 
 // The parent of "/a/b" is "/a", and that of "/a" is "/".
@@ -43,16 +43,16 @@ public:
     std::size_t size() const { return size_; }      // The number of znodes without the root.
     std::uint64_t bytes() const { return bytes_; }  // The size of all paths and contents.
 
-    // Adds the watch events to `changed` in delivery order, and the client's results to `results`
+    // Adds the watch events to `events` in delivery order, and the client's results to `results`
     // unless it is null.
-    void apply(Transaction const& transaction, std::vector<WatcherEvent>& changed,
+    void apply(Transaction const& transaction, std::vector<WatcherEvent>& events,
                std::vector<Result>* results);
 
 private:
-    Znode* own(std::string_view path);
-    void create(Transaction::Is const& by, ZnodeChange const& change);
-    void remove(Transaction::Is const& by, std::string_view path);
-    void set_data(Transaction::Is const& by, ZnodeChange const& change);
+    Znode* mutable_node(std::string_view path);
+    void create(Transaction::Is const& txn, ZnodeChange const& change);
+    void remove(Transaction::Is const& txn, std::string_view path);
+    void set_data(Transaction::Is const& txn, ZnodeChange const& change);
 
     sim::Ref<Znode> root_;
     std::map<SessionId, Session> sessions_;

@@ -35,10 +35,10 @@ void Election::notify_all(sim::Instant now)
         if (to != self_)
             notify(to);
     is_finalizing_ = false;
-    next_ = now + resend_interval_;
+    deadline_ = now + resend_interval_;
 }
 
-void Election::look(sim::Instant now, Vote own)
+void Election::start_round(sim::Instant now, Vote own)
 {
     state_ = ServerState::looking;
     ++round_;
@@ -52,72 +52,72 @@ void Election::look(sim::Instant now, Vote own)
 
 bool Election::has_majority(Vote const& vote) const
 {
-    auto const agree = std::count_if(votes_.begin(), votes_.end(),
-                                     [&](auto const& one) { return one.second == vote; });
-    return static_cast<std::size_t>(agree) > servers_ / 2;
+    auto const agreeing = std::count_if(votes_.begin(), votes_.end(),
+                                        [&](auto const& entry) { return entry.second == vote; });
+    return static_cast<std::size_t>(agreeing) > servers_ / 2;
 }
 
-void Election::settle(ServerId leader)
+void Election::finish(ServerId leader)
 {
     vote_.leader = leader;
     state_ = leader == self_ ? ServerState::leading : ServerState::following;
-    next_ = sim::Instant::never();
+    deadline_ = sim::Instant::never();
 }
 
-void Election::on_notification(sim::Instant now, ElectionNotification const& from_other)
+void Election::on_notification(sim::Instant now, ElectionNotification const& received)
 {
     if (state_ != ServerState::looking) {
-        if (from_other.state == ServerState::looking)
-            notify(from_other.from);
+        if (received.state == ServerState::looking)
+            notify(received.from);
         return;
     }
-    if (from_other.state != ServerState::looking) {
-        follow_others(from_other);
+    if (received.state != ServerState::looking) {
+        join_existing_leader(received);
         return;
     }
-    if (from_other.round < round_)
-        return notify(from_other.from);
-    bool const is_later = from_other.round > round_;
+    if (received.round < round_)
+        return notify(received.from);
+    bool const is_later = received.round > round_;
     if (is_later) {
-        round_ = from_other.round;
+        round_ = received.round;
         votes_.clear();
     }
-    Vote const& mine = is_later ? own_ : vote_;
-    bool const convinces = is_better(from_other.vote, mine);
-    if (convinces || is_later) {
-        vote_ = convinces ? from_other.vote : own_;
+    Vote const& compared = is_later ? own_ : vote_;
+    bool const adopts_vote = is_better(received.vote, compared);
+    if (adopts_vote || is_later) {
+        vote_ = adopts_vote ? received.vote : own_;
         notify_all(now);
     }
     votes_[self_] = vote_;
-    votes_[from_other.from] = from_other.vote;
+    votes_[received.from] = received.vote;
     if (!is_finalizing_ && has_majority(vote_)) {
         is_finalizing_ = true;
-        next_ = now + finalize_wait;
+        deadline_ = now + finalize_wait;
     }
 }
 
 // Joins an existing leader if a majority supports it and it confirms that it leads.
-void Election::follow_others(ElectionNotification const& from_other)
+void Election::join_existing_leader(ElectionNotification const& received)
 {
-    settled_[from_other.from] = from_other;
-    ServerId const leader = from_other.vote.leader;
-    auto const follow = std::count_if(settled_.begin(), settled_.end(), [&](auto const& one) {
-        return one.second.vote.leader == leader;
+    settled_[received.from] = received;
+    ServerId const leader = received.vote.leader;
+    auto const followers = std::count_if(settled_.begin(), settled_.end(), [&](auto const& entry) {
+        return entry.second.vote.leader == leader;
     });
-    auto const its = settled_.find(leader);
-    if (static_cast<std::size_t>(follow) <= servers_ / 2 || its == settled_.end() ||
-        its->second.state != ServerState::leading)
+    auto const leader_entry = settled_.find(leader);
+    if (static_cast<std::size_t>(followers) <= servers_ / 2 || leader_entry == settled_.end() ||
+        leader_entry->second.state != ServerState::leading)
         return;
-    round_ = from_other.round;
-    settle(leader);
+    round_ = received.round;
+    finish(leader);
 }
 
 void Election::on_time(sim::Instant now)
 {
-    if (state_ != ServerState::looking || now < next_)
+    if (state_ != ServerState::looking || now < deadline_)
         return;
     if (is_finalizing_)
-        return settle(vote_.leader);
+        return finish(vote_.leader);
     resend_interval_ = std::min(2 * resend_interval_, max_notification_interval);
     notify_all(now);
 }

@@ -18,26 +18,26 @@ class Election {
 public:
     Election(ServerId self, std::size_t servers);
 
-    struct Letter {
+    struct Outgoing {
         ServerId to{no_server};
         ElectionNotification notification;
     };
-    std::vector<Letter> take_letters() { return std::exchange(outgoing_, {}); }
+    std::vector<Outgoing> take_outgoing() { return std::exchange(outgoing_, {}); }
 
     // Starts an election round. `own` is this server's vote for itself.
-    void look(sim::Instant now, Vote own);
-    void on_notification(sim::Instant now, ElectionNotification const& from_other);
+    void start_round(sim::Instant now, Vote own);
+    void on_notification(sim::Instant now, ElectionNotification const& received);
     void on_time(sim::Instant now);
-    sim::Instant next() const { return next_; }
+    sim::Instant next() const { return deadline_; }
     // Returns nullopt until the election is decided.
     std::optional<ServerId> leader() const;
 
 private:
     bool has_majority(Vote const& vote) const;
-    void follow_others(ElectionNotification const& from_other);
+    void join_existing_leader(ElectionNotification const& received);
     void notify(ServerId to);
     void notify_all(sim::Instant now);
-    void settle(ServerId leader);
+    void finish(ServerId leader);
 
     ServerId self_;
     std::size_t servers_;
@@ -47,8 +47,8 @@ private:
     Vote vote_;
     std::map<ServerId, Vote> votes_;                    // The votes of the current round.
     std::map<ServerId, ElectionNotification> settled_;  // From servers that lead or follow.
-    std::vector<Letter> outgoing_;
-    sim::Instant next_;
+    std::vector<Outgoing> outgoing_;
+    sim::Instant deadline_;
     sim::Duration resend_interval_;  // The interval before notifications are sent again.
     bool is_finalizing_{false};      // A majority agrees; the server waits for a better vote.
 };

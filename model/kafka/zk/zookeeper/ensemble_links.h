@@ -18,7 +18,7 @@ public:
         Link& link = links_[to];
         if (link.state == State::open)
             return out.send(peer(to), 0, std::move(message));
-        link.waits = std::move(message);
+        link.pending = std::move(message);
         if (link.state == State::none)
             out.connect(peer(to));
         link.state = State::connecting;
@@ -27,9 +27,9 @@ public:
     {
         Link& link = links_[to];
         link.state = State::open;
-        if (link.waits)
-            out.send(peer(to), 0, std::move(*link.waits));
-        link.waits.reset();
+        if (link.pending)
+            out.send(peer(to), 0, std::move(*link.pending));
+        link.pending.reset();
     }
     void on_disconnected(kafka::NodeId to) { links_.erase(to); }
     // An outstanding request gets no response.
@@ -43,7 +43,7 @@ private:
     enum class State : std::uint8_t { none, connecting, open };
     struct Link {
         State state{State::none};
-        std::optional<kafka::Message> waits;
+        std::optional<kafka::Message> pending;
     };
     static kafka::Peer peer(kafka::NodeId to)
     {

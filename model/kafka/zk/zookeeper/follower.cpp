@@ -14,7 +14,7 @@ using kafka::Message;
 namespace {
 
 constexpr int max_leader_connect_attempts = 5;
-constexpr sim::Duration between_attempts = 100_ms;  // leaderConnectDelayDuringRetryMs
+constexpr sim::Duration leader_connect_delay = 100_ms;  // leaderConnectDelayDuringRetryMs
 
 }  // namespace
 
@@ -34,7 +34,7 @@ void Follower::begin(Env const& env, Out& out)
     watch_leader(env, out);
 }
 
-void Follower::lose(Out& out)
+void Follower::lose_leader(Out& out)
 {
     if (phase_ == Phase::lost)
         return;
@@ -44,7 +44,7 @@ void Follower::lose(Out& out)
 
 void Follower::on_connected(Replica const& replica, Out& out)
 {
-    phase_ = Phase::meeting;
+    phase_ = Phase::discovery;
     out.send(peer(), 0, FollowerInfo{config_.id, replica.log.accepted_epoch()});
 }
 
@@ -53,12 +53,12 @@ void Follower::on_disconnected(Out& out)
 {
     if (phase_ == Phase::lost)
         return;
-    if (phase_ > Phase::meeting || ++attempts_ == max_leader_connect_attempts) {
+    if (phase_ > Phase::discovery || ++attempts_ == max_leader_connect_attempts) {
         phase_ = Phase::lost;
         return;
     }
     phase_ = Phase::connecting;
-    out.arm(server_timer(ServerTimer::meeting), between_attempts);
+    out.arm(server_timer(ServerTimer::reconnect), leader_connect_delay);
 }
 
 void Follower::on_message(Env const& env, Replica& replica, Message const& message,
@@ -75,47 +75,48 @@ void Follower::on_message(Env const& env, Replica& replica, Message const& messa
     else if (auto const* const ping = get_if<FollowerPing>(&message)) {
         // The leader has restarted, which the idle learner connection does not reveal.
         if (!ping->follows)
-            return lose(out);
+            return lose_leader(out);
         links.send(peer().node, LeaderPing{config_.id}, out);
     } else if (auto const* const session = get_if<SessionRevalidated>(&message))
         replica.grant(session->session, session->valid, out);
     else if (auto const* const info = get_if<LeaderInfo>(&message)) {
         if (info->epoch < replica.log.accepted_epoch())
-            return lose(out);
+            return lose_leader(out);
         if (info->epoch > replica.log.accepted_epoch())
             replica.log.accept_epoch(env, info->epoch, out);
         out.send(peer(), 0, EpochAcknowledgement{replica.log.current_epoch(), replica.log.last()});
     } else if (auto const* const history = get_if<Synchronization>(&message))
         synchronize(env, replica, *history, out);
-    else if (auto const* const begins = get_if<UpToDate>(&message)) {
+    else if (auto const* const up_to_date = get_if<UpToDate>(&message)) {
         phase_ = Phase::following;
-        commit(env, replica, begins->zxid, out);
+        commit(env, replica, up_to_date->zxid, out);
         replica.serves = true;
         out.note(kafka::words::EnsembleFollowed{peer().node, epoch_});
         links.send(peer().node, LeaderPing{config_.id}, out);
     }
 }
 
-void Follower::synchronize(Env const& env, Replica& replica, Synchronization const& is, Out& out)
+void Follower::synchronize(Env const& env, Replica& replica, Synchronization const& history,
+                           Out& out)
 {
     phase_ = Phase::synchronizing;
-    epoch_ = is.epoch;
-    if (is.snapshot) {
-        replica.tree = static_cast<Snapshot const&>(*is.snapshot).tree();
-        replica.log.begin_with(env, replica.tree, out);
-    } else if (is.common < replica.log.last()) {
-        replica.log.cut(env, is.common, out);
-        if (std::optional<DataTree> tree = replica.log.load(env, is.common))
+    epoch_ = history.epoch;
+    if (history.snapshot) {
+        replica.tree = static_cast<Snapshot const&>(*history.snapshot).tree();
+        replica.log.reset_to_snapshot(env, replica.tree, out);
+    } else if (history.common < replica.log.last()) {
+        replica.log.truncate_after(env, history.common, out);
+        if (std::optional<DataTree> tree = replica.log.load(env, history.common))
             replica.tree = std::move(*tree);
         else
-            return lose(out);
+            return lose_leader(out);
     }
-    for (TransactionRef const& transaction : is.transactions) {
+    for (TransactionRef const& transaction : history.transactions) {
         replica.log.append(transaction);
         proposed_.push_back(transaction);
     }
     replica.log.write_now(env, out);
-    replica.log.begin_epoch(env, is.epoch, out);
+    replica.log.begin_epoch(env, history.epoch, out);
     history_end_ = replica.log.last();
     on_logged(replica, out);
 }
@@ -168,14 +169,14 @@ void Follower::watch_leader(Env const& env, Out& out) const
 void Follower::ping_again(Out& out) const
 {
     if (phase_ == Phase::following)
-        out.arm(server_timer(ServerTimer::meeting), between_attempts);
+        out.arm(server_timer(ServerTimer::reconnect), leader_connect_delay);
 }
 
 void Follower::on_timer(Env const& env, kafka::Timer timer, EnsembleLinks& links, Out& out)
 {
     if (phase_ == Phase::lost)
         return;
-    if (timer == server_timer(ServerTimer::meeting)) {
+    if (timer == server_timer(ServerTimer::reconnect)) {
         if (phase_ == Phase::following)
             links.send(peer().node, LeaderPing{config_.id}, out);
         else
@@ -186,20 +187,20 @@ void Follower::on_timer(Env const& env, kafka::Timer timer, EnsembleLinks& links
     } else if (timer == server_timer(ServerTimer::leader)) {
         int const ticks = phase_ == Phase::following ? config_.sync_limit : config_.init_limit;
         if (env.now >= last_contact_ + config_.tick_time * ticks)
-            return lose(out);
+            return lose_leader(out);
         watch_leader(env, out);
     }
 }
 
 void Follower::end(Env const& env, Replica& replica, EnsembleLinks& links, Out& out)
 {
-    lose(out);
+    lose_leader(out);
     links.close(peer().node, out);
     for (ServerTimer const timer :
-         {ServerTimer::meeting, ServerTimer::touches, ServerTimer::leader})
+         {ServerTimer::reconnect, ServerTimer::touches, ServerTimer::leader})
         out.cancel(server_timer(timer));
     replica.log.write_now(env, out);
-    replica.adopt(proposed_);
+    replica.apply_uncommitted(proposed_);
 }
 
 }  // namespace odradek::zookeeper

@@ -18,8 +18,7 @@ public:
     Follower(ServerConfig const& config, ServerId leader);
 
     ServerId leader() const { return leader_; }
-    // Whether it has lost its leader.
-    bool is_lost() const { return phase_ == Phase::lost; }
+    bool has_lost_leader() const { return phase_ == Phase::lost; }
 
     void begin(Env const& env, Out& out);
     void on_connected(Replica const& replica, Out& out);
@@ -37,11 +36,11 @@ public:
     void end(Env const& env, Replica& replica, EnsembleLinks& links, Out& out);
 
 private:
-    enum class Phase : std::uint8_t { connecting, meeting, synchronizing, following, lost };
+    enum class Phase : std::uint8_t { connecting, discovery, synchronizing, following, lost };
 
     kafka::Peer peer() const;
-    void lose(Out& out);
-    void synchronize(Env const& env, Replica& replica, Synchronization const& is, Out& out);
+    void lose_leader(Out& out);
+    void synchronize(Env const& env, Replica& replica, Synchronization const& history, Out& out);
     void commit(Env const& env, Replica& replica, Zxid end, Out& out);
     void watch_leader(Env const& env, Out& out) const;
 

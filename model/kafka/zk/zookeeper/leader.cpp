@@ -15,34 +15,34 @@ Leader::Leader(ServerConfig const& config) : config_(config), sessions_(config.t
 
 void Leader::submit(Env const& env, Replica& replica, ForwardedRequest const& request, Out& out)
 {
-    Transaction::Is is;
-    is.zxid = last_ + 1;
-    is.session = request.session;
-    is.xid = request.request.xid;
-    is.time = env.wall;
-    is.kind = request.kind;
-    is.timeout = request.timeout;
+    Transaction::Is txn;
+    txn.zxid = last_ + 1;
+    txn.session = request.session;
+    txn.xid = request.request.xid;
+    txn.time = env.wall;
+    txn.kind = request.kind;
+    txn.timeout = request.timeout;
     TransactionRef transaction;
     if (request.kind == Transaction::Kind::create_session) {
         sessions_.add(request.session, request.timeout, env.now);
         wait_for_expiry(env, out);
-        transaction = sim::share<Transaction>(std::move(is));
+        transaction = sim::share<Transaction>(std::move(txn));
     } else if (!sessions_.has(request.session)) {
-        is.kind = Transaction::Kind::error;
-        is.code = Code::session_expired;
-        transaction = sim::share<Transaction>(std::move(is));
+        txn.kind = Transaction::Kind::error;
+        txn.code = Code::session_expired;
+        transaction = sim::share<Transaction>(std::move(txn));
     } else if (request.kind == Transaction::Kind::close_session) {
         sessions_.remove(request.session);
-        transaction = end_session(replica, std::move(is), false, out);
+        transaction = end_session(replica, std::move(txn), false, out);
     } else
-        transaction = preparer_.prepare(replica.tree, std::move(is), request.request.operations);
+        transaction = preparer_.prepare(replica.tree, std::move(txn), request.request.operations);
     propose(replica, std::move(transaction), out);
 }
 
-TransactionRef Leader::end_session(Replica const& replica, Transaction::Is is, bool expired,
+TransactionRef Leader::end_session(Replica const& replica, Transaction::Is txn, bool expired,
                                    Out& out)
 {
-    TransactionRef transaction = preparer_.close_session(replica.tree, std::move(is));
+    TransactionRef transaction = preparer_.close_session(replica.tree, std::move(txn));
     if (out.listening()) {
         kafka::words::SessionEnded ended{(*transaction)->session, expired};
         for (ZnodeChange const& change : (*transaction)->changes)
@@ -58,7 +58,7 @@ void Leader::propose(Replica& replica, TransactionRef transaction, Out& out)
     replica.log.append(transaction);
     for (auto const& [node, follower] : followers_)
         if (follower.phase >= Follower::Phase::synchronizing)
-            out.tell(follower.way, Proposal{transaction});
+            out.tell(follower.handle, Proposal{transaction});
     outstanding_.push_back(std::move(transaction));
 }
 
@@ -70,12 +70,12 @@ void Leader::on_logged(Env const& env, Replica& replica, Out& out)
 
 void Leader::commit(Env const& env, Replica& replica, Out& out)
 {
-    std::vector<Zxid> on_disk{replica.log.durable()};
+    std::vector<Zxid> durable{replica.log.durable()};
     for (auto const& [node, follower] : followers_)
-        on_disk.push_back(follower.acknowledged);
-    on_disk.resize(config_.ensemble.size());
-    std::sort(on_disk.begin(), on_disk.end(), std::greater<>());
-    Zxid const end = on_disk[config_.majority() - 1];
+        durable.push_back(follower.acknowledged);
+    durable.resize(config_.ensemble.size());
+    std::sort(durable.begin(), durable.end(), std::greater<>());
+    Zxid const end = durable[config_.majority() - 1];
     if (outstanding_.empty() || (*outstanding_.front())->zxid > end)
         return;
     while (!outstanding_.empty() && (*outstanding_.front())->zxid <= end) {
@@ -86,7 +86,7 @@ void Leader::commit(Env const& env, Replica& replica, Out& out)
     }
     for (auto const& [node, follower] : followers_)
         if (follower.phase == Follower::Phase::following)
-            out.tell(follower.way, Commit{replica.tree.last()});
+            out.tell(follower.handle, Commit{replica.tree.last()});
 }
 
 // -- Timers ---------------------------------------------------------------------------------------
@@ -100,12 +100,12 @@ void Leader::wait_for_expiry(Env const& env, Out& out) const
 void Leader::on_expiry(Env const& env, Replica& replica, Out& out)
 {
     for (SessionId const session : sessions_.take_expired(env.now)) {
-        Transaction::Is is;
-        is.zxid = last_ + 1;
-        is.session = session;
-        is.time = env.wall;
-        is.kind = Transaction::Kind::close_session;
-        propose(replica, end_session(replica, std::move(is), true, out), out);
+        Transaction::Is txn;
+        txn.zxid = last_ + 1;
+        txn.session = session;
+        txn.time = env.wall;
+        txn.kind = Transaction::Kind::close_session;
+        propose(replica, end_session(replica, std::move(txn), true, out), out);
     }
     wait_for_expiry(env, out);
 }
@@ -115,7 +115,7 @@ void Leader::on_timer(Env const& env, Replica& replica, kafka::Timer timer, Out&
     if (timer == server_timer(ServerTimer::expiry))
         on_expiry(env, replica, out);
     else if (timer == server_timer(ServerTimer::pings))
-        answer_pings(env, out);
+        respond_to_pings(env, out);
     else if (timer == server_timer(ServerTimer::quorum))
         check_quorum(env, out);
 }

@@ -23,8 +23,7 @@ public:
     explicit Leader(ServerConfig const& config);
 
     void begin(Env const& env, Replica& replica, Out& out);
-    // Whether it has lost its quorum.
-    bool is_lost() const { return is_lost_; }
+    bool has_lost_quorum() const { return has_lost_quorum_; }
     void submit(Env const& env, Replica& replica, ForwardedRequest const& request, Out& out);
     // A flush of the leader's own log has completed.
     void on_logged(Env const& env, Replica& replica, Out& out);
@@ -37,24 +36,29 @@ public:
                     kafka::Message const& message, Out& out);
     // Drops a follower that is down or has started an election. A server is not notified when a
     // peer closes a connection.
-    void lose(Env const& env, kafka::NodeId node, Out& out);
+    void remove_follower(Env const& env, kafka::NodeId node, Out& out);
     void end(Env const& env, Replica& replica, Out& out);
 
 private:
     struct Follower {
-        enum class Phase : std::uint8_t { met, promised, synchronizing, following } phase{};
-        kafka::RequestId way;  // Any request of the connection, used to address it.
-        Zxid last{0};          // Its last zxid when it connected.
+        enum class Phase : std::uint8_t {
+            connected,
+            epoch_acknowledged,
+            synchronizing,
+            following
+        } phase{};
+        kafka::RequestId handle;  // Any request of the connection, used to address it.
+        Zxid last{0};             // Its last zxid when it connected.
         Zxid acknowledged{0};
-        sim::Instant heard;
+        sim::Instant last_contact;
     };
     struct Ping {
         kafka::RequestId request;
         sim::Instant due;
     };
-    class Answers;
+    class RequestDispatcher;
 
-    TransactionRef end_session(Replica const& replica, Transaction::Is is, bool expired, Out& out);
+    TransactionRef end_session(Replica const& replica, Transaction::Is txn, bool expired, Out& out);
     void propose(Replica& replica, TransactionRef transaction, Out& out);
     void commit(Env const& env, Replica& replica, Out& out);
     void on_expiry(Env const& env, Replica& replica, Out& out);
@@ -64,15 +68,15 @@ private:
     void on_follower_info(Env const& env, Replica& replica, kafka::RequestId request,
                           FollowerInfo const& info, Out& out);
     void on_epoch_acknowledged(Env const& env, Replica& replica, kafka::RequestId request,
-                               EpochAcknowledgement const& promise, Out& out);
+                               EpochAcknowledgement const& ack, Out& out);
     void synchronize(Replica& replica, Follower& follower, Out& out) const;
-    void acknowledged(Env const& env, Replica& replica, kafka::RequestId request, Zxid zxid,
-                      Out& out);
+    void on_proposal_acknowledged(Env const& env, Replica& replica, kafka::RequestId request,
+                                  Zxid zxid, Out& out);
     void establish(Env const& env, Replica& replica, Out& out);
     void watch_quorum(Env const& env, Out& out) const;
-    sim::Instant silent_at(Follower const& follower) const;
+    sim::Instant timeout_at(Follower const& follower) const;
     void check_quorum(Env const& env, Out& out);
-    void answer_pings(Env const& env, Out& out);
+    void respond_to_pings(Env const& env, Out& out);
 
     ServerConfig config_;
     RequestPreparer preparer_;
@@ -83,8 +87,8 @@ private:
     std::int32_t max_accepted_epoch_{0};  // The highest accepted epoch seen so far.
     bool has_epoch_{false};               // A majority has connected, so `epoch_` is chosen.
     bool is_established_{false};
-    bool is_lost_{false};
-    sim::Instant until_;  // The deadline for establishing the leadership.
+    bool has_lost_quorum_{false};
+    sim::Instant init_deadline_;  // The deadline for establishing the leadership.
     std::map<kafka::NodeId, Follower> followers_;
     std::deque<Ping> pings_;
 };

@@ -13,11 +13,11 @@ void Replica::apply(Env const& env, TransactionRef const& transaction, bool as_l
     std::vector<Result> results;
     tree.apply(*transaction, changed, clients.waits_for(*transaction) ? &results : nullptr);
     out.observe(kafka::ZnodesCommitted{env.self, as_leader, (*transaction)->zxid, transaction});
-    clients.tell(changed, out);
+    clients.fire_watches(changed, out);
     if ((*transaction)->kind == Transaction::Kind::create_session)
         clients.grant((*transaction)->session, true, (*transaction)->timeout, out);
     else
-        clients.answer(*transaction, std::move(results), tree, out);
+        clients.respond(*transaction, std::move(results), tree, out);
 }
 
 void Replica::grant(SessionId session, bool is_valid, Out& out)
@@ -27,18 +27,18 @@ void Replica::grant(SessionId session, bool is_valid, Out& out)
                   known == tree.sessions().end() ? sim::Duration{} : known->second.timeout, out);
 }
 
-void Replica::adopt(std::deque<TransactionRef>& proposed)
+void Replica::apply_uncommitted(std::deque<TransactionRef>& proposed)
 {
-    std::vector<WatcherEvent> nobody_watches;
+    std::vector<WatcherEvent> ignored_events;
     for (TransactionRef const& transaction : proposed)
-        tree.apply(*transaction, nobody_watches, nullptr);
+        tree.apply(*transaction, ignored_events, nullptr);
     proposed.clear();
 }
 
 void Replica::stop_serving(Out& out)
 {
     serves = false;
-    clients.hang_up(out);
+    clients.close_all(out);
 }
 
 }  // namespace odradek::zookeeper

@@ -22,7 +22,7 @@ struct Replica {
     // Tells the session's client whether the session is valid.
     void grant(SessionId session, bool is_valid, Out& out);
     // Applies uncommitted proposals to the tree. The next leader decides whether they survive.
-    void adopt(std::deque<TransactionRef>& proposed);
+    void apply_uncommitted(std::deque<TransactionRef>& proposed);
     // Disconnects all clients after the loss of the leader, so that they try other servers.
     void stop_serving(Out& out);
 };

@@ -16,11 +16,11 @@ namespace odradek::zookeeper {
 
 class RequestPreparer {
 public:
-    // `is` is the transaction's header. This function adds the changes or the error.
-    TransactionRef prepare(DataTree const& tree, Transaction::Is is,
+    // `txn` is the transaction's header. This function adds the changes or the error.
+    TransactionRef prepare(DataTree const& tree, Transaction::Is txn,
                            std::vector<Operation> const& operations);
     // Builds the transaction that closes a session and deletes its ephemeral znodes.
-    TransactionRef close_session(DataTree const& tree, Transaction::Is is);
+    TransactionRef close_session(DataTree const& tree, Transaction::Is txn);
     // Discards the outstanding changes up to `zxid`, which the tree now contains.
     void applied(Zxid zxid);
     void clear();
@@ -33,19 +33,19 @@ private:
         std::int32_t cversion{0};
         std::size_t children{0};
         SessionId owner{no_session};
-        Zxid by{0};
+        Zxid zxid{0};  // The transaction that made the change.
     };
     using Records = std::map<std::string, Record, std::less<>>;
 
     Record record_of(DataTree const& tree, std::string_view path) const;
-    Code prepare_one(DataTree const& tree, Transaction::Is& is, Operation const& operation);
-    Code create(DataTree const& tree, Transaction::Is& is, Operation const& operation);
-    Code remove(DataTree const& tree, Transaction::Is& is, Operation const& operation);
-    void change(std::string_view path, Record const& record);
-    void keep(Zxid zxid);
+    Code prepare_operation(DataTree const& tree, Transaction::Is& txn, Operation const& operation);
+    Code create(DataTree const& tree, Transaction::Is& txn, Operation const& operation);
+    Code remove(DataTree const& tree, Transaction::Is& txn, Operation const& operation);
+    void stage(std::string_view path, Record const& record);
+    void commit_staged(Zxid zxid);
 
     Records outstanding_;
-    Records now_;  // The changes of the request that is being prepared.
+    Records staged_;  // The changes of the request that is being prepared.
     std::deque<std::pair<Zxid, std::string>> order_;
 };
 

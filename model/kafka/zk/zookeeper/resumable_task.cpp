@@ -2,7 +2,7 @@
 
 namespace odradek::zookeeper {
 
-std::vector<ClientResponse> const& ResumableTask::ask(std::vector<Request> requests)
+std::vector<ClientResponse> const& ResumableTask::call(std::vector<Request> requests)
 {
     static std::vector<ClientResponse> const nothing;
     if (requests.empty())
@@ -12,19 +12,19 @@ std::vector<ClientResponse> const& ResumableTask::ask(std::vector<Request> reque
     if (pending_.empty())
         for (Request& request : requests)
             pending_.push_back({std::move(request), std::nullopt, std::nullopt});
-    throw Waiting{};
+    throw Blocked{};
 }
 
-ClientResponse const& ResumableTask::ask(Request request)
+ClientResponse const& ResumableTask::call(Request request)
 {
-    return ask(std::vector<Request>{std::move(request)}).front();
+    return call(std::vector<Request>{std::move(request)}).front();
 }
 
-void ResumableTask::await(bool holds)
+void ResumableTask::await(bool condition)
 {
     if (next_ == responses_.size()) {
-        if (!holds)
-            throw Waiting{};
+        if (!condition)
+            throw Blocked{};
         responses_.emplace_back();
     }
     ++next_;
@@ -34,24 +34,24 @@ void ResumableTask::send(Env const& env, Client& client, Out& out)
 {
     if (!client.connected())
         return;
-    for (Pending& each : pending_)
-        if (!each.ticket && !each.answer)
-            each.ticket = client.ask(env, each.request, out);
+    for (Pending& entry : pending_)
+        if (!entry.ticket && !entry.response)
+            entry.ticket = client.submit(env, entry.request, out);
 }
 
-bool ResumableTask::take(Env const& env, Client& client, Client::Event const& event, Out& out)
+bool ResumableTask::on_event(Env const& env, Client& client, Client::Event const& event, Out& out)
 {
     if (event.kind == Client::Event::Kind::connected)
         send(env, client, out);
-    if (event.kind != Client::Event::Kind::answered)
+    if (event.kind != Client::Event::Kind::response)
         return false;
     // Responses are normally in request order, so try the next position first.
     Pending* found = nullptr;
     for (std::size_t i = 0; i < pending_.size() && found == nullptr; ++i) {
-        std::size_t const place = (expected_ + i) % pending_.size();
-        if (pending_[place].ticket == event.ticket && !pending_[place].answer) {
-            found = &pending_[place];
-            expected_ = place + 1;
+        std::size_t const index = (expected_ + i) % pending_.size();
+        if (pending_[index].ticket == event.ticket && !pending_[index].response) {
+            found = &pending_[index];
+            expected_ = index + 1;
         }
     }
     if (found == nullptr)
@@ -60,14 +60,14 @@ bool ResumableTask::take(Env const& env, Client& client, Client::Event const& ev
         found->ticket.reset();
         return false;
     }
-    found->answer = event.response;
+    found->response = event.response;
     if (++response_count_ < pending_.size())
         return false;
     response_count_ = 0;
     expected_ = 0;
-    std::vector<ClientResponse>& answers = responses_.emplace_back();
-    for (Pending& each : pending_)
-        answers.push_back(std::move(*each.answer));
+    std::vector<ClientResponse>& responses = responses_.emplace_back();
+    for (Pending& entry : pending_)
+        responses.push_back(std::move(*entry.response));
     pending_.clear();
     return true;
 }

@@ -2,8 +2,8 @@
 // is replayed from the start whenever the awaited responses arrive. Earlier requests return their
 // recorded responses, and `once` skips earlier effects, so the function reads like blocking code:
 //
-//   bool const done = task.go_on(env, client, out, [&](ResumableTask& zk) {
-//       ClientResponse const found = zk.ask({get_data("/controller")});
+//   bool const done = task.run(env, client, out, [&](ResumableTask& zk) {
+//       ClientResponse const found = zk.call({get_data("/controller")});
 //       ...
 //       zk.once([&] { out.reply(request, response); });
 //   });
@@ -30,15 +30,15 @@ public:
     // -- For the task's function ------------------------------------------------------------------
     // Returns the responses in request order. After a connection loss, requests are retried without
     // limit (KafkaZkClient.retryRequestsUntilConnected), so a retry may find its own earlier write.
-    std::vector<ClientResponse> const& ask(std::vector<Request> requests);
-    ClientResponse const& ask(Request request);
+    std::vector<ClientResponse> const& call(std::vector<Request> requests);
+    ClientResponse const& call(Request request);
     // Blocks until the condition has been true in one execution.
-    void await(bool holds);
-    template <class Act>
-    void once(Act&& act)
+    void await(bool condition);
+    template <class Action>
+    void once(Action&& action)
     {
         if (is_new())
-            act();
+            action();
     }
     // True if execution reaches this point for the first time, not in a replay.
     bool is_new() const { return next_ == responses_.size(); }
@@ -47,16 +47,16 @@ public:
     template <class Part>
     void complete_each(std::size_t count, Part&& part)
     {
-        std::size_t const place = next_;
-        if (place == responses_.size())
+        std::size_t const index = next_;
+        if (index == responses_.size())
             responses_.emplace_back();
         ++next_;
         // The number of placeholder responses counts the completed parts.
-        for (std::size_t i = responses_[place].size(); i < count; ++i) {
+        for (std::size_t i = responses_[index].size(); i < count; ++i) {
             part(i);
-            responses_.resize(place + 1);
-            responses_[place].emplace_back();
-            next_ = place + 1;
+            responses_.resize(index + 1);
+            responses_[index].emplace_back();
+            next_ = index + 1;
         }
     }
 
@@ -64,32 +64,32 @@ public:
     // Runs the function until it blocks. Returns true if it has completed; the task is then
     // reusable.
     template <class Work>
-    bool go_on(Env const& env, Client& client, Out& out, Work&& work)
+    bool run(Env const& env, Client& client, Out& out, Work&& work)
     {
         next_ = 0;
         try {
             work(*this);
-        } catch (Waiting const&) {
+        } catch (Blocked const&) {
             send(env, client, out);
             return false;
         }
         *this = ResumableTask{};
         return true;
     }
-    // Handles a client event. Returns true if the owner should now call go_on().
-    bool take(Env const& env, Client& client, Client::Event const& event, Out& out);
-    bool waits_for_answers() const { return !pending_.empty(); }
+    // Handles a client event. Returns true if the owner should now call run().
+    bool on_event(Env const& env, Client& client, Client::Event const& event, Out& out);
+    bool waits_for_responses() const { return !pending_.empty(); }
 
 private:
-    struct Waiting {};
+    struct Blocked {};
     struct Pending {
         Request request;
         std::optional<std::uint32_t> ticket;  // nullopt if it must be sent or resent.
-        std::optional<ClientResponse> answer;
+        std::optional<ClientResponse> response;
     };
     void send(Env const& env, Client& client, Out& out);
 
-    // The responses of each ask(), and placeholders for await() and complete_each().
+    // The responses of each call(), and placeholders for await() and complete_each().
     std::vector<std::vector<ClientResponse>> responses_;
     std::vector<Pending> pending_;
     std::size_t response_count_{0};  // The number of pending requests with a response.

@@ -30,7 +30,7 @@ void Server::on_start(Env const& env, Out& out)
         return out.exit();
     }
     replica_.tree = std::move(*tree);
-    replica_.log.secure(env, out);
+    replica_.log.flush_after_restart(env, out);
     // SessionTrackerImpl.initializeNextSessionId: unique across servers and restarts.
     last_session_ = (std::int64_t{config_.id} << 56) | ((env.now.ms() << 24) >> 8);
     if (config_.ensemble.size() == 1) {
@@ -48,18 +48,18 @@ void Server::on_start(Env const& env, Out& out)
 void Server::start_election(Env const& env, Out& out)
 {
     replica_.stop_serving(out);
-    election_.look(env.now, {config_.id, replica_.log.last(), replica_.log.current_epoch()});
+    election_.start_round(env.now, {config_.id, replica_.log.last(), replica_.log.current_epoch()});
 }
 
 void Server::after_input(Env const& env, Out& out)
 {
-    if (leader_ && leader_->is_lost()) {
+    if (leader_ && leader_->has_lost_quorum()) {
         leader_->end(env, replica_, out);
         leader_.reset();
         out.note(kafka::words::EnsembleLeaderSought{
             kafka::words::EnsembleLeaderSought::Why::lost_majority, {}});
         start_election(env, out);
-    } else if (follower_ && follower_->is_lost()) {
+    } else if (follower_ && follower_->has_lost_leader()) {
         follower_->end(env, replica_, links_, out);
         out.note(
             kafka::words::EnsembleLeaderSought{kafka::words::EnsembleLeaderSought::Why::lost_leader,
@@ -77,8 +77,8 @@ void Server::after_input(Env const& env, Out& out)
             follower_->begin(env, out);
         }
     }
-    for (Election::Letter const& letter : election_.take_letters())
-        links_.send(config_.node_of(letter.to), letter.notification, out);
+    for (Election::Outgoing const& outgoing : election_.take_outgoing())
+        links_.send(config_.node_of(outgoing.to), outgoing.notification, out);
     if (!leader_ && !follower_)
         out.arm(server_timer(ServerTimer::election), std::max(election_.next() - env.now, 0_ms));
     replica_.log.write(env, replica_.tree, out);
@@ -93,7 +93,7 @@ void Server::on_request(Env const& env, RequestId request, Message const& messag
     else if (auto const* const notification = get_if<ElectionNotification>(&message)) {
         out.finish(request);
         if (leader_ && notification->state == ServerState::looking)
-            leader_->lose(env, request.client, out);
+            leader_->remove_follower(env, request.client, out);
         election_.on_notification(env.now, *notification);
     } else if (leader_)
         leader_->on_request(env, replica_, request, message, out);
@@ -108,35 +108,38 @@ void Server::on_client(Env const& env, RequestId request, Message const& message
 {
     if (!replica_.serves)
         return out.hang_up(request);
-    if (auto const* const asked = get_if<ConnectRequest>(&message))
-        return open_session(env, request, *asked, out);
+    if (auto const* const connect = get_if<ConnectRequest>(&message))
+        return open_session(env, request, *connect, out);
     if (SessionId const session = replica_.clients.session_of(request); session != no_session) {
         if (leader_)
             leader_->touch(env, session);
         else
             follower_->touch(env, session, out);
     }
-    if (auto const forwarded = replica_.clients.ask(request, message, replica_.tree, out))
+    if (auto const forwarded = replica_.clients.submit(request, message, replica_.tree, out))
         submit(env, *forwarded, out);
 }
 
-void Server::open_session(Env const& env, RequestId request, ConnectRequest const& asked, Out& out)
+void Server::open_session(Env const& env, RequestId request, ConnectRequest const& connect,
+                          Out& out)
 {
     // Reject a client that has seen a later zxid than this server has.
-    if (asked.last_seen > replica_.tree.last())
+    if (connect.last_seen > replica_.tree.last())
         return out.hang_up(request);
     out.finish(request);
-    if (asked.session == no_session) {
+    if (connect.session == no_session) {
         replica_.clients.open(request, ++last_session_);
-        return submit(
-            env,
-            {Transaction::Kind::create_session, last_session_, config_.granted(asked.timeout), {}},
-            out);
+        return submit(env,
+                      {Transaction::Kind::create_session,
+                       last_session_,
+                       config_.negotiate_timeout(connect.timeout),
+                       {}},
+                      out);
     }
-    replica_.clients.open(request, asked.session);
+    replica_.clients.open(request, connect.session);
     if (follower_)
-        return follower_->revalidate(asked.session, asked.timeout, out);
-    replica_.grant(asked.session, leader_->touch(env, asked.session), out);
+        return follower_->revalidate(connect.session, connect.timeout, out);
+    replica_.grant(connect.session, leader_->touch(env, connect.session), out);
 }
 
 void Server::submit(Env const& env, ForwardedRequest const& request, Out& out)
@@ -158,7 +161,7 @@ void Server::on_channel(Env const& env, ChannelEvent const& event, Out& out)
         else if (event.kind == ChannelEvent::Kind::disconnected) {
             links_.on_disconnected(other);
             if (leader_)
-                leader_->lose(env, other, out);
+                leader_->remove_follower(env, other, out);
             else if (is_leader)
                 follower_->ping_again(out);
         } else if (is_leader)

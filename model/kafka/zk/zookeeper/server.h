@@ -41,7 +41,7 @@ public:
 private:
     void on_client(Env const& env, kafka::RequestId request, kafka::Message const& message,
                    Out& out);
-    void open_session(Env const& env, kafka::RequestId request, ConnectRequest const& asked,
+    void open_session(Env const& env, kafka::RequestId request, ConnectRequest const& connect,
                       Out& out);
     void submit(Env const& env, ForwardedRequest const& request, Out& out);
     void start_election(Env const& env, Out& out);

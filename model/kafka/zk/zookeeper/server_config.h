@@ -24,13 +24,13 @@ struct ServerConfig {
     std::string data_dir{"zookeeper/"};      // dataDir
 
     std::size_t majority() const { return ensemble.size() / 2 + 1; }
-    sim::Duration granted(sim::Duration timeout) const
+    sim::Duration negotiate_timeout(sim::Duration timeout) const
     {
-        sim::Duration const least =
+        sim::Duration const lower =
             min_session_timeout == sim::Duration{} ? 2 * tick_time : min_session_timeout;
-        sim::Duration const most =
+        sim::Duration const upper =
             max_session_timeout == sim::Duration{} ? 20 * tick_time : max_session_timeout;
-        return std::max(least, std::min(timeout, most));
+        return std::max(lower, std::min(timeout, upper));
     }
     kafka::NodeId node_of(ServerId server) const
     {

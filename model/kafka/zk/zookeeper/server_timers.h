@@ -8,13 +8,13 @@
 namespace odradek::zookeeper {
 
 enum class ServerTimer : std::uint32_t {
-    expiry,    // The next session expiry.
-    election,  // Finalizes an election or resends its notifications.
-    pings,     // The leader responds to pings.
-    quorum,    // The leader checks its quorum.
-    meeting,   // A follower retries its connection to the leader.
-    leader,    // A follower checks whether the leader has timed out.
-    touches,   // A follower reports its clients' session activity.
+    expiry,     // The next session expiry.
+    election,   // Finalizes an election or resends its notifications.
+    pings,      // The leader responds to pings.
+    quorum,     // The leader checks its quorum.
+    reconnect,  // A follower retries its connection to the leader.
+    leader,     // A follower checks whether the leader has timed out.
+    touches,    // A follower reports its clients' session activity.
 };
 constexpr kafka::Timer server_timer(ServerTimer which)
 {

@@ -14,14 +14,14 @@ void Shell::on_start(Env const& env, Out& out)
     task_ = {};
     is_done_ = false;
     client_.start(env, out);
-    go_on(env, out);
+    resume(env, out);
 }
 
-void Shell::go_on(Env const& env, Out& out)
+void Shell::resume(Env const& env, Out& out)
 {
-    bool const done = task_.go_on(env, client_, out, [&](ResumableTask& zk) {
+    bool const done = task_.run(env, client_, out, [&](ResumableTask& zk) {
         for (std::string const& path : paths_)
-            zk.ask({Operation{.verb = OpCode::remove, .path = path}});
+            zk.call({Operation{.verb = OpCode::remove, .path = path}});
     });
     if (done) {
         is_done_ = true;
@@ -29,12 +29,12 @@ void Shell::go_on(Env const& env, Out& out)
     }
 }
 
-void Shell::settle(Env const& env, Out& out)
+void Shell::process_events(Env const& env, Out& out)
 {
     for (auto events = client_.take_events(); !events.empty(); events = client_.take_events())
         for (Client::Event const& event : events)
-            if (task_.take(env, client_, event, out))
-                go_on(env, out);
+            if (task_.on_event(env, client_, event, out))
+                resume(env, out);
     if (is_done_ && client_.closed())
         out.exit();
 }
@@ -42,13 +42,13 @@ void Shell::settle(Env const& env, Out& out)
 void Shell::on_channel(Env const& env, ChannelEvent const& event, Out& out)
 {
     client_.on_channel(env, event, out);
-    settle(env, out);
+    process_events(env, out);
 }
 
 void Shell::on_timer(Env const& env, Timer which, Out& out)
 {
     client_.on_timer(env, which, out);
-    settle(env, out);
+    process_events(env, out);
 }
 
 void Shell::on_shutdown(Env const& /*env*/, Out& out) { out.exit(); }

@@ -24,8 +24,8 @@ public:
     std::tuple<Client const*> parts() const { return {&client_}; }
 
 private:
-    void go_on(Env const& env, Out& out);
-    void settle(Env const& env, Out& out);
+    void resume(Env const& env, Out& out);
+    void process_events(Env const& env, Out& out);
 
     Client client_;
     std::vector<std::string> paths_;

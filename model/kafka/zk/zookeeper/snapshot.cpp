@@ -8,13 +8,13 @@ namespace odradek::zookeeper {
 
 namespace {
 
-constexpr std::int64_t everybody = 1;  // The ID of the only ACL, world:anyone.
+constexpr std::int64_t open_acl_id = 1;  // The ID of the only ACL, world:anyone.
 
 void write_node(JuteText& jute, std::string const& path, Znode const& node)
 {
     jute.text(path);
     jute.contents(node.data);
-    jute.number(path.empty() ? std::int64_t{-1} : everybody);
+    jute.number(path.empty() ? std::int64_t{-1} : open_acl_id);
     jute.number(node.stat.czxid);
     jute.number(node.stat.mzxid);
     jute.number(std::int64_t{0});  // ctime and mtime are not modelled.
@@ -53,7 +53,7 @@ void Snapshot::write_to(std::string& bytes) const
         jute.number(static_cast<std::int32_t>(session.timeout.ms()));
     }
     jute.number(std::int32_t{1});
-    jute.number(everybody);
+    jute.number(open_acl_id);
     jute.number(std::int32_t{1});
     jute.number(std::int32_t{31});
     jute.text("world");

@@ -13,10 +13,10 @@ namespace odradek::zookeeper {
 namespace {
 
 constexpr sim::Site snapshot_site("zookeeper.snapshot");
-constexpr std::size_t recent_count = 500;  // zookeeper.commitLogCount
+constexpr std::size_t max_recent_transactions = 500;  // zookeeper.commitLogCount
 
 // The header of a transaction log file.
-class LogHead final : public sim::Blob {
+class LogHeader final : public sim::Blob {
 public:
     std::uint64_t size() const override { return 16; }
     void write_to(std::string& bytes) const override
@@ -30,7 +30,7 @@ public:
 
 class EpochFile final : public sim::Blob {
 public:
-    explicit EpochFile(std::int32_t of) : epoch(of) {}
+    explicit EpochFile(std::int32_t value) : epoch(value) {}
     std::int32_t epoch;
     std::uint64_t size() const override { return std::to_string(epoch).size(); }
     void write_to(std::string& bytes) const override { bytes += std::to_string(epoch); }
@@ -45,14 +45,13 @@ TransactionLog::TransactionLog(std::string folder, int snap_count)
 
 std::vector<TransactionLog::File> TransactionLog::files(Env const& env, std::string_view kind) const
 {
-    std::string const beginning = folder_ + std::string(kind) + ".";
+    std::string const prefix = folder_ + std::string(kind) + ".";
     std::vector<File> files;
     for (std::uint32_t number = 0; number < env.disk->file_count(); ++number) {
         sim::FileId const id{number};
-        if (!env.disk->exists(id) || !env.disk->path(id).starts_with(beginning))
+        if (!env.disk->exists(id) || !env.disk->path(id).starts_with(prefix))
             continue;
-        std::string_view const digits =
-            std::string_view(env.disk->path(id)).substr(beginning.size());
+        std::string_view const digits = std::string_view(env.disk->path(id)).substr(prefix.size());
         Zxid first = 0;
         if (std::from_chars(digits.data(), digits.data() + digits.size(), first, 16).ec ==
             std::errc{})
@@ -84,7 +83,7 @@ std::optional<DataTree> TransactionLog::load(Env const& env, Zxid end)
     recent_.clear();
     before_recent_ = tree.last();
     since_snapshot_ = 0;
-    std::vector<WatcherEvent> nobody_watches;
+    std::vector<WatcherEvent> ignored_events;
     for (File const& file : files(env, "log"))
         for (sim::Extent const& extent : env.read(file.id)) {
             // A checksum error is fatal, but a torn write only ends the file.
@@ -95,18 +94,18 @@ std::optional<DataTree> TransactionLog::load(Env const& env, Zxid end)
             TransactionRef transaction(dynamic_cast<Transaction const*>(extent.blob.get()));
             if (!transaction || (*transaction)->zxid <= tree.last() || (*transaction)->zxid > end)
                 continue;
-            tree.apply(*transaction, nobody_watches, nullptr);
-            nobody_watches.clear();
+            tree.apply(*transaction, ignored_events, nullptr);
+            ignored_events.clear();
             recent_.push_back(std::move(transaction));
             ++since_snapshot_;
-            if (recent_.size() > recent_count) {
+            if (recent_.size() > max_recent_transactions) {
                 before_recent_ = (*recent_.front())->zxid;
                 recent_.pop_front();
             }
         }
     last_ = durable_ = tree.last();
     file_.reset();
-    next_.clear();
+    unwritten_.clear();
     auto const accepted = read_epoch(env, "acceptedEpoch");
     auto const current = read_epoch(env, "currentEpoch");
     if (!accepted || !current)
@@ -128,56 +127,56 @@ void TransactionLog::append(TransactionRef transaction)
     last_ = (*transaction)->zxid;
     ++since_snapshot_;
     recent_.push_back(transaction);
-    if (recent_.size() > recent_count) {
+    if (recent_.size() > max_recent_transactions) {
         before_recent_ = (*recent_.front())->zxid;
         recent_.pop_front();
     }
-    next_.push_back(std::move(transaction));
+    unwritten_.push_back(std::move(transaction));
 }
 
 void TransactionLog::write(Env const& env, DataTree const& tree, Out& out)
 {
     if (since_snapshot_ >= next_snapshot_ && since_snapshot_ != 0)
         write_snapshot(env, tree, out);
-    if (groups_.empty())
+    if (flushes_in_flight_.empty())
         write_now(env, out);
 }
 
 void TransactionLog::write_now(Env const& env, Out& out)
 {
-    if (next_.empty())
+    if (unwritten_.empty())
         return;
     if (!file_) {
-        file_ = env.open(fmt::format("{}log.{:x}", folder_, (*next_.front())->zxid));
+        file_ = env.open(fmt::format("{}log.{:x}", folder_, (*unwritten_.front())->zxid));
         out.create(*file_);
         if (env.disk->size(*file_) != 0)
             out.truncate(*file_, 0);  // Its first transaction was torn.
-        out.append(*file_, sim::share<LogHead>());
+        out.append(*file_, sim::share<LogHeader>());
     }
-    for (TransactionRef& transaction : next_)
+    for (TransactionRef& transaction : unwritten_)
         out.append(*file_, std::move(transaction));
-    next_.clear();
-    groups_.push_back(last_);
+    unwritten_.clear();
+    flushes_in_flight_.push_back(last_);
     out.flush(*file_, true);
 }
 
 void TransactionLog::on_flushed()
 {
-    durable_ = std::max(durable_, groups_.front());
-    groups_.pop_front();
+    durable_ = std::max(durable_, flushes_in_flight_.front());
+    flushes_in_flight_.pop_front();
 }
 
-void TransactionLog::secure(Env const& env, Out& out)
+void TransactionLog::flush_after_restart(Env const& env, Out& out)
 {
     std::vector<File> const logs = files(env, "log");
     if (logs.empty())
         return;
     durable_ = 0;
-    groups_.push_back(last_);
+    flushes_in_flight_.push_back(last_);
     out.flush(logs.back().id, true);
 }
 
-void TransactionLog::cut(Env const& env, Zxid end, Out& out)
+void TransactionLog::truncate_after(Env const& env, Zxid end, Out& out)
 {
     for (std::string_view const kind : {"log", "snapshot"})
         for (File const& file : files(env, kind)) {
@@ -188,24 +187,25 @@ void TransactionLog::cut(Env const& env, Zxid end, Out& out)
             sim::LongList<sim::Extent> const& extents = env.read(file.id);
             std::size_t kept = 0;
             for (; kept < extents.size() && !extents[kept].torn(); ++kept) {
-                auto const* const one = dynamic_cast<Transaction const*>(extents[kept].blob.get());
-                if (one != nullptr && (*one)->zxid > end)
+                auto const* const transaction =
+                    dynamic_cast<Transaction const*>(extents[kept].blob.get());
+                if (transaction != nullptr && (*transaction)->zxid > end)
                     break;
             }
             if (kept != extents.size())
                 out.truncate(file.id, kept);
         }
     file_.reset();
-    for (Zxid& group : groups_)
+    for (Zxid& group : flushes_in_flight_)
         group = std::min(group, end);
 }
 
-void TransactionLog::begin_with(Env const& env, DataTree const& tree, Out& out)
+void TransactionLog::reset_to_snapshot(Env const& env, DataTree const& tree, Out& out)
 {
-    cut(env, tree.last(), out);
+    truncate_after(env, tree.last(), out);
     write_snapshot(env, tree, out);
     recent_.clear();
-    next_.clear();
+    unwritten_.clear();
     before_recent_ = last_ = durable_ = tree.last();
 }
 
@@ -218,13 +218,13 @@ void TransactionLog::write_snapshot(Env const& env, DataTree const& tree, Out& o
     draw_next_snapshot(env);
 }
 
-std::optional<std::vector<TransactionRef>> TransactionLog::after(Zxid& from) const
+std::optional<std::vector<TransactionRef>> TransactionLog::transactions_after(Zxid& from) const
 {
     if (from < before_recent_)
         return std::nullopt;
-    auto const at =
-        std::upper_bound(recent_.begin(), recent_.end(), from,
-                         [](Zxid zxid, TransactionRef const& one) { return zxid < (*one)->zxid; });
+    auto const at = std::upper_bound(
+        recent_.begin(), recent_.end(), from,
+        [](Zxid zxid, TransactionRef const& transaction) { return zxid < (*transaction)->zxid; });
     from = at == recent_.begin() ? before_recent_ : (**std::prev(at))->zxid;
     return std::vector<TransactionRef>(at, recent_.end());
 }

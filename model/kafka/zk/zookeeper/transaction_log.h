@@ -29,7 +29,7 @@ public:
     static constexpr Zxid newest = INT64_MAX;
 
     // Flushes after a restart, because the loaded data may have been only in the page cache.
-    void secure(Env const& env, Out& out);
+    void flush_after_restart(Env const& env, Out& out);
 
     Zxid last() const { return last_; }
     Zxid durable() const { return durable_; }
@@ -41,14 +41,14 @@ public:
     // Advances durable() to the end of the flushed group.
     void on_flushed();
     // Truncates the transactions after `end`, in memory and on disk.
-    void cut(Env const& env, Zxid end, Out& out);
+    void truncate_after(Env const& env, Zxid end, Out& out);
     void write_snapshot(Env const& env, DataTree const& tree, Out& out);
     // Replaces the history with a snapshot from the leader.
-    void begin_with(Env const& env, DataTree const& tree, Out& out);
+    void reset_to_snapshot(Env const& env, DataTree const& tree, Out& out);
 
     // Returns the transactions after `from` if they are still in memory, and rounds `from` down to
     // a zxid of this log.
-    std::optional<std::vector<TransactionRef>> after(Zxid& from) const;
+    std::optional<std::vector<TransactionRef>> transactions_after(Zxid& from) const;
     // The transactions in memory. Sets `before` to the zxid that precedes them.
     std::deque<TransactionRef> const& recent(Zxid& before) const
     {
@@ -80,13 +80,13 @@ private:
 
     std::string folder_;
     std::uint64_t snap_count_;
-    std::optional<sim::FileId> file_;   // The current file; if unset, the next write creates one.
-    std::vector<TransactionRef> next_;  // Not written yet.
+    std::optional<sim::FileId> file_;  // The current file; if unset, the next write creates one.
+    std::vector<TransactionRef> unwritten_;  // Not written yet.
     std::deque<TransactionRef> recent_;
     Zxid before_recent_{0};
     Zxid last_{0};
     Zxid durable_{0};
-    std::deque<Zxid> groups_;  // The last zxid of each flush in flight.
+    std::deque<Zxid> flushes_in_flight_;  // The last zxid of each flush in flight.
     std::uint64_t since_snapshot_{0};
     std::uint64_t next_snapshot_{0};
     std::int32_t accepted_epoch_{0};

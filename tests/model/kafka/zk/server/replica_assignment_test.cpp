@@ -16,7 +16,7 @@ namespace {
 std::uint64_t first(std::uint64_t /*of*/) { return 0; }
 
 std::string assign(std::vector<BrokerMetadata> const& brokers, std::int32_t partitions,
-                   Draw const& draw = first, AssignedBefore before = {})
+                   Draw const& draw = first, ExistingAssignment before = {})
 {
     std::string text;
     for (auto const& replicas : assign_replicas_to_brokers(brokers, partitions, 3, draw, before)) {

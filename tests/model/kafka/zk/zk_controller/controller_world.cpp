@@ -34,21 +34,21 @@ void ControlledBroker::on_start(Env const& env, Out& out)
 
 void ControlledBroker::register_broker(Env const& env, Out& out)
 {
-    bool const done = registration_.go_on(env, zookeeper, out, [&](zookeeper::ResumableTask& zk) {
+    bool const done = registration_.run(env, zookeeper, out, [&](zookeeper::ResumableTask& zk) {
         std::vector<zookeeper::ResumableTask::Request> paths;
         for (std::string const& path : persistent_zk_paths())
             paths.push_back({Operation{.verb = OpCode::create, .path = path}});
-        zk.ask(std::move(paths));
+        zk.call(std::move(paths));
         Operation const create{.verb = OpCode::create,
                                .path = BrokerIdZNode::path(id_),
                                .data = znode(BrokerIdZNode{id_, env.self}),
                                .ephemeral = true};
-        if (zk.ask({create}).code == zookeeper::Code::node_exists) {
-            zk.ask({Operation{.verb = OpCode::remove, .path = BrokerIdZNode::path(id_)}});
-            zk.ask({create});
+        if (zk.call({create}).code == zookeeper::Code::node_exists) {
+            zk.call({Operation{.verb = OpCode::remove, .path = BrokerIdZNode::path(id_)}});
+            zk.call({create});
         }
         epoch = BrokerEpoch{
-            zk.ask({Operation{.verb = OpCode::exists, .path = BrokerIdZNode::path(id_)}})
+            zk.call({Operation{.verb = OpCode::exists, .path = BrokerIdZNode::path(id_)}})
                 .results.front()
                 .stat.czxid};
     });
@@ -69,8 +69,8 @@ void ControlledBroker::act(Env const& env, Out& out)
                 registration_ = {};
             }
             bool const begins = event.kind == Kind::connected && !is_registered_ &&
-                                !registration_.waits_for_answers();
-            if (begins || registration_.take(env, zookeeper, event, out))
+                                !registration_.waits_for_responses();
+            if (begins || registration_.on_event(env, zookeeper, event, out))
                 register_broker(env, out);
         }
 }
@@ -124,7 +124,7 @@ void ControlledBroker::on_shutdown(Env const& env, Out& out)
 
 void ControlledBroker::write(Env const& env, std::vector<Operation> operations, Out& out)
 {
-    zookeeper.ask(env, std::move(operations), out);
+    zookeeper.submit(env, std::move(operations), out);
     act(env, out);
 }
 

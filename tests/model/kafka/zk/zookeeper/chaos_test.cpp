@@ -78,7 +78,7 @@ private:
         for (int client = 0; client < 3; ++client)
             for (Client::Event const& event : world.client(client).events) {
                 auto const at = asked_.find({client, event.ticket});
-                if (event.kind != Client::Event::Kind::answered || at == asked_.end())
+                if (event.kind != Client::Event::Kind::response || at == asked_.end())
                     continue;
                 if (event.response.code == Code::ok)
                     acknowledged_.insert(at->second);

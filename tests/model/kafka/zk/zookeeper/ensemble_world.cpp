@@ -18,7 +18,7 @@ void ClientProcess::take()
 {
     for (Client::Event& event : client.take_events()) {
         using Kind = Client::Event::Kind;
-        if (event.kind != Kind::answered) {
+        if (event.kind != Kind::response) {
             story += story.empty() ? "" : ", ";
             story += event.kind == Kind::connected      ? "connected"
                      : event.kind == Kind::disconnected ? "disconnected"
@@ -188,7 +188,7 @@ std::uint32_t EnsembleWorld::send(int client, std::vector<Operation> request)
 {
     std::uint32_t ticket = 0;
     engine.call(client_node(client), "ask", [&](Process& process, Env const& env, Out& out) {
-        ticket = std::get<ClientProcess>(process.is).client.ask(env, std::move(request), out);
+        ticket = std::get<ClientProcess>(process.is).client.submit(env, std::move(request), out);
     });
     return ticket;
 }
