@@ -16,7 +16,7 @@ namespace {
 
 // Heap allocation per received message: fixed working memory, plus a percentage of its size.
 constexpr std::uint64_t allocated_by_request = 16'000;
-constexpr std::uint64_t allocated_hundredths = 107;
+constexpr std::uint64_t allocated_percent = 107;
 
 // Effectively infinite.
 constexpr Duration unbounded_delay{std::int64_t{50} * 365 * 86'400 * 1'000'000'000};
@@ -31,11 +31,11 @@ Duration time_for_partitions(Message const& message)
 {
     Duration all;
     if (auto const* const leads = get_if<LeaderAndIsrRequest>(&message)) {
-        for (LeaderAndIsrPartition const& one : leads->partitions)
-            all += one.is_new ? costs::make_log : costs::take_partition;
+        for (LeaderAndIsrPartition const& partition : leads->partitions)
+            all += partition.is_new ? costs::create_log : costs::update_partition;
     } else if (auto const* const stops = get_if<StopReplicaRequest>(&message)) {
-        for (StopReplicaPartition const& one : stops->partitions)
-            all += one.deletes ? costs::delete_log : costs::take_partition;
+        for (StopReplicaPartition const& partition : stops->partitions)
+            all += partition.deletes ? costs::delete_log : costs::update_partition;
     }
     return all;
 }
@@ -57,8 +57,9 @@ Duration time_to_append(RecordBatch const& batch, Codec stored)
 
 bool has_records(FetchResponse const& response)
 {
-    return std::any_of(response.partitions.begin(), response.partitions.end(),
-                       [](FetchPartitionResponse const& one) { return !one.batches.empty(); });
+    return std::any_of(
+        response.partitions.begin(), response.partitions.end(),
+        [](FetchPartitionResponse const& partition) { return !partition.batches.empty(); });
 }
 
 }  // namespace
@@ -86,17 +87,17 @@ BrokerMachine::BrokerMachine(MachineSpec const& machine, ThreadConfig const& thr
 Instant BrokerMachine::takes(Instant now, Arriving const& input)
 {
     if (input.message == nullptr)
-        return processor_.collector().awake(now);
+        return processor_.collector().resumes_at(now);
     use_.bytes_in += input.bytes;
     allocate(now, input.bytes);
     if (input.kind == sim::InputKind::request)
         return take_request(now, input);
     if (auto const* const fetched = get_if<FetchResponse>(input.message))
         return take_fetched(now, input.peer, *fetched, input.bytes);
-    return processor_.collector().awake(now);
+    return processor_.collector().resumes_at(now);
 }
 
-bool BrokerMachine::is_lost(Instant now, std::size_t network_thread) const
+bool BrokerMachine::is_out_of_memory(Instant now, std::size_t network_thread) const
 {
     return network_.free_at(network_thread) - now > unbounded_delay / 2;
 }
@@ -109,11 +110,14 @@ bool BrokerMachine::try_allocate(Instant now, Instant begun, Instant read, std::
     bool const is_large = size >= RequestMemory::large;
     if (!is_large && heap_.room_for(size, memory_.held()) == Heap::Room::enough)
         return true;
-    std::int64_t const requests = memory_.held_beside(is_large ? begun : now, read);
+    std::int64_t const requests = memory_.held_concurrently(is_large ? begun : now, read);
     Heap::Room const room = heap_.room_for(size, requests);
     // G1 runs two full collections before it fails.
-    for (int i = room == Heap::Room::none ? 2 : room == Heap::Room::in_pieces ? 1 : 0; i > 0; --i)
-        stand_still(now, processor_.collector().collect_fully(now, heap_.live(requests)));
+    for (int i = room == Heap::Room::none               ? 2
+                 : room == Heap::Room::after_compaction ? 1
+                                                        : 0;
+         i > 0; --i)
+        apply_pause(now, processor_.collector().collect_fully(now, heap_.live(requests)));
     if (room != Heap::Room::none)
         return true;
     ++out_of_memory_;
@@ -128,10 +132,10 @@ Instant BrokerMachine::take_request(Instant now, Arriving const& input)
     Instant const arrival = memory_.enter(now);
     // A network thread whose allocation has failed reads nothing else, and retries the allocation
     // on each arrival. Unlike Kafka's, it never recovers, even if memory becomes available.
-    bool const is_lost_already = is_lost(now, connection.thread);
-    if (is_lost_already && processor_.collector().awake(now) == now)
+    bool const was_out_of_memory = is_out_of_memory(now, connection.thread);
+    if (was_out_of_memory && processor_.collector().resumes_at(now) == now)
         try_allocate(now, now, now, failed_allocation_);
-    if (is_lost_already ||
+    if (was_out_of_memory ||
         !try_allocate(now, input.begun, std::max(arrival, network_.free_at(connection.thread)),
                       input.bytes)) {
         network_.reserve(connection.thread, now, now + unbounded_delay);
@@ -140,7 +144,7 @@ Instant BrokerMachine::take_request(Instant now, Arriving const& input)
     Duration const before = network_.busy() + handlers_.busy();
     Instant const read = work(network_, connection.thread, arrival,
                               costs::read_request.of(load_of_bytes(input.bytes))) +
-                         processor_.in_pieces(input.bytes, receive_buffer_);
+                         processor_.chunking_delay(input.bytes, receive_buffer_);
     Instant const queued = queue_.enter(read);
     if (queued > read)
         network_.occupy(connection.thread, read, queued);
@@ -151,23 +155,23 @@ Instant BrokerMachine::take_request(Instant now, Arriving const& input)
     Instant done = begun;
     if (auto const* const produce = get_if<ProduceRequest>(input.message)) {
         done = append(begun, *produce);
-        Duration const stand = expected_blocking(now);
-        handlers_.reserve(handler, begun, done + stand);
-        for (ProducePartition const& one : produce->partitions) {
-            if (stand > Duration{})
-                locks_.free_at(one.partition) =
-                    std::max(locks_.free_at(one.partition), done + stand);
-            run(now, {done, one.partition, handler});
+        Duration const blocking = expected_blocking(now);
+        handlers_.reserve(handler, begun, done + blocking);
+        for (ProducePartition const& partition : produce->partitions) {
+            if (blocking > Duration{})
+                locks_.free_at(partition.partition) =
+                    std::max(locks_.free_at(partition.partition), done + blocking);
+            add_running(now, {done, partition.partition, handler});
         }
     } else if (auto const* const fetch = get_if<FetchRequest>(input.message)) {
-        done = go_on(begun, costs::fetch.of({}));
+        done = run_work(begun, costs::fetch.of({}));
         connection.is_follower = fetch->replica != no_broker;
         if (connection.is_follower)  // Moves the high watermark.
-            for (FetchPartition const& one : fetch->partitions)
-                done = wait_for_lock(done, one.partition);
+            for (FetchPartition const& partition : fetch->partitions)
+                done = wait_for_lock(done, partition.partition);
     } else {
-        done = go_on(begun, costs::other_request.of(load_of_bytes(input.bytes)) +
-                                time_for_partitions(*input.message));
+        done = run_work(begun, costs::other_request.of(load_of_bytes(input.bytes)) +
+                                   time_for_partitions(*input.message));
     }
     handlers_.occupy(handler, begun, done);
     memory_.hold(input.bytes, arrival, done);
@@ -175,29 +179,29 @@ Instant BrokerMachine::take_request(Instant now, Arriving const& input)
     return done;
 }
 
-Instant BrokerMachine::append(Instant then, ProduceRequest const& request)
+Instant BrokerMachine::append(Instant time, ProduceRequest const& request)
 {
-    std::size_t const others = busy_at(then);
-    Instant done = processor_.go_on(then, costs::produce.of({}), others);
+    std::size_t const others = busy_at(time);
+    Instant done = processor_.run_work(time, costs::produce.of({}), others);
     Duration first = costs::first_append;
-    for (ProducePartition const& one : request.partitions) {
-        if (!one.batch)
+    for (ProducePartition const& partition : request.partitions) {
+        if (!partition.batch)
             continue;
-        auto const configured = topic_codecs_.find(one.partition.topic);
+        auto const configured = topic_codecs_.find(partition.partition.topic);
         Codec const stored =
-            configured != topic_codecs_.end() ? configured->second : one.batch->codec;
-        done = processor_.go_on(
-            wait_for_lock(done, one.partition),
-            time_to_append(*one.batch, stored) + std::exchange(first, Duration{}), others);
-        locks_.free_at(one.partition) = done;
+            configured != topic_codecs_.end() ? configured->second : partition.batch->codec;
+        done = processor_.run_work(
+            wait_for_lock(done, partition.partition),
+            time_to_append(*partition.batch, stored) + std::exchange(first, Duration{}), others);
+        locks_.free_at(partition.partition) = done;
     }
     return done;
 }
 
-Instant BrokerMachine::wait_for_lock(Instant then, TopicPartition partition)
+Instant BrokerMachine::wait_for_lock(Instant time, TopicPartition partition)
 {
-    Instant const free = std::max(then, locks_.free_at(partition));
-    use_.waited_for_locks += free - then;
+    Instant const free = std::max(time, locks_.free_at(partition));
+    use_.waited_for_locks += free - time;
     return free;
 }
 
@@ -209,33 +213,33 @@ Instant BrokerMachine::take_fetched(Instant now, Peer leader, FetchResponse cons
     // If the allocation fails, the fetcher retries after a backoff.
     Instant const arrived = try_allocate(now, now, now, bytes)
                                 ? now
-                                : processor_.collector().awake(now) + fetcher_backoff;
+                                : processor_.collector().resumes_at(now) + fetcher_backoff;
     Instant const received =
         work(threads, 0, arrived, costs::receive_fetched.of(load_of_bytes(bytes))) +
-        processor_.in_pieces(bytes, fetch_buffer_);
+        processor_.chunking_delay(bytes, fetch_buffer_);
     std::size_t const others = busy_at(received);
     Instant last = received;
-    for (FetchPartitionResponse const& one : response.partitions) {
-        if (one.batches.empty())
+    for (FetchPartitionResponse const& partition : response.partitions) {
+        if (partition.batches.empty())
             continue;
-        std::size_t const thread =
-            (one.partition.topic.value + static_cast<std::size_t>(one.partition.partition)) %
-            threads.count();
+        std::size_t const thread = (partition.partition.topic.value +
+                                    static_cast<std::size_t>(partition.partition.partition)) %
+                                   threads.count();
         Load load{.requests = 0};
-        for (BatchRef const& batch : one.batches) {
+        for (BatchRef const& batch : partition.batches) {
             ++load.batches;
             load.bytes += batch->size_bytes;
         }
         Instant const begun = std::max(received, threads.free_at(thread));
-        Instant const done = processor_.go_on(wait_for_lock(begun, one.partition),
-                                              costs::append_fetched.of(load), others);
-        locks_.free_at(one.partition) = done;
+        Instant const done = processor_.run_work(wait_for_lock(begun, partition.partition),
+                                                 costs::append_fetched.of(load), others);
+        locks_.free_at(partition.partition) = done;
         threads.occupy(thread, begun, done);
         last = std::max(last, done);
     }
-    for (FetchPartitionResponse const& one : response.partitions)
-        if (!one.batches.empty())
-            run(now, {last, one.partition, std::nullopt});
+    for (FetchPartitionResponse const& partition : response.partitions)
+        if (!partition.batches.empty())
+            add_running(now, {last, partition.partition, std::nullopt});
     return last;
 }
 
@@ -247,37 +251,37 @@ Instant BrokerMachine::sends(Instant now, Sending const& message)
     if (message.is_answer)
         return write(now, message);
     if (!holds_alternative<FetchRequest>(message.message))
-        return processor_.collector().awake(now);
+        return processor_.collector().resumes_at(now);
     // The fetcher that has just appended sends the next fetch.
-    Instant const asked = go_on(now, costs::ask_leader.of({}));
-    fetchers_of(message.peer).threads.occupy(0, now, asked);
-    return asked;
+    Instant const sent = run_work(now, costs::send_replica_fetch.of({}));
+    fetchers_of(message.peer).threads.occupy(0, now, sent);
+    return sent;
 }
 
 // The currently running handler reads the records for any delayed fetch that it completes.
-Instant BrokerMachine::write(Instant now, Sending const& answer)
+Instant BrokerMachine::write(Instant now, Sending const& response)
 {
-    Connection& connection = connection_of(answer.request);
-    if (is_lost(now, connection.thread))
+    Connection& connection = connection_of(response.request);
+    if (is_out_of_memory(now, connection.thread))
         return now + unbounded_delay;
     Duration const before = network_.busy() + handlers_.busy();
     Instant ready = now;
-    costs::Cost cost = costs::write_answer;
-    if (auto const* const fetched = get_if<FetchResponse>(&answer.message)) {
+    costs::Cost cost = costs::write_response;
+    if (auto const* const fetched = get_if<FetchResponse>(&response.message)) {
         cost = costs::write_fetched;
         if (has_records(*fetched)) {
             if (responding_from_ != now)
                 responding_until_ = responding_from_ = now;
-            costs::Cost const& looks_up =
-                connection.is_follower ? costs::find_fetched : costs::find_consumed;
-            ready = go_on(responding_until_, looks_up.of(load_of_bytes(answer.bytes)));
+            costs::Cost const& read_cost =
+                connection.is_follower ? costs::read_for_follower : costs::read_for_consumer;
+            ready = run_work(responding_until_, read_cost.of(load_of_bytes(response.bytes)));
             handlers_.add(now, ready - responding_until_);
             responding_until_ = ready;
         }
     }
     Instant const written =
-        work(network_, connection.thread, ready, cost.of(load_of_bytes(answer.bytes))) +
-        processor_.in_pieces(answer.bytes, send_buffer_);
+        work(network_, connection.thread, ready, cost.of(load_of_bytes(response.bytes))) +
+        processor_.chunking_delay(response.bytes, send_buffer_);
     if (loads_at_ == now)
         network_.occupy(connection.thread, written,
                         written + std::exchange(loads_for_, Duration{}));
@@ -290,7 +294,7 @@ Instant BrokerMachine::write(Instant now, Sending const& answer)
 Instant BrokerMachine::work(Threads& threads, std::size_t thread, Instant arrival, Duration cost)
 {
     Instant const begun = processor_.begin(threads, thread, arrival, busy_at(arrival));
-    Instant const done = go_on(begun, cost);
+    Instant const done = run_work(begun, cost);
     threads.occupy(thread, begun, done);
     return done;
 }
@@ -312,62 +316,63 @@ BrokerMachine::Connection& BrokerMachine::connection_of(RequestId const& request
 
 BrokerMachine::Fetchers& BrokerMachine::fetchers_of(Peer leader)
 {
-    auto const known = std::find_if(fetchers_.begin(), fetchers_.end(),
-                                    [&](Fetchers const& one) { return one.leader == leader; });
+    auto const known =
+        std::find_if(fetchers_.begin(), fetchers_.end(),
+                     [&](Fetchers const& fetchers) { return fetchers.leader == leader; });
     return known != fetchers_.end()
                ? *known
                : fetchers_.emplace_back(Fetchers{leader, Threads(fetchers_for_leader_)});
 }
 
-std::size_t BrokerMachine::busy_at(Instant then) const
+std::size_t BrokerMachine::busy_at(Instant time) const
 {
     std::size_t const all =
         network_.count() + handlers_.count() + fetchers_.size() * fetchers_for_leader_;
-    return all + processor_.beside() < processor_.cores() ? 0 : working_at(then);
+    return all + processor_.competing_threads() < processor_.cores() ? 0 : count_busy_at(time);
 }
 
-std::size_t BrokerMachine::working_at(Instant then) const
+std::size_t BrokerMachine::count_busy_at(Instant time) const
 {
-    std::size_t busy = network_.busy_at(then) + handlers_.busy_at(then);
-    for (Fetchers const& one : fetchers_)
-        busy += one.threads.busy_at(then);
+    std::size_t busy = network_.busy_at(time) + handlers_.busy_at(time);
+    for (Fetchers const& fetchers : fetchers_)
+        busy += fetchers.threads.busy_at(time);
     return busy;
 }
 
 std::size_t BrokerMachine::busy(Instant now) const
 {
-    return working_at(now) + processor_.compiles(now);
+    return count_busy_at(now) + processor_.compiler_threads(now);
 }
 
 void BrokerMachine::allocate(Instant now, std::uint64_t bytes)
 {
     Duration const pause = processor_.collector().allocate(
-        now, static_cast<std::int64_t>(bytes * allocated_hundredths / 100 + allocated_by_request),
+        now, static_cast<std::int64_t>(bytes * allocated_percent / 100 + allocated_by_request),
         heap_.live(memory_.held()));
     if (pause != Duration{})
-        stand_still(now, pause);
+        apply_pause(now, pause);
 }
 
-void BrokerMachine::stand_still(Instant from, Duration length)
+void BrokerMachine::apply_pause(Instant from, Duration length)
 {
-    network_.stand_still(from, length);
-    handlers_.stand_still(from, length);
-    for (Fetchers& one : fetchers_)
-        one.threads.stand_still(from, length);
-    locks_.stand_still(from, length);
+    network_.apply_pause(from, length);
+    handlers_.apply_pause(from, length);
+    for (Fetchers& fetchers : fetchers_)
+        fetchers.threads.apply_pause(from, length);
+    locks_.apply_pause(from, length);
 }
 
-void BrokerMachine::run(Instant now, Running const& running)
+void BrokerMachine::add_running(Instant now, RunningAppend const& running)
 {
-    std::erase_if(running_, [&](Running const& one) { return one.until < now; });
+    std::erase_if(running_, [&](RunningAppend const& append) { return append.until < now; });
     running_.push_back(running);
 }
 
 Duration BrokerMachine::expected_blocking(Instant now)
 {
     // Zero if a later append has completed without blocking.
-    for (Running const& one : running_)
-        if (one.until < now && one.until > blocked_from_)
+    for (RunningAppend const& append : running_)
+        if (append.until < now && append.until > blocked_from_)
             blocked_until_ = blocked_from_;
     return blocked_until_ - blocked_from_;
 }
@@ -379,14 +384,14 @@ void BrokerMachine::blocks(Instant now, Instant until)
         return;
     blocked_from_ = now;
     blocked_until_ = until;
-    bool is_known = false;  // Charge the handler once, even if it appended to several logs.
-    for (Running const& one : running_) {
-        if (one.until != now)
+    bool is_charged = false;  // Charge the handler once, even if it appended to several logs.
+    for (RunningAppend const& append : running_) {
+        if (append.until != now)
             continue;
-        locks_.free_at(one.log) = std::max(locks_.free_at(one.log), until);
-        if (!one.handler || std::exchange(is_known, true))
+        locks_.free_at(append.log) = std::max(locks_.free_at(append.log), until);
+        if (!append.handler || std::exchange(is_charged, true))
             continue;
-        handlers_.occupy(*one.handler, from, until);
+        handlers_.occupy(*append.handler, from, until);
         use_.waited_for_disk += until - from;
     }
 }

@@ -81,33 +81,33 @@ private:
         Threads threads;
     };
     // An append in progress. All appends of a request complete at the same time.
-    struct Running {
+    struct RunningAppend {
         Instant until;
         TopicPartition log;
         std::optional<std::size_t> handler;  // nullopt for a fetcher's append.
     };
 
     Instant take_request(Instant now, Arriving const& input);
-    bool is_lost(Instant now, std::size_t network_thread) const;
+    bool is_out_of_memory(Instant now, std::size_t network_thread) const;
     bool try_allocate(Instant now, Instant begun, Instant read, std::uint64_t bytes);
     Instant take_fetched(Instant now, Peer leader, FetchResponse const& response,
                          std::uint64_t bytes);
-    Instant append(Instant then, ProduceRequest const& request);
-    Instant wait_for_lock(Instant then, TopicPartition partition);
-    Instant write(Instant now, Sending const& answer);
+    Instant append(Instant time, ProduceRequest const& request);
+    Instant wait_for_lock(Instant time, TopicPartition partition);
+    Instant write(Instant now, Sending const& response);
     Instant work(Threads& threads, std::size_t thread, Instant arrival, Duration cost);
-    Instant go_on(Instant then, Duration cost)
+    Instant run_work(Instant time, Duration cost)
     {
-        return processor_.go_on(then, cost, busy_at(then));
+        return processor_.run_work(time, cost, busy_at(time));
     }
     Connection& connection_of(RequestId const& request);
     Fetchers& fetchers_of(Peer leader);
     // The number of busy threads. They are counted only if they could outnumber the cores.
-    std::size_t busy_at(Instant then) const;
-    std::size_t working_at(Instant then) const;
+    std::size_t busy_at(Instant time) const;
+    std::size_t count_busy_at(Instant time) const;
     void allocate(Instant now, std::uint64_t bytes);
-    void stand_still(Instant from, Duration length);
-    void run(Instant now, Running const& running);
+    void apply_pause(Instant from, Duration length);
+    void add_running(Instant now, RunningAppend const& running);
     Duration expected_blocking(Instant now);
 
     Processor processor_;
@@ -128,7 +128,7 @@ private:
     std::map<TopicId, Codec> topic_codecs_;
     std::vector<Connection> connections_;  // Sorted by number.
     std::size_t next_thread_{0};
-    std::vector<Running> running_;
+    std::vector<RunningAppend> running_;
     // A handler prepares its responses sequentially during this interval.
     Instant responding_from_;
     Instant responding_until_;

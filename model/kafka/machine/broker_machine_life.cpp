@@ -7,7 +7,7 @@
 
 namespace odradek::kafka {
 
-void BrokerMachine::paused(Instant from, Instant to) { stand_still(from, to - from); }
+void BrokerMachine::paused(Instant from, Instant to) { apply_pause(from, to - from); }
 
 std::vector<RequestId> BrokerMachine::set_threads(Instant now, ThreadConfig const& threads)
 {
@@ -16,30 +16,30 @@ std::vector<RequestId> BrokerMachine::set_threads(Instant now, ThreadConfig cons
     next_thread_ %= network_.count();
     handlers_.resize(as_count(threads.num_io_threads), now);
     fetchers_for_leader_ = as_count(threads.num_replica_fetchers);
-    for (Fetchers& one : fetchers_)
-        one.threads.resize(fetchers_for_leader_, now);
+    for (Fetchers& fetchers : fetchers_)
+        fetchers.threads.resize(fetchers_for_leader_, now);
     // A removed handler still finishes its current request.
-    for (Running& one : running_)
-        if (one.handler && *one.handler >= handlers_.count())
-            one.handler.reset();
+    for (RunningAppend& append : running_)
+        if (append.handler && *append.handler >= handlers_.count())
+            append.handler.reset();
     std::vector<RequestId> closed;
-    std::erase_if(connections_, [&](Connection const& one) {
-        if (one.thread >= network_.count())
-            closed.push_back({one.number, one.generation, 0, {}});
-        return one.thread >= network_.count();
+    std::erase_if(connections_, [&](Connection const& connection) {
+        if (connection.thread >= network_.count())
+            closed.push_back({connection.number, connection.generation, 0, {}});
+        return connection.thread >= network_.count();
     });
     return closed;
 }
 
 void BrokerMachine::begin_life(Instant now)
 {
-    processor_.begin_life(now);
-    network_.begin_life(now);
-    handlers_.begin_life(now);
+    processor_.restart(now);
+    network_.reset(now);
+    handlers_.reset(now);
     fetchers_.clear();
-    memory_.begin_life();
-    queue_.begin_life();
-    locks_.begin_life();
+    memory_.reset();
+    queue_.reset();
+    locks_.reset();
     connections_.clear();
     running_.clear();
 }
@@ -48,9 +48,9 @@ MachineUse BrokerMachine::use(Instant now) const
 {
     MachineUse use = use_;
     MachineUse::Kind fetchers{"replica fetchers", {}, 0};
-    for (Fetchers const& one : fetchers_) {
-        fetchers.busy += one.threads.busy();
-        fetchers.threads += static_cast<std::int64_t>(one.threads.count());
+    for (Fetchers const& group : fetchers_) {
+        fetchers.busy += group.threads.busy();
+        fetchers.threads += static_cast<std::int64_t>(group.threads.count());
     }
     use.threads = {
         {"network threads", network_.busy(), static_cast<std::int64_t>(network_.count())},

@@ -28,9 +28,9 @@ void add(Load& load, RecordBatch const& batch)
 Duration time_to_send(ProduceRequest const& request)
 {
     Load load;
-    for (ProducePartition const& one : request.partitions)
-        if (one.batch)
-            add(load, *one.batch);
+    for (ProducePartition const& partition : request.partitions)
+        if (partition.batch)
+            add(load, *partition.batch);
     return costs::send_batches.of(load);
 }
 
@@ -38,13 +38,13 @@ template <class Response>
 Duration time_to_unpack(Response const& response)
 {
     Load load;
-    std::int64_t decompresses = 0;
-    for (auto const& one : response.partitions)
-        for (BatchRef const& batch : one.batches) {
+    std::int64_t decompression_ns = 0;
+    for (auto const& partition : response.partitions)
+        for (BatchRef const& batch : partition.batches) {
             add(load, *batch);
-            decompresses += raw_bytes(*batch) * costs::cost_of(batch->codec).decompress / 1'000;
+            decompression_ns += raw_bytes(*batch) * costs::cost_of(batch->codec).decompress / 1'000;
         }
-    return costs::poll_records.of(load) + Duration{decompresses};
+    return costs::poll_records.of(load) + Duration{decompression_ns};
 }
 
 }  // namespace
@@ -62,20 +62,20 @@ ClientMachine::ClientMachine(MachineSpec const& machine, SocketConfig const& soc
 Instant ClientMachine::takes(Instant now, sim::Arriving<Message> const& input)
 {
     if (input.message == nullptr)
-        return processor_.collector().awake(now);
+        return processor_.collector().resumes_at(now);
     use_.bytes_in += input.bytes;
     allocate(now, input.bytes);
     auto const unpack = [&](auto const& response) {
         return work(poll_, now, time_to_unpack(response)) +
-               processor_.in_pieces(input.bytes, receive_buffer_);
+               processor_.chunking_delay(input.bytes, receive_buffer_);
     };
     if (auto const* const fetched = get_if<FetchResponse>(input.message))
         return unpack(*fetched);
     if (auto const* const acquired = get_if<ShareFetchResponse>(input.message))
         return unpack(*acquired);
     if (holds_alternative<ProduceResponse>(*input.message))
-        return work(sender_, now, costs::take_answer.of({}));
-    return processor_.collector().awake(now);
+        return work(sender_, now, costs::receive_response.of({}));
+    return processor_.collector().resumes_at(now);
 }
 
 Instant ClientMachine::sends(Instant now, sim::Sending<Message> const& message)
@@ -86,21 +86,22 @@ Instant ClientMachine::sends(Instant now, sim::Sending<Message> const& message)
         allocate(now, message.bytes);
         prepare(now, *produce);
         return work(sender_, now, time_to_send(*produce)) +
-               processor_.in_pieces(message.bytes, send_buffer_);
+               processor_.chunking_delay(message.bytes, send_buffer_);
     }
     if (holds_alternative<FetchRequest>(message.message) ||
         holds_alternative<ShareFetchRequest>(message.message))
-        return work(poll_, now, costs::ask_records.of({}));
-    return processor_.collector().awake(now);
+        return work(poll_, now, costs::send_consumer_fetch.of({}));
+    return processor_.collector().resumes_at(now);
 }
 
 void ClientMachine::prepare(Instant now, ProduceRequest const& request)
 {
     std::int64_t records = 0;
-    for (ProducePartition const& one : request.partitions)
-        records += one.batch ? one.batch->record_count : 0;
+    for (ProducePartition const& partition : request.partitions)
+        records += partition.batch ? partition.batch->record_count : 0;
     if (send_ != Duration{} && records != 0)
-        application_.occupy(0, now, processor_.go_on(now, send_ * records, sender_.busy_at(now)));
+        application_.occupy(0, now,
+                            processor_.run_work(now, send_ * records, sender_.busy_at(now)));
 }
 
 Instant ClientMachine::work(Threads& thread, Instant arrival, Duration cost)
@@ -108,7 +109,7 @@ Instant ClientMachine::work(Threads& thread, Instant arrival, Duration cost)
     Instant const begun = processor_.begin(thread, 0, arrival,
                                            application_.busy_at(arrival) +
                                                sender_.busy_at(arrival) + poll_.busy_at(arrival));
-    Instant const done = processor_.go_on(
+    Instant const done = processor_.run_work(
         begun, cost, application_.busy_at(begun) + sender_.busy_at(begun) + poll_.busy_at(begun));
     thread.occupy(0, begun, done);
     return done;
@@ -119,21 +120,21 @@ void ClientMachine::allocate(Instant now, std::uint64_t bytes)
     Duration const pause = processor_.collector().allocate(
         now, static_cast<std::int64_t>(bytes + allocated_by_message));
     if (pause != Duration{})
-        stand_still(now, pause);
+        apply_pause(now, pause);
 }
 
-void ClientMachine::stand_still(Instant from, Duration length)
+void ClientMachine::apply_pause(Instant from, Duration length)
 {
-    sender_.stand_still(from, length);
-    poll_.stand_still(from, length);
+    sender_.apply_pause(from, length);
+    poll_.apply_pause(from, length);
 }
 
 void ClientMachine::begin_life(Instant now)
 {
-    processor_.begin_life(now);
-    application_.begin_life(now);
-    sender_.begin_life(now);
-    poll_.begin_life(now);
+    processor_.restart(now);
+    application_.reset(now);
+    sender_.reset(now);
+    poll_.reset(now);
 }
 
 MachineUse ClientMachine::use(Instant now) const
@@ -147,12 +148,12 @@ MachineUse ClientMachine::use(Instant now) const
 
 Duration time_of_send(Codec codec, std::int64_t record_bytes, std::int64_t batch_bytes)
 {
-    costs::CodecCost const packs = costs::cost_of(codec);
+    costs::CodecCost const codec_cost = costs::cost_of(codec);
     Load const load{.records = 1, .bytes = record_bytes};
     return Duration{costs::send_record.of(load).ns +
                     costs::send_record.batch * std::min(record_bytes, batch_bytes) /
                         std::max<std::int64_t>(batch_bytes, 1) +
-                    packs.compress_record + packs.compress * record_bytes / 1'000};
+                    codec_cost.compress_record + codec_cost.compress * record_bytes / 1'000};
 }
 
 }  // namespace odradek::kafka

@@ -31,11 +31,11 @@ public:
     Instant takes(Instant now, sim::Arriving<Message> const& input);
     Instant sends(Instant now, sim::Sending<Message> const& message);
     void begin_life(Instant now);
-    void paused(Instant from, Instant to) { stand_still(from, to - from); }
+    void paused(Instant from, Instant to) { apply_pause(from, to - from); }
     std::size_t busy(Instant now) const
     {
         return application_.busy_at(now) + sender_.busy_at(now) + poll_.busy_at(now) +
-               processor_.compiles(now);
+               processor_.compiler_threads(now);
     }
     void runs_beside(std::size_t threads) { processor_.runs_beside(threads); }
 
@@ -45,7 +45,7 @@ private:
     void prepare(Instant now, ProduceRequest const& request);
     Instant work(Threads& thread, Instant arrival, Duration cost);
     void allocate(Instant now, std::uint64_t bytes);
-    void stand_still(Instant from, Duration length);
+    void apply_pause(Instant from, Duration length);
 
     Processor processor_;
     std::int64_t send_buffer_;  // Socket buffer sizes.

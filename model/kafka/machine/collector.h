@@ -29,11 +29,11 @@ public:
     Duration allocate(Instant now, std::int64_t bytes, std::int64_t live = 0);
     // Compacts the heap because a large allocation does not fit. Returns the length of the pause.
     Duration collect_fully(Instant now, std::int64_t live);
-    // The earliest time at or after `then` at which the process is not paused.
-    Instant awake(Instant then) const;
-    // The completion time of work that begins at `then`, including pauses.
-    Instant done(Instant then, Duration work) const;
-    void begin_life() { young_used_ = 0; }
+    // The earliest time at or after `time` at which the process is not paused.
+    Instant resumes_at(Instant time) const;
+    // The completion time of work that begins at `time`, including pauses.
+    Instant finishes_at(Instant time, Duration work) const;
+    void reset() { young_used_ = 0; }
 
     std::int64_t collections(Instant until) const;
     Duration paused(Instant until) const;

@@ -37,7 +37,7 @@ struct Cost {
 // -- Brokers
 // A network thread reads a request and writes its response.
 inline constexpr Cost read_request{.request = 40'000, .kilobyte = 880};
-inline constexpr Cost write_answer{.request = 27'000, .kilobyte = 640};
+inline constexpr Cost write_response{.request = 27'000, .kilobyte = 640};
 inline constexpr Cost write_fetched{.request = 67'000, .kilobyte = 640};
 // A handler processes a Produce request outside the log locks, and appends each batch under a lock.
 // The first append takes longer because the CPU caches are cold.
@@ -46,16 +46,16 @@ inline constexpr Duration first_append{27'000};
 inline constexpr Cost append{.batch = 32'000, .record = 75, .kilobyte = 1'000};
 // Handling a Fetch request, and reading its records in the thread that completes it.
 inline constexpr Cost fetch{.request = 39'000};
-inline constexpr Cost find_fetched{.request = 39'000, .kilobyte = 90};
-inline constexpr Cost find_consumed{.request = 39'000, .kilobyte = 420};
+inline constexpr Cost read_for_follower{.request = 39'000, .kilobyte = 90};
+inline constexpr Cost read_for_consumer{.request = 39'000, .kilobyte = 420};
 inline constexpr Cost other_request{.request = 30'000, .kilobyte = 800};
 // The cost per partition of a ZooKeeper controller's requests. Creating a log creates a directory
 // and its files, and flushes two of them. Deleting a log renames it.
-inline constexpr Duration take_partition{20'000};
-inline constexpr Duration make_log{3'500'000};
+inline constexpr Duration update_partition{20'000};
+inline constexpr Duration create_log{3'500'000};
 inline constexpr Duration delete_log{450'000};
 // A follower's fetcher sends a fetch, receives the response and appends it.
-inline constexpr Cost ask_leader{.request = 30'000};
+inline constexpr Cost send_replica_fetch{.request = 30'000};
 inline constexpr Cost receive_fetched{.request = 73'000, .kilobyte = 150};
 inline constexpr Cost append_fetched{.batch = 36'000, .kilobyte = 1'200};
 
@@ -65,9 +65,9 @@ inline constexpr Cost send_record{.batch = 1'300, .record = 420, .kilobyte = 430
 // The sender thread, per request and per response.
 inline constexpr Cost send_batches{
     .request = 33'000, .batch = 12'000, .record = 245, .kilobyte = 970};
-inline constexpr Cost take_answer{.request = 15'000};
+inline constexpr Cost receive_response{.request = 15'000};
 // The thread in poll().
-inline constexpr Cost ask_records{.request = 20'000};
+inline constexpr Cost send_consumer_fetch{.request = 20'000};
 inline constexpr Cost poll_records{
     .request = 40'000, .batch = 4'000, .record = 300, .kilobyte = 1'620};
 
@@ -100,8 +100,8 @@ constexpr CodecCost cost_of(Codec codec)
 // broker responds more slowly. Fitted to total request latencies.
 inline constexpr Duration wake_up{30'000};
 // The latency when all cores are busy, from the statistics of Linux's scheduler.
-inline constexpr Duration wake_up_crowded{115'000};
-inline constexpr Duration wake_up_deeply{250'000};
+inline constexpr Duration wake_up_contended{115'000};
+inline constexpr Duration wake_up_from_deep_sleep{250'000};
 inline constexpr Duration deep_sleep{1'000'000};
 
 }  // namespace odradek::kafka::costs

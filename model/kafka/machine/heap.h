@@ -18,11 +18,13 @@ public:
     // The long-lived state plus the bytes of unfinished requests.
     std::int64_t live(std::int64_t requests) const { return kept_ + requests; }
 
-    enum class Room : std::uint8_t { enough, in_pieces, none };
+    enum class Room : std::uint8_t { enough, after_compaction, none };
     Room room_for(std::int64_t bytes, std::int64_t requests) const
     {
         std::int64_t const free = size_ - live(requests);
-        return free >= 2 * bytes ? Room::enough : free >= bytes ? Room::in_pieces : Room::none;
+        return free >= 2 * bytes ? Room::enough
+               : free >= bytes   ? Room::after_compaction
+                                 : Room::none;
     }
 
 private:

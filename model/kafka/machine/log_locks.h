@@ -24,19 +24,19 @@ public:
             return locks_[last_].free_at;
         auto place = std::lower_bound(
             locks_.begin(), locks_.end(), partition,
-            [](Lock const& lock, TopicPartition one) { return lock.partition < one; });
+            [](Lock const& lock, TopicPartition key) { return lock.partition < key; });
         if (place == locks_.end() || place->partition != partition)
             place = locks_.insert(place, {partition, {}});
         last_ = static_cast<std::size_t>(place - locks_.begin());
         return place->free_at;
     }
-    void stand_still(Instant from, Duration length)
+    void apply_pause(Instant from, Duration length)
     {
         for (Lock& lock : locks_)
             if (lock.free_at > from)
                 lock.free_at = lock.free_at + length;
     }
-    void begin_life() { locks_.clear(); }
+    void reset() { locks_.clear(); }
 
 private:
     struct Lock {

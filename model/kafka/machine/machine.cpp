@@ -10,7 +10,7 @@
 namespace odradek::kafka {
 
 struct Machine::Parts {
-    std::variant<BrokerMachine, ClientMachine> is;
+    std::variant<BrokerMachine, ClientMachine> model;
 };
 
 Machine::Machine(MachineSpec const& machine, ThreadConfig const& threads, std::uint64_t seed)
@@ -40,81 +40,81 @@ Instant Machine::takes(Instant now, Arriving const& input)
     Arriving costed = input;
     if (input.message != nullptr)
         costed.message = &costed_as(*input.message);
-    return std::visit([&](auto& is) { return is.takes(now, costed); }, parts_->is);
+    return std::visit([&](auto& model) { return model.takes(now, costed); }, parts_->model);
 }
 
 Instant Machine::sends(Instant now, Sending const& message)
 {
     Sending const costed{message.is_answer, message.peer, message.request,
                          costed_as(message.message), message.bytes};
-    return std::visit([&](auto& is) { return is.sends(now, costed); }, parts_->is);
+    return std::visit([&](auto& model) { return model.sends(now, costed); }, parts_->model);
 }
 
 void Machine::begin_life(Instant now)
 {
-    std::visit([&](auto& is) { is.begin_life(now); }, parts_->is);
+    std::visit([&](auto& model) { model.begin_life(now); }, parts_->model);
 }
 
 void Machine::blocks(Instant now, sim::FileId /*file*/, Instant until)
 {
-    if (auto* const server = std::get_if<BrokerMachine>(&parts_->is))
+    if (auto* const server = std::get_if<BrokerMachine>(&parts_->model))
         server->blocks(now, until);
 }
 
 void Machine::loads(Instant now, Instant until)
 {
-    if (auto* const server = std::get_if<BrokerMachine>(&parts_->is))
+    if (auto* const server = std::get_if<BrokerMachine>(&parts_->model))
         server->loads(now, until);
 }
 
 Duration Machine::worked(sim::RequestId const& request)
 {
-    auto* const server = std::get_if<BrokerMachine>(&parts_->is);
+    auto* const server = std::get_if<BrokerMachine>(&parts_->model);
     return server != nullptr ? server->worked(request) : Duration{};
 }
 
 void Machine::paused(Instant from, Instant to)
 {
-    std::visit([&](auto& is) { is.paused(from, to); }, parts_->is);
+    std::visit([&](auto& model) { model.paused(from, to); }, parts_->model);
 }
 
 std::size_t Machine::busy(Instant now) const
 {
-    return std::visit([&](auto const& is) { return is.busy(now); }, parts_->is);
+    return std::visit([&](auto const& model) { return model.busy(now); }, parts_->model);
 }
 
 void Machine::runs_beside(std::size_t threads)
 {
-    std::visit([&](auto& is) { is.runs_beside(threads); }, parts_->is);
+    std::visit([&](auto& model) { model.runs_beside(threads); }, parts_->model);
 }
 
 std::vector<sim::RequestId> Machine::set_threads(Instant now, ThreadConfig const& threads)
 {
-    auto* const server = std::get_if<BrokerMachine>(&parts_->is);
+    auto* const server = std::get_if<BrokerMachine>(&parts_->model);
     return server != nullptr ? server->set_threads(now, threads) : std::vector<sim::RequestId>{};
 }
 
 void Machine::set_topic_codecs(std::map<TopicId, Codec> const& codecs)
 {
-    if (auto* const server = std::get_if<BrokerMachine>(&parts_->is))
+    if (auto* const server = std::get_if<BrokerMachine>(&parts_->model))
         server->set_topic_codecs(codecs);
 }
 
 void Machine::keep(std::int64_t heap_bytes)
 {
-    if (auto* const server = std::get_if<BrokerMachine>(&parts_->is))
+    if (auto* const server = std::get_if<BrokerMachine>(&parts_->model))
         server->keep(heap_bytes);
 }
 
 std::int64_t Machine::out_of_memory() const
 {
-    auto const* const server = std::get_if<BrokerMachine>(&parts_->is);
+    auto const* const server = std::get_if<BrokerMachine>(&parts_->model);
     return server != nullptr ? server->out_of_memory() : 0;
 }
 
 MachineUse Machine::use(Instant now) const
 {
-    return std::visit([&](auto const& is) { return is.use(now); }, parts_->is);
+    return std::visit([&](auto const& model) { return model.use(now); }, parts_->model);
 }
 
 }  // namespace odradek::kafka

@@ -34,14 +34,22 @@ public:
     Machine& operator=(Machine&& other) noexcept;
     ~Machine();
 
+    // Returns the time at which the input has been processed.
     sim::Instant takes(sim::Instant now, sim::Arriving<Message> const& input);
+    // Returns the time at which the message enters the network.
     sim::Instant sends(sim::Instant now, sim::Sending<Message> const& message);
+    // The process has started or restarted.
     void begin_life(sim::Instant now);
+    // The current input's write to `file` blocks its thread.
     void blocks(sim::Instant now, sim::FileId file, sim::Instant until);
+    // The next message needs a disk read, which blocks the sending thread.
     void loads(sim::Instant now, sim::Instant until);
     void paused(sim::Instant from, sim::Instant to);
+    // The thread time that the request's connection has used since the last call.
     sim::Duration worked(sim::RequestId const& request);
+    // The number of running threads.
     std::size_t busy(sim::Instant now) const;
+    // Sets the number of threads of other processes that compete for the same cores.
     void runs_beside(std::size_t threads);
 
     // For servers only; see BrokerMachine.

@@ -22,28 +22,31 @@ public:
     Instant begin(Threads const& threads, std::size_t thread, Instant arrival,
                   std::size_t others) const;
     // Sets the number of threads of other processes that compete for the same cores.
-    void runs_beside(std::size_t threads) { beside_ = static_cast<std::int64_t>(threads); }
-    std::size_t beside() const { return static_cast<std::size_t>(beside_); }
+    void runs_beside(std::size_t threads)
+    {
+        competing_threads_ = static_cast<std::int64_t>(threads);
+    }
+    std::size_t competing_threads() const { return static_cast<std::size_t>(competing_threads_); }
     // The number of running JIT compiler threads.
-    std::size_t compiles(Instant then) const { return then < compiled_at_ ? 1 : 0; }
+    std::size_t compiler_threads(Instant time) const { return time < compiled_at_ ? 1 : 0; }
     // The completion time of further work on a running thread, while `others` threads also run.
-    Instant go_on(Instant then, Duration cost, std::size_t others);
+    Instant run_work(Instant time, Duration cost, std::size_t others);
 
     GarbageCollector& collector() { return collector_; }
     GarbageCollector const& collector() const { return collector_; }
     // The extra time to transfer a message that exceeds the socket buffer, because the thread
     // sleeps between the pieces. A `buffer` of 0 means that the kernel sizes it as needed.
-    Duration in_pieces(std::uint64_t bytes, std::int64_t buffer) const;
+    Duration chunking_delay(std::uint64_t bytes, std::int64_t buffer) const;
     std::size_t cores() const { return static_cast<std::size_t>(cores_); }
     // Restarts the JIT warm-up, except at the first start of a machine that is declared warm.
-    void begin_life(Instant now);
+    void restart(Instant now);
 
 private:
     GarbageCollector collector_;
     std::int64_t cores_;
     std::int64_t speed_;  // In thousandths.
     Instant ran_until_;   // The end of the latest work on any thread.
-    std::int64_t beside_{0};
+    std::int64_t competing_threads_{0};
     bool is_cold_;  // Whether the next start needs a warm-up.
     // The latest end of the current warm-up. Until then, the speed rises with the work done.
     Instant warm_at_;

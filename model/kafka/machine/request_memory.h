@@ -48,19 +48,19 @@ public:
     // The bytes that are in memory together with a request that began to arrive at `begun` and is
     // read at `read`. Excludes requests that are read later, and includes large ones released since
     // `begun`.
-    std::int64_t held_beside(Instant begun, Instant read) const
+    std::int64_t held_concurrently(Instant begun, Instant read) const
     {
         std::int64_t bytes = 0;
-        for (Held const& one : held_) {
-            if (one.until <= read)
+        for (Held const& request : held_) {
+            if (request.until <= read)
                 break;
-            bytes += one.from <= read ? one.bytes : 0;
+            bytes += request.from <= read ? request.bytes : 0;
         }
-        for (Held const& one : released_)
-            bytes += one.until > begun ? one.bytes : 0;
+        for (Held const& request : released_)
+            bytes += request.until > begun ? request.bytes : 0;
         return limit_ > 0 ? std::min(bytes, limit_) : bytes;
     }
-    void begin_life()
+    void reset()
     {
         held_.clear();
         released_.clear();
@@ -73,13 +73,13 @@ private:
         Instant until;
         std::int64_t bytes{0};
     };
-    static constexpr sim::Duration remembered{10'000'000'000};
+    static constexpr sim::Duration release_history{10'000'000'000};
 
-    void release(Held const& one)
+    void release(Held const& request)
     {
         std::erase_if(released_,
-                      [&](Held const& old) { return old.until + remembered < one.until; });
-        released_.push_back(one);
+                      [&](Held const& old) { return old.until + release_history < request.until; });
+        released_.push_back(request);
     }
 
     std::int64_t limit_;

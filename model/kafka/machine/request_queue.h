@@ -30,7 +30,7 @@ public:
             taken_[next_] = at;
         next_ = (next_ + 1) % limit_;
     }
-    void begin_life()
+    void reset()
     {
         taken_.clear();
         next_ = 0;

@@ -28,13 +28,13 @@ public:
                                                          }) -
                                         threads_.begin());
     }
-    std::size_t busy_at(Instant then) const
+    std::size_t busy_at(Instant time) const
     {
-        if (then >= all_free_at_)
+        if (time >= all_free_at_)
             return 0;
         return static_cast<std::size_t>(
-            std::count_if(threads_.begin(), threads_.end(), [&](Thread const& one) {
-                return one.busy_from <= then && one.free_at > then;
+            std::count_if(threads_.begin(), threads_.end(), [&](Thread const& state) {
+                return state.busy_from <= time && state.free_at > time;
             }));
     }
     void occupy(std::size_t thread, Instant from, Instant until)
@@ -45,11 +45,11 @@ public:
     // Blocks the thread for the interval without counting it as busy time.
     void reserve(std::size_t thread, Instant from, Instant until)
     {
-        Thread& one = threads_[thread];
-        if (from > one.free_at)
-            one.busy_from = from;
-        one.free_at = std::max(one.free_at, until);
-        all_free_at_ = std::max(all_free_at_, one.free_at);
+        Thread& state = threads_[thread];
+        if (from > state.free_at)
+            state.busy_from = from;
+        state.free_at = std::max(state.free_at, until);
+        all_free_at_ = std::max(all_free_at_, state.free_at);
     }
     // Assigns work to the thread that is free first.
     void add(Instant from, Duration work)
@@ -59,11 +59,11 @@ public:
         occupy(thread, begun, begun + work);
     }
     // Delays all unfinished work by the length of a pause.
-    void stand_still(Instant from, Duration length)
+    void apply_pause(Instant from, Duration length)
     {
-        for (Thread& one : threads_)
-            if (one.free_at > from)
-                one.free_at = one.free_at + length;
+        for (Thread& state : threads_)
+            if (state.free_at > from)
+                state.free_at = state.free_at + length;
         all_free_at_ = all_free_at_ + length;
     }
     // Adds idle threads or removes the last ones.
@@ -71,7 +71,7 @@ public:
     {
         threads_.resize(std::max<std::size_t>(count, 1), Thread{now, now});
     }
-    void begin_life(Instant now)
+    void reset(Instant now)
     {
         std::fill(threads_.begin(), threads_.end(), Thread{now, now});
         all_free_at_ = now;

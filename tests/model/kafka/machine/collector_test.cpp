@@ -82,15 +82,15 @@ TEST_CASE("pauses that are set by hand come as they are said, whatever the traff
     CHECK(collector.allocate(Instant{} + 1_s, std::int64_t{1} << 40) == Duration{});
     Duration stood;
     for (Instant now; now < Instant{} + 100_s; now = now + 1_ms)
-        if (collector.awake(now) != now)
+        if (collector.resumes_at(now) != now)
             stood += 1_ms;
     CHECK(stood >= 1'990_ms);
     CHECK(stood <= 2'010_ms);
     // Work that spans several pauses is delayed by each of them.
-    Duration const took = collector.done({}, 98_s) - Instant{};
+    Duration const took = collector.finishes_at({}, 98_s) - Instant{};
     CHECK(took >= 99'800_ms);
     CHECK(took <= 100_s);
-    CHECK(collector.awake(collector.done({}, 50_s)) == collector.done({}, 50_s));
+    CHECK(collector.resumes_at(collector.finishes_at({}, 50_s)) == collector.finishes_at({}, 50_s));
 }
 
 }  // namespace odradek::tests::collector_test
