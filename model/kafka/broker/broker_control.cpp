@@ -64,12 +64,12 @@ private:
 class LogNames {
 public:
     explicit LogNames(PartitionTable const& partitions) : partitions_(partitions) {}
-    bool contain(std::string const& topic, std::int32_t partition)
+    bool contains_log(std::string const& topic, std::int32_t partition)
     {
         if (names_.empty())
             for (std::uint32_t slot = 0; slot < partitions_.slots(); ++slot)
-                if (Partition const* const one = partitions_.at(slot))
-                    names_.insert(one->name());
+                if (Partition const* const replica = partitions_.at(slot))
+                    names_.insert(replica->name());
         return names_.contains(topic + "-" + std::to_string(partition));
     }
 
@@ -78,19 +78,19 @@ private:
     std::set<std::string_view, std::less<>> names_;
 };
 
-PartitionState state_of(LeaderAndIsrPartition const& told, std::string const& topic,
+PartitionState state_of(LeaderAndIsrPartition const& requested, std::string const& topic,
                         sim::Ref<TopicConfig> config)
 {
-    return {.partition = told.partition,
+    return {.partition = requested.partition,
             .topic_name = topic,
-            .leader = told.leader,
-            .leader_epoch = told.leader_epoch,
-            .partition_epoch = told.partition_epoch,
-            .replicas = told.replicas,
-            .isr = told.isr,
-            .recovery = told.recovery,
+            .leader = requested.leader,
+            .leader_epoch = requested.leader_epoch,
+            .partition_epoch = requested.partition_epoch,
+            .replicas = requested.replicas,
+            .isr = requested.isr,
+            .recovery = requested.recovery,
             // An existing replica may be in an offline directory.
-            .directory = told.is_new ? unassigned_directory : migrating_directory,
+            .directory = requested.is_new ? unassigned_directory : migrating_directory,
             .topic = std::move(config)};
 }
 
@@ -99,13 +99,13 @@ PartitionState state_of(LeaderAndIsrPartition const& told, std::string const& to
 // Checks the broker epoch and the controller epoch of a control request.
 Error Broker::refuses(ControllerHeader const& from) const
 {
-    ProtocolSwitches const& rules = config_.switches;
-    BrokerEpoch const mine = from.is_kraft ? kraft_epoch_ : epoch_;
-    if (from.broker_epoch != no_broker_epoch && rules.control_names_broker_epoch &&
-        (from.broker_epoch < mine ||
-         (from.broker_epoch > mine && !rules.later_broker_epoch_accepted)))
+    ProtocolSwitches const& switches = config_.switches;
+    BrokerEpoch const own_epoch = from.is_kraft ? kraft_epoch_ : epoch_;
+    if (from.broker_epoch != no_broker_epoch && switches.control_names_broker_epoch &&
+        (from.broker_epoch < own_epoch ||
+         (from.broker_epoch > own_epoch && !switches.later_broker_epoch_accepted)))
         return Error::stale_broker_epoch;
-    if (from.controller_epoch < controller_epoch_ && rules.controller_epochs_compared)
+    if (from.controller_epoch < controller_epoch_ && switches.controller_epochs_compared)
         return Error::stale_controller_epoch;
     return Error::none;
 }
@@ -138,8 +138,8 @@ void Broker::open_logs(Env const& env, Out& out)
     // Retention and cleaning run before LeaderAndIsr arrives, which may take a session timeout.
     std::map<TopicId, std::string> topics;
     for (std::uint32_t slot = 0; slot < replicas_.partitions().slots(); ++slot)
-        if (Partition const* const one = replicas_.partitions().at(slot))
-            topics.emplace(one->id().topic, one->name());
+        if (Partition const* const replica = replicas_.partitions().at(slot))
+            topics.emplace(replica->id().topic, replica->name());
     for (auto const& [id, log] : topics)
         replicas_.on_topic_config(env, id, configs.config_of(id, log), out);
     look_at_directories(out);
@@ -165,12 +165,13 @@ std::vector<std::string> Broker::topics_to_configure(LeaderAndIsrRequest const& 
     std::vector<std::string> topics;
     if (refuses(message.from) != Error::none)
         return topics;
-    std::set<TopicId> wanted;
-    for (LeaderAndIsrPartition const& told : message.partitions)
-        if (contains(told.replicas, config_.id) && replicas_.partition(told.partition) == nullptr)
-            wanted.insert(told.partition.topic);
+    std::set<TopicId> new_topics;
+    for (LeaderAndIsrPartition const& requested : message.partitions)
+        if (contains(requested.replicas, config_.id) &&
+            replicas_.partition(requested.partition) == nullptr)
+            new_topics.insert(requested.partition.topic);
     for (NamedTopic const& topic : message.topics)
-        if (wanted.contains(topic.topic))
+        if (new_topics.contains(topic.topic))
             topics.push_back(topic.name);
     return topics;
 }
@@ -207,49 +208,50 @@ LeaderAndIsrResponse Broker::become_leader_or_follower(Env const& env,
     LogNames logs(replicas_.partitions());
     sim::Ref<TopicConfig> config;  // Cached for the topic `configured`.
     TopicId configured;
-    std::vector<PartitionState> leads;
-    std::vector<PartitionState> follows;
-    std::set<TopicPartition> goes_on;
-    for (LeaderAndIsrPartition const& told : message.partitions) {
-        std::string const& topic = names[told.partition.topic];
-        bool const is_new = replicas_.partition(told.partition) == nullptr;
-        Error const error = replicas_.partitions().is_offline(told.partition)
+    std::vector<PartitionState> leader_states;
+    std::vector<PartitionState> follower_states;
+    std::set<TopicPartition> same_epoch;
+    for (LeaderAndIsrPartition const& requested : message.partitions) {
+        std::string const& topic = names[requested.partition.topic];
+        bool const is_new = replicas_.partition(requested.partition) == nullptr;
+        Error const error = replicas_.partitions().is_offline(requested.partition)
                                 ? Error::kafka_storage_error
-                            : is_new && logs.contain(topic, told.partition.partition)
+                            : is_new && logs.contains_log(topic, requested.partition.partition)
                                 ? Error::inconsistent_topic_id
-                                : refuses(told, message.from.is_kraft);
-        response.partitions.push_back({told.partition, error});
+                                : refuses(requested, message.from.is_kraft);
+        response.partitions.push_back({requested.partition, error});
         if (error != Error::none)
             continue;
         if (is_new && std::find(unread.begin(), unread.end(), topic) != unread.end()) {
             if (!config_.switches.epoch_taken_with_log)
-                without_log_[told.partition] = told.leader_epoch;
+                without_log_[requested.partition] = requested.leader_epoch;
             continue;
         }
-        if (!config || told.partition.topic != configured)
+        if (!config || requested.partition.topic != configured)
             config = configs.of_topic(topic);
-        configured = told.partition.topic;
-        if (Partition const* const known = replicas_.partition(told.partition);
-            known != nullptr && told.leader_epoch == known->leader_epoch())
-            goes_on.insert(told.partition);
-        PartitionState state = state_of(told, topic, config);
-        if (told.leader == config_.id)
-            leads.push_back(std::move(state));
-        else if (image_.broker(told.leader) != nullptr)
-            follows.push_back(std::move(state));
+        configured = requested.partition.topic;
+        if (Partition const* const known = replicas_.partition(requested.partition);
+            known != nullptr && requested.leader_epoch == known->leader_epoch())
+            same_epoch.insert(requested.partition);
+        PartitionState state = state_of(requested, topic, config);
+        if (requested.leader == config_.id)
+            leader_states.push_back(std::move(state));
+        else if (image_.broker(requested.leader) != nullptr)
+            follower_states.push_back(std::move(state));
         else if (is_new)  // The leader is unknown. An existing replica keeps its state.
             replicas_.make_replica(env, state, out);
     }
-    std::move(follows.begin(), follows.end(), std::back_inserter(leads));
-    replicas_.apply(env, leads, not_named_in(message), out);
+    std::move(follower_states.begin(), follower_states.end(), std::back_inserter(leader_states));
+    replicas_.apply(env, leader_states, not_named_in(message), out);
     replicas_.take_assignments();  // ZooKeeper mode does not report directory assignments.
-    for (auto& told : response.partitions)
-        if (told.error == Error::none && replicas_.partitions().is_offline(told.partition))
-            told.error = Error::kafka_storage_error;
+    for (auto& result : response.partitions)
+        if (result.error == Error::none && replicas_.partitions().is_offline(result.partition))
+            result.error = Error::kafka_storage_error;
     // A coordinator whose epoch is unchanged need not reload its log (KIP-866).
-    std::erase_if(leads,
-                  [&](PartitionState const& state) { return goes_on.contains(state.partition); });
-    change_coordinators(env, leads, out);
+    std::erase_if(leader_states, [&](PartitionState const& state) {
+        return same_epoch.contains(state.partition);
+    });
+    change_coordinators(env, leader_states, out);
     settle(env, out);
     look_at_directories(out);
     return response;
@@ -262,28 +264,28 @@ std::vector<TopicPartition> Broker::not_named_in(LeaderAndIsrRequest const& mess
     if (!message.full || !config_.switches.full_requests_remove)
         return strays;
     std::set<TopicPartition> named;
-    for (LeaderAndIsrPartition const& told : message.partitions)
-        named.insert(told.partition);
+    for (LeaderAndIsrPartition const& requested : message.partitions)
+        named.insert(requested.partition);
     for (std::uint32_t slot = 0; slot < replicas_.partitions().slots(); ++slot)
-        if (Partition const* const one = replicas_.partitions().at(slot))
-            if (!named.contains(one->id()))
-                strays.push_back(one->id());
+        if (Partition const* const replica = replicas_.partitions().at(slot))
+            if (!named.contains(replica->id()))
+                strays.push_back(replica->id());
     return strays;
 }
 
 void Broker::change_coordinators(Env const& env, std::vector<PartitionState> const& states,
                                  Out& out)
 {
-    for (Coordinator* const one : coordinators())
+    for (Coordinator* const coordinator : coordinators())
         for (PartitionState const& state : states) {
-            if (state.topic_name != one->kind().topic)
+            if (state.topic_name != coordinator->kind().topic)
                 continue;
-            CoordinatorContext const& at = CoordinatorRoom(*this, *one, env, out).at;
+            CoordinatorContext const& at = CoordinatorRoom(*this, *coordinator, env, out).at;
             if (state.leader == config_.id)
-                one->on_election(at, state.partition.partition, state.leader_epoch,
-                                 state.partition.topic);
+                coordinator->on_election(at, state.partition.partition, state.leader_epoch,
+                                         state.partition.topic);
             else
-                one->on_resignation(at, state.partition.partition);
+                coordinator->on_resignation(at, state.partition.partition);
         }
 }
 
@@ -299,30 +301,31 @@ StopReplicaResponse Broker::stop_replicas(Env const& env, StopReplicaRequest con
         return response;
     }
     obey(message.from);
-    ProtocolSwitches const& rules = config_.switches;
+    ProtocolSwitches const& switches = config_.switches;
     std::vector<TopicPartition> stopped;
     std::vector<TopicPartition> deleted;
-    for (StopReplicaPartition const& told : message.partitions) {
-        Partition const* const known = replicas_.partition(told.partition);
+    for (StopReplicaPartition const& requested : message.partitions) {
+        Partition const* const known = replicas_.partition(requested.partition);
         Error error = Error::none;
-        if (replicas_.partitions().is_offline(told.partition))
+        if (replicas_.partitions().is_offline(requested.partition))
             error = Error::kafka_storage_error;
-        else if (known != nullptr && told.leader_epoch >= Epoch{0} &&
-                 rules.stop_replica_names_leader_epoch &&
-                 (told.leader_epoch < known->leader_epoch() ||
-                  (told.leader_epoch == known->leader_epoch() &&
-                   !rules.stop_replica_in_same_epoch)))
+        else if (known != nullptr && requested.leader_epoch >= Epoch{0} &&
+                 switches.stop_replica_names_leader_epoch &&
+                 (requested.leader_epoch < known->leader_epoch() ||
+                  (requested.leader_epoch == known->leader_epoch() &&
+                   !switches.stop_replica_in_same_epoch)))
             error = Error::fenced_leader_epoch;
-        response.partitions.push_back({told.partition, error});
+        response.partitions.push_back({requested.partition, error});
         if (error == Error::none)
-            (told.deletes ? deleted : stopped).push_back(told.partition);
+            (requested.deletes ? deleted : stopped).push_back(requested.partition);
     }
     replicas_.stop_fetching(env, stopped, out);
-    for (Coordinator* const one : coordinators())
+    for (Coordinator* const coordinator : coordinators())
         for (TopicPartition const id : deleted)
-            if (auto const topic = image_.topic(one->kind().topic);
+            if (auto const topic = image_.topic(coordinator->kind().topic);
                 topic && topic->id() == id.topic)
-                one->on_resignation(CoordinatorRoom(*this, *one, env, out).at, id.partition);
+                coordinator->on_resignation(CoordinatorRoom(*this, *coordinator, env, out).at,
+                                            id.partition);
     replicas_.apply(env, {}, deleted, out);
     settle(env, out);
     look_at_directories(out);
@@ -352,14 +355,15 @@ UpdateMetadataResponse Broker::update_metadata(Env const& env, UpdateMetadataReq
         }
     apply_startup_throttles(env, out);
     std::vector<BrokerEntry> changed;
-    std::vector<BrokerId> gone;
+    std::vector<BrokerId> removed;
     for (BrokerId const id : delta.brokers)
-        if (BrokerRegistration const* const one = image_.broker(id))
-            changed.push_back({id, one->node, no_broker_epoch, false, false, one->rack});
+        if (BrokerRegistration const* const registration = image_.broker(id))
+            changed.push_back(
+                {id, registration->node, no_broker_epoch, false, false, registration->rack});
         else
-            gone.push_back(id);
+            removed.push_back(id);
     if (!delta.brokers.empty())
-        replicas_.on_brokers_changed(env, changed, gone, out);
+        replicas_.on_brokers_changed(env, changed, removed, out);
     BrokerRegistration const* const controller = image_.broker(controller_);
     if (!has_kraft_controller_)
         set_controller(env, controller == nullptr ? std::nullopt : std::optional{controller->node},

@@ -11,8 +11,8 @@ namespace odradek::kafka {
 std::vector<Coordinator*> Broker::coordinators()
 {
     std::vector<Coordinator*> all{&transactions_, &groups_};
-    for (auto& one : services_)
-        if (Coordinator* const coordinator = one->coordinator();
+    for (auto& service : services_)
+        if (Coordinator* const coordinator = service->coordinator();
             coordinator != nullptr && life_ != Life::unregistered)
             all.push_back(coordinator);
     return all;
@@ -23,12 +23,13 @@ void Broker::find_coordinator(Env const& env, RequestId request,
 {
     FindCoordinatorResponse response;
     response.error = Error::coordinator_not_available;
-    for (Coordinator const* const one : coordinators()) {
-        if (one->kind().type != message.type)
+    for (Coordinator const* const coordinator : coordinators()) {
+        if (coordinator->kind().type != message.type)
             continue;
-        auto const partition = internal_partition_in(image_, one->kind().topic, message.key);
+        auto const partition =
+            internal_partition_in(image_, coordinator->kind().topic, message.key);
         if (!partition)
-            auto_topics_.create(env, one->kind().topic, *config_.broker, out);
+            auto_topics_.create(env, coordinator->kind().topic, *config_.broker, out);
         else if (BrokerRegistration const* const leader = live_leader(image_, *partition))
             response = {Error::none, leader->id, leader->node};
     }
@@ -40,14 +41,14 @@ void Broker::publish_coordinators(Env const& env, std::vector<TopicPartition> co
 {
     if (!may_lead())
         return;
-    for (Coordinator* const one : coordinators())
-        one->on_metadata(CoordinatorRoom(*this, *one, env, out).at, changed);
+    for (Coordinator* const coordinator : coordinators())
+        coordinator->on_metadata(CoordinatorRoom(*this, *coordinator, env, out).at, changed);
 }
 
 void Broker::publish_coordinators(Env const& env, Out& out)
 {
-    for (Coordinator const* const one : coordinators())
-        if (auto const topic = image_.topic(one->kind().topic)) {
+    for (Coordinator const* const coordinator : coordinators())
+        if (auto const topic = image_.topic(coordinator->kind().topic)) {
             std::vector<TopicPartition> all;
             for (std::int32_t i = 0; i < topic->partition_count(); ++i)
                 all.push_back({topic->id(), i});
@@ -63,23 +64,23 @@ void Broker::ask(Coordinator& coordinator, Env const& env, RequestId request,
 
 void Broker::forget_topics(Env const& env, std::vector<std::string> const& deleted, Out& out)
 {
-    for (Coordinator* const one : coordinators())
+    for (Coordinator* const coordinator : coordinators())
         for (std::string const& topic : deleted)
-            one->on_topic_deleted(CoordinatorRoom(*this, *one, env, out).at, topic);
+            coordinator->on_topic_deleted(CoordinatorRoom(*this, *coordinator, env, out).at, topic);
 }
 
 void Broker::on_coordinator_timer(Env const& env, Timer which, Out& out)
 {
-    for (Coordinator* const one : coordinators())
-        if (one->kind().timers == owner_of(which))
-            one->on_timer(CoordinatorRoom(*this, *one, env, out).at, which);
+    for (Coordinator* const coordinator : coordinators())
+        if (coordinator->kind().timers == owner_of(which))
+            coordinator->on_timer(CoordinatorRoom(*this, *coordinator, env, out).at, which);
 }
 
 void Broker::on_coordinator_appended(Env const& env, AppendResult const& result, Out& out)
 {
-    for (Coordinator* const one : coordinators())
-        if (one->on_appended(CoordinatorRoom(*this, *one, env, out).at, result.ticket,
-                             result.error))
+    for (Coordinator* const coordinator : coordinators())
+        if (coordinator->on_appended(CoordinatorRoom(*this, *coordinator, env, out).at,
+                                     result.ticket, result.error))
             return;
 }
 

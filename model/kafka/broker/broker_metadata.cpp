@@ -67,8 +67,8 @@ struct Broker::MetadataPublisher {
         replicas.load(env, topics(), out);
         reconfigure();
         BrokerDirectory known;
-        for (BrokerRegistration const& one : image.brokers())
-            known.put(entry_of(one));
+        for (BrokerRegistration const& registration : image.brokers())
+            known.put(entry_of(registration));
         replicas.on_brokers_changed(env, known, out);
         for (TopicView const& topic : image.topics())
             throttle(topic);
@@ -124,13 +124,13 @@ private:
     void publish_brokers(std::vector<BrokerId> const& changed)
     {
         std::vector<BrokerEntry> known;
-        std::vector<BrokerId> gone;
+        std::vector<BrokerId> removed;
         for (BrokerId const id : changed)
-            if (BrokerRegistration const* const one = image.broker(id))
-                known.push_back(entry_of(*one));
+            if (BrokerRegistration const* const registration = image.broker(id))
+                known.push_back(entry_of(*registration));
             else
-                gone.push_back(id);
-        replicas.on_brokers_changed(env, known, gone, out);
+                removed.push_back(id);
+        replicas.on_brokers_changed(env, known, removed, out);
     }
 
     // Skips partitions that are neither hosted by this broker nor assigned to it.
@@ -162,10 +162,10 @@ private:
     {
         PartitionTable const& table = replicas.partitions();
         std::vector<TopicPartition> own = image.replicas_of(self).list();
-        auto const here = std::count_if(own.begin(), own.end(), [&](TopicPartition partition) {
+        auto const hosted = std::count_if(own.begin(), own.end(), [&](TopicPartition partition) {
             return table.slot_of(partition) != PartitionTable::none;
         });
-        if (static_cast<std::size_t>(here) == table.size())
+        if (static_cast<std::size_t>(hosted) == table.size())
             return own;
         for_each_replica([&](TopicPartition const partition) { own.push_back(partition); });
         std::sort(own.begin(), own.end());
@@ -238,13 +238,13 @@ public:
         // A change is validated when it is requested. A restarted broker validates it again,
         // against its static configuration, and may then apply none of it (KAFKA-20890). ZooKeeper
         // mode has no such validation at startup.
-        if (std::string const why = objection_to_change(version, broker.server_, merged);
-            !why.empty() && !broker.config_.zookeeper) {
-            out.note(words::NotReconfigured{why});
+        if (std::string const objection = objection_to_change(version, broker.server_, merged);
+            !objection.empty() && !broker.config_.zookeeper) {
+            out.note(words::NotReconfigured{objection});
             return;
         }
         // A dynamic value may equal the value that is already in effect.
-        auto const was = [&](std::string const& key) {
+        auto const previous_value = [&](std::string const& key) {
             auto const found = broker.server_.find(key);
             return found != broker.server_.end()
                        ? found->second
@@ -252,7 +252,7 @@ public:
         };
         bool const differs = merged.size() < broker.server_.size() ||
                              std::any_of(merged.begin(), merged.end(), [&](auto const& entry) {
-                                 return was(entry.first) != entry.second;
+                                 return previous_value(entry.first) != entry.second;
                              });
         broker.server_ = std::move(merged);
         BrokerConfig changed = resolve_broker_config(version, broker.server_);
@@ -266,11 +266,12 @@ public:
 
     void configure_logs()
     {
-        std::vector<TopicId> here;
-        for_each_replica([&](TopicPartition const partition) { here.push_back(partition.topic); });
-        std::sort(here.begin(), here.end());
-        here.erase(std::unique(here.begin(), here.end()), here.end());
-        for (TopicId const id : here)
+        std::vector<TopicId> hosted;
+        for_each_replica(
+            [&](TopicPartition const partition) { hosted.push_back(partition.topic); });
+        std::sort(hosted.begin(), hosted.end());
+        hosted.erase(std::unique(hosted.begin(), hosted.end()), hosted.end());
+        for (TopicId const id : hosted)
             if (auto const topic = image.topic(id))
                 replicas.on_topic_config(env, id, topics().config_of(*topic), out);
     }
@@ -317,8 +318,8 @@ void Broker::maybe_publish_first(Env const& env, Out& out)
         return;
     life_ = may_serve_ ? Life::serving : Life::unregistered;
     quotas_.configure(image_);
-    for (auto& one : services_)
-        one->before_load(service_context(env, out));
+    for (auto& service : services_)
+        service->before_load(service_context(env, out));
     if (config_.zookeeper) {
         open_logs(env, out);
         start_services(env, out);
@@ -346,8 +347,8 @@ void Broker::begin_serving(Env const& env, Out& out)
 void Broker::on_metadata(Env const& env, MetadataImage const& image, MetadataDelta const& delta,
                          Out& out)
 {
-    for (auto& one : services_)
-        if (serves() && one->defers_metadata(service_context(env, out), image, delta))
+    for (auto& service : services_)
+        if (serves() && service->defers_metadata(service_context(env, out), image, delta))
             return settle_services(env, out);
     std::vector<std::string> deleted;
     if (groups_.coordinates_anything())
@@ -362,8 +363,8 @@ void Broker::on_metadata(Env const& env, MetadataImage const& image, MetadataDel
     if (!delta.partitions.empty())
         publish_coordinators(env, delta.partitions, out);
     if (serves())
-        for (auto& one : services_)
-            one->on_metadata(service_context(env, out), delta);
+        for (auto& service : services_)
+            service->on_metadata(service_context(env, out), delta);
     settle(env, out);
     if (serves())
         send_assignments(env, out);

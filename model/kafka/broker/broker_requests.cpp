@@ -15,59 +15,59 @@ struct Broker::Answers {
     Out& out;
     ImageLeaders leaders{broker.image_};
 
-    void operator()(ProduceRequest const& asked) const
+    void operator()(ProduceRequest const& body) const
     {
-        broker.replicas_.on_produce(env, request, asked, leaders, out);
+        broker.replicas_.on_produce(env, request, body, leaders, out);
     }
-    void operator()(FetchRequest const& asked) const
+    void operator()(FetchRequest const& body) const
     {
-        broker.replicas_.on_fetch(env, request, asked, leaders, out);
+        broker.replicas_.on_fetch(env, request, body, leaders, out);
     }
-    void operator()(ListOffsetsRequest const& asked) const
+    void operator()(ListOffsetsRequest const& body) const
     {
-        broker.replicas_.on_list_offsets(env, request, asked, leaders, out);
+        broker.replicas_.on_list_offsets(env, request, body, leaders, out);
     }
-    void operator()(OffsetsForLeaderEpochRequest const& asked) const
+    void operator()(OffsetsForLeaderEpochRequest const& body) const
     {
-        broker.replicas_.on_offsets_for_leader_epoch(env, request, asked, leaders, out);
+        broker.replicas_.on_offsets_for_leader_epoch(env, request, body, leaders, out);
     }
-    void operator()(DeleteRecordsRequest const& asked) const
+    void operator()(DeleteRecordsRequest const& body) const
     {
-        broker.replicas_.on_delete_records(env, request, asked, leaders, out);
+        broker.replicas_.on_delete_records(env, request, body, leaders, out);
     }
-    void operator()(WriteTxnMarkersRequest const& asked) const
+    void operator()(WriteTxnMarkersRequest const& body) const
     {
-        broker.replicas_.on_write_txn_markers(env, request, asked, leaders, out);
+        broker.replicas_.on_write_txn_markers(env, request, body, leaders, out);
     }
     void operator()(DescribeLogDirsRequest const&) const
     {
         out.reply(request, broker.replicas_.describe_log_dirs());
     }
     // An automatically created topic is reported as unknown at first, and the client retries.
-    void operator()(MetadataRequest const& asked) const
+    void operator()(MetadataRequest const& body) const
     {
         if (broker.config_.broker->auto_create_topics_enable)
-            for (std::string const& name : asked.creates.value)
+            for (std::string const& name : body.creates.value)
                 if (!broker.image_.topic(name))
                     broker.auto_topics_.create(env, name, *broker.config_.broker, out);
-        out.reply(request, answer_metadata(broker.image_, asked));
+        out.reply(request, answer_metadata(broker.image_, body));
     }
-    void operator()(FindCoordinatorRequest const& asked) const
+    void operator()(FindCoordinatorRequest const& body) const
     {
-        broker.find_coordinator(env, request, asked, out);
+        broker.find_coordinator(env, request, body, out);
     }
-    void operator()(InitProducerIdRequest const& asked) const
+    void operator()(InitProducerIdRequest const& body) const
     {
-        broker.on_init_producer_id(env, request, asked, out);
+        broker.on_init_producer_id(env, request, body, out);
     }
     void operator()(TransactionRequests, Message const& message) const
     {
         broker.ask(broker.transactions_, env, request, message, out);
     }
     // The coordinator gets the request after verification that the transaction includes the group.
-    void operator()(TxnOffsetCommitRequest const& asked) const
+    void operator()(TxnOffsetCommitRequest const& body) const
     {
-        broker.verify_offset_commit(env, request, asked, out);
+        broker.verify_offset_commit(env, request, body, out);
     }
     void operator()(GroupRequests, Message const& message) const
     {
@@ -80,10 +80,10 @@ struct Broker::Answers {
 // Limits a consumer's fetch size to the bytes that one quota window allows.
 void Broker::answer_within_quota(Message const& message, Answers const& answers)
 {
-    auto const* const asked = get_if<FetchRequest>(&message);
-    if (asked == nullptr)
+    auto const* const fetch_request = get_if<FetchRequest>(&message);
+    if (fetch_request == nullptr)
         return BrokerRequests::answer(message, answers);
-    FetchRequest fetch = *asked;
+    FetchRequest fetch = *fetch_request;
     fetch.max_bytes = quotas_.max_fetch_bytes(answers.request, fetch.max_bytes);
     fetch.min_bytes = std::min(fetch.min_bytes, fetch.max_bytes);
     answers(fetch);

@@ -8,9 +8,9 @@ namespace odradek::kafka {
 
 BrokerService const* Broker::service(Owner owner) const
 {
-    for (auto const& one : services_)
-        if (one->owner() == owner)
-            return one.get();
+    for (auto const& service : services_)
+        if (service->owner() == owner)
+            return service.get();
     return nullptr;
 }
 
@@ -36,14 +36,14 @@ ServiceContext Broker::service_context(Env const& env, Out& out)
 
 void Broker::start_services(Env const& env, Out& out)
 {
-    for (auto& one : services_)
-        one->on_start(service_context(env, out));
+    for (auto& service : services_)
+        service->on_start(service_context(env, out));
 }
 
 bool Broker::offer_to_services(Env const& env, RequestId request, Message const& message, Out& out)
 {
-    return std::any_of(services_.begin(), services_.end(), [&](auto& one) {
-        return one->on_request(service_context(env, out), request, message);
+    return std::any_of(services_.begin(), services_.end(), [&](auto& service) {
+        return service->on_request(service_context(env, out), request, message);
     });
 }
 
@@ -51,8 +51,8 @@ void Broker::settle_services(Env const& env, Out& out)
 {
     for (bool busy = !services_.empty(); busy && serves();) {
         busy = false;
-        for (auto& one : services_)
-            busy = one->after_input(service_context(env, out)) || busy;
+        for (auto& service : services_)
+            busy = service->after_input(service_context(env, out)) || busy;
         settle_roles(env, out);
     }
 }

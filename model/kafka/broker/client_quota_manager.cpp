@@ -58,10 +58,10 @@ std::array<ClientQuotaEntity, 8> entities_of(std::string const& user, std::strin
 std::int64_t per_second_of(std::string_view key, std::string const& value)
 {
     constexpr std::int64_t ns_of_percent = 10'000'000;
-    sim::Ratio const is = to_ratio(value);
-    Wide const amount = Wide{static_cast<std::int64_t>(is.numerator)} *
+    sim::Ratio const ratio = to_ratio(value);
+    Wide const amount = Wide{static_cast<std::int64_t>(ratio.numerator)} *
                         (key == "request_percentage" ? ns_of_percent : 1) /
-                        static_cast<std::int64_t>(is.denominator);
+                        static_cast<std::int64_t>(ratio.denominator);
     return static_cast<std::int64_t>(
         std::clamp(amount, Wide{1}, Wide{std::numeric_limits<std::int64_t>::max()}));
 }
@@ -69,10 +69,10 @@ std::int64_t per_second_of(std::string_view key, std::string const& value)
 // FetchContext.getThrottledResponse
 void strip_fetched_records(FetchResponse& response)
 {
-    for (FetchPartitionResponse& one : response.partitions) {
-        one.batches.clear();
-        one.partial_batch = {};
-        one.aborted_transactions.value.clear();
+    for (FetchPartitionResponse& partition : response.partitions) {
+        partition.batches.clear();
+        partition.partial_batch = {};
+        partition.aborted_transactions.value.clear();
     }
 }
 
@@ -113,7 +113,7 @@ void ClientQuotaManager::configure(MetadataImage const& image)
             levels_[type] |= quota_level(entity);
         enabled_ = enabled_ || levels_[type] != 0;
     }
-    found_.assign(clients_->clients.size() * types, not_found);
+    sensor_indexes_.assign(clients_->clients.size() * types, not_found);
 }
 
 // -- Sensors --------------------------------------------------------------------------------------
@@ -133,24 +133,24 @@ void ClientQuotaManager::identify(RequestId request, std::string const& user,
 // removes a sensor soon after its last sample has expired.
 void ClientQuotaManager::expire_sensors(Env const& env)
 {
-    auto const is_idle = [&](Sensor const& one) {
-        return env.now - std::max(one.last_used, one.paid_until) > window() * 2;
+    auto const is_idle = [&](Sensor const& sensor) {
+        return env.now - std::max(sensor.last_used, sensor.paid_until) > window() * 2;
     };
     if (std::erase_if(sensors_, is_idle) != 0)
-        found_.assign(found_.size(), not_found);
+        sensor_indexes_.assign(sensor_indexes_.size(), not_found);
 }
 
-ClientQuotaManager::Sensor& ClientQuotaManager::sensor_of(MeteredRequest const& asked, Type type)
+ClientQuotaManager::Sensor& ClientQuotaManager::sensor_of(MeteredRequest const& metered, Type type)
 {
-    if (asked.sender)
-        return sensors_[find_or_add_sensor(asked.sender->user, asked.sender->client_id, type)];
+    if (metered.sender)
+        return sensors_[find_or_add_sensor(metered.sender->user, metered.sender->client_id, type)];
     auto const client =
-        static_cast<std::size_t>(asked.request.client.value - clients_->first.value);
-    std::size_t& found = found_[client * types + static_cast<std::size_t>(type)];
+        static_cast<std::size_t>(metered.request.client.value - clients_->first.value);
+    std::size_t& found = sensor_indexes_[client * types + static_cast<std::size_t>(type)];
     if (found == not_found) {
-        ClientDirectory::Client const& who = clients_->clients[client];
-        found =
-            find_or_add_sensor(who.user, type == Type::produce ? who.producer : who.consumer, type);
+        ClientDirectory::Client const& identity = clients_->clients[client];
+        found = find_or_add_sensor(
+            identity.user, type == Type::produce ? identity.producer : identity.consumer, type);
     }
     return sensors_[found];
 }
@@ -160,22 +160,23 @@ std::size_t ClientQuotaManager::find_or_add_sensor(std::string const& user,
 {
     auto const number = static_cast<std::size_t>(type);
     // A client without a quota is metered at the only level in use, or else by client id.
-    ClientQuotaEntity counts{{}, client_id};
+    ClientQuotaEntity metered_entity{{}, client_id};
     if (levels_[number] == user_level)
-        counts = {user, {}};
+        metered_entity = {user, {}};
     else if (levels_[number] == user_and_client_id_level)
-        counts = {user, client_id};
+        metered_entity = {user, client_id};
     std::int64_t limit = unlimited;
     for (ClientQuotaEntity const& entity : entities_of(user, client_id))
         if (auto const at = limits_[number].find(resource_of(entity));
             at != limits_[number].end()) {
-            counts = {entity.user.empty() ? "" : user, entity.client_id.empty() ? "" : client_id};
+            metered_entity = {entity.user.empty() ? "" : user,
+                              entity.client_id.empty() ? "" : client_id};
             limit = at->second;
             break;
         }
-    std::string owner = resource_of(counts);
-    auto const known = std::find_if(sensors_.begin(), sensors_.end(), [&](Sensor const& one) {
-        return one.type == type && one.owner == owner;
+    std::string owner = resource_of(metered_entity);
+    auto const known = std::find_if(sensors_.begin(), sensors_.end(), [&](Sensor const& sensor) {
+        return sensor.type == type && sensor.owner == owner;
     });
     auto const found = static_cast<std::size_t>(known - sensors_.begin());
     if (known == sensors_.end())
@@ -203,23 +204,23 @@ Duration ClientQuotaManager::charge_token_bucket(Env const& env, Sensor& sensor,
 {
     if (sensor.per_second == unlimited)
         return {};
-    Duration const takes{
+    Duration const duration{
         static_cast<std::int64_t>(Wide{bytes} * 1'000'000'000 / sensor.per_second)};
-    sensor.paid_until = std::max(sensor.paid_until, env.now) + takes;
+    sensor.paid_until = std::max(sensor.paid_until, env.now) + duration;
     return sensor.paid_until - env.now - window();
 }
 
 Duration ClientQuotaManager::window() const { return sample_ * samples_; }
 
-std::int32_t ClientQuotaManager::max_fetch_bytes(RequestId request, std::int32_t asked)
+std::int32_t ClientQuotaManager::max_fetch_bytes(RequestId request, std::int32_t requested)
 {
     if (metered_requests_.empty() || metered_requests_.back().request != request)
-        return asked;
+        return requested;
     Sensor const& sensor = sensor_of(metered_requests_.back(), Type::fetch);
     if (sensor.per_second == unlimited)
-        return asked;
-    Wide const most = Wide{sensor.per_second} * (samples_ - 1) * (sample_.ns / 1'000'000'000);
-    return static_cast<std::int32_t>(std::min(Wide{asked}, most));
+        return requested;
+    Wide const limit = Wide{sensor.per_second} * (samples_ - 1) * (sample_.ns / 1'000'000'000);
+    return static_cast<std::int32_t>(std::min(Wide{requested}, limit));
 }
 
 // -- Requests and responses -----------------------------------------------------------------------
@@ -229,107 +230,111 @@ void ClientQuotaManager::on_request(Env const& env, RequestId request, Message c
     if (clients_->find(request.client) == nullptr)
         return;
     // The connection's previous request has had its response, or will never get one.
-    std::erase_if(metered_requests_, [&](MeteredRequest const& one) {
-        return one.request.connection == request.connection;
+    std::erase_if(metered_requests_, [&](MeteredRequest const& other) {
+        return other.request.connection == request.connection;
     });
-    MeteredRequest& asked = metered_requests_.emplace_back();
-    asked.request = request;
-    asked.bytes = static_cast<std::int64_t>(wire_size(message));
-    asked.worked_ns = env.worked.ns;
+    MeteredRequest& metered = metered_requests_.emplace_back();
+    metered.request = request;
+    metered.bytes = static_cast<std::int64_t>(wire_size(message));
+    metered.worked_ns = env.worked.ns;
     if (identified_ && identified_->request == request) {
-        asked.sender = identified_;
+        metered.sender = identified_;
         if (identified_->continues_call)
-            asked.worked_ns = 0;
+            metered.worked_ns = 0;
     }
-    if (sensors_.size() > found_.size())
+    if (sensors_.size() > sensor_indexes_.size())
         expire_sensors(env);
     if (holds_alternative<ProduceRequest>(message))
-        asked.type = Type::produce;
+        metered.type = Type::produce;
     else if (holds_alternative<FetchRequest>(message) ||
              holds_alternative<ShareFetchRequest>(message))
-        asked.type = Type::fetch;
+        metered.type = Type::fetch;
 }
 
 void ClientQuotaManager::on_answers(Env const& env, Out& out)
 {
     using sim::WishKind;
-    std::size_t const said = out.wishes().size();
-    for (std::size_t i = 0; i < said && !metered_requests_.empty(); ++i) {
-        sim::Wish const& wish = out.wishes()[i];
-        if (wish.kind != WishKind::reply && wish.kind != WishKind::finish &&
-            wish.kind != WishKind::hang_up)
+    std::size_t const count = out.wishes().size();
+    for (std::size_t i = 0; i < count && !metered_requests_.empty(); ++i) {
+        sim::Wish const& effect = out.wishes()[i];
+        if (effect.kind != WishKind::reply && effect.kind != WishKind::finish &&
+            effect.kind != WishKind::hang_up)
             continue;
-        auto const place =
-            std::find_if(metered_requests_.begin(), metered_requests_.end(),
-                         [&](MeteredRequest const& one) { return one.request == wish.request; });
+        auto const place = std::find_if(
+            metered_requests_.begin(), metered_requests_.end(),
+            [&](MeteredRequest const& other) { return other.request == effect.request; });
         if (place == metered_requests_.end())
             continue;
-        MeteredRequest const asked = *place;
+        MeteredRequest const metered = *place;
         metered_requests_.erase(place);
-        if (wish.kind != WishKind::hang_up)
-            answer(env, asked, wish.kind == WishKind::reply ? &out.messages()[wish.index] : nullptr,
-                   out);
+        if (effect.kind != WishKind::hang_up)
+            meter_response(env, metered,
+                           effect.kind == WishKind::reply ? &out.messages()[effect.index] : nullptr,
+                           out);
     }
 }
 
 // KafkaApis.handleProduceRequest and handleFetchRequest; RequestHandlerHelper for other requests.
-void ClientQuotaManager::answer(Env const& env, MeteredRequest const& asked, Message* answer,
-                                Out& out)
+void ClientQuotaManager::meter_response(Env const& env, MeteredRequest const& metered,
+                                        Message* response, Out& out)
 {
-    NodeId const client = asked.request.client;
+    NodeId const client = metered.request.client;
     Duration throttle;
-    Sensor* beyond = nullptr;
-    auto const wait = [&](Sensor& sensor, Duration time) {
+    Sensor* exceeded = nullptr;
+    auto const throttle_for = [&](Sensor& sensor, Duration time) {
         if (time <= throttle)
             return;
         throttle = time;
-        beyond = &sensor;
+        exceeded = &sensor;
     };
     // Create this sensor first, because adding one invalidates references to the others.
-    sensor_of(asked, Type::request);
-    Sensor* const of_bytes = asked.type != Type::request ? &sensor_of(asked, asked.type) : nullptr;
-    Sensor& of_time = sensor_of(asked, Type::request);
-    std::int64_t bytes = asked.bytes;
-    if (asked.type == Type::fetch && answer != nullptr)
-        bytes = static_cast<std::int64_t>(wire_size(*answer));
-    if (answer != nullptr)
-        wait(of_time, std::min(record(env, of_time, asked.worked_ns), sample_));
-    if (of_bytes != nullptr)
-        wait(*of_bytes, record(env, *of_bytes, bytes));
-    if (uses_token_bucket_ && asked.type == Type::produce) {
-        wait(*of_bytes, charge_token_bucket(env, *of_bytes, bytes));
-    } else if (beyond == of_bytes && asked.type == Type::produce) {
-        auto const sensor = static_cast<std::size_t>(of_bytes - sensors_.data());
-        if (asked.sender || std::ranges::count(found_, sensor) > 1)
+    sensor_of(metered, Type::request);
+    Sensor* const byte_sensor =
+        metered.type != Type::request ? &sensor_of(metered, metered.type) : nullptr;
+    Sensor& time_sensor = sensor_of(metered, Type::request);
+    std::int64_t bytes = metered.bytes;
+    if (metered.type == Type::fetch && response != nullptr)
+        bytes = static_cast<std::int64_t>(wire_size(*response));
+    if (response != nullptr)
+        throttle_for(time_sensor, std::min(record(env, time_sensor, metered.worked_ns), sample_));
+    if (byte_sensor != nullptr)
+        throttle_for(*byte_sensor, record(env, *byte_sensor, bytes));
+    if (uses_token_bucket_ && metered.type == Type::produce) {
+        throttle_for(*byte_sensor, charge_token_bucket(env, *byte_sensor, bytes));
+    } else if (exceeded == byte_sensor && metered.type == Type::produce) {
+        auto const sensor = static_cast<std::size_t>(byte_sensor - sensors_.data());
+        if (metered.sender || std::ranges::count(sensor_indexes_, sensor) > 1)
             record_hit("shared-quota-is-owed");
         else
             record_hit("quota-forgets-large-requests");
     }
-    auto* const fetched = answer != nullptr ? get_if<FetchResponse>(answer) : nullptr;
-    if (beyond != nullptr && fetched != nullptr) {
-        record(env, *of_bytes, -bytes);
+    auto* const fetched = response != nullptr ? get_if<FetchResponse>(response) : nullptr;
+    if (exceeded != nullptr && fetched != nullptr) {
+        record(env, *byte_sensor, -bytes);
         strip_fetched_records(*fetched);
         bytes = 0;
     }
-    auto* const acquired = answer != nullptr ? get_if<ShareFetchResponse>(answer) : nullptr;
-    if (beyond != nullptr && acquired != nullptr) {
+    auto* const acquired = response != nullptr ? get_if<ShareFetchResponse>(response) : nullptr;
+    if (exceeded != nullptr && acquired != nullptr) {
         // ShareFetchContext.throttleResponse: the records stay acquired until their locks expire.
-        record(env, *of_bytes, -bytes);
-        for (ShareFetchPartitionResponse& one : acquired->partitions)
-            one = {.partition = one.partition, .acknowledge_error = one.acknowledge_error};
+        record(env, *byte_sensor, -bytes);
+        for (ShareFetchPartitionResponse& partition : acquired->partitions)
+            partition = {.partition = partition.partition,
+                         .acknowledge_error = partition.acknowledge_error};
         acquired->throttle_time.value = throttle;
         bytes = 0;
     }
-    if (of_bytes != nullptr && of_bytes->per_second != unlimited)
-        observe(env, asked, *of_bytes, bytes, out);
-    if (beyond == nullptr)
+    if (byte_sensor != nullptr && byte_sensor->per_second != unlimited)
+        observe(env, metered, *byte_sensor, bytes, out);
+    if (exceeded == nullptr)
         return;
     if (fetched != nullptr)
         fetched->throttle_time.value = throttle;
-    else if (auto* const produced = answer != nullptr ? get_if<ProduceResponse>(answer) : nullptr)
+    else if (auto* const produced =
+                 response != nullptr ? get_if<ProduceResponse>(response) : nullptr)
         produced->throttle_time.value = throttle;
-    out.mute(asked.request, throttle);
-    report_throttling(env, client, *beyond, throttle, out);
+    out.mute(metered.request, throttle);
+    report_throttling(env, client, *exceeded, throttle, out);
 }
 
 // -- Observations and trace events ----------------------------------------------------------------
@@ -339,14 +344,14 @@ static std::string quota_text(std::string_view key, std::string_view owner)
     return fmt::format("{} of {}", key, owner);
 }
 
-void ClientQuotaManager::observe(Env const& env, MeteredRequest const& asked, Sensor const& sensor,
-                                 std::int64_t bytes, Out& out) const
+void ClientQuotaManager::observe(Env const& env, MeteredRequest const& metered,
+                                 Sensor const& sensor, std::int64_t bytes, Out& out) const
 {
     // Throttling mutes one connection, and any number of connections can name the same sender.
-    RequestId const request = asked.request;
+    RequestId const request = metered.request;
     std::uint32_t const client =
-        asked.sender ? 1U << 31 | (request.connection << 16 ^ request.generation)
-                     : static_cast<std::uint32_t>(request.client.value - clients_->first.value);
+        metered.sender ? 1U << 31 | (request.connection << 16 ^ request.generation)
+                       : static_cast<std::uint32_t>(request.client.value - clients_->first.value);
     out.observe(
         ClientQuotaUsed{broker_, client, env.incarnation,
                         quota_text(quota_keys[static_cast<std::size_t>(sensor.type)], sensor.owner),
@@ -358,13 +363,13 @@ void ClientQuotaManager::report_throttling(Env const& env, NodeId client, Sensor
 {
     std::string const quota =
         quota_text(quota_keys[static_cast<std::size_t>(sensor.type)], sensor.owner);
-    words::ClientOverQuota const fact{client, quota, throttle};
+    words::ClientOverQuota const over_quota{client, quota, throttle};
     // Throttling repeats while the client exceeds its quota, so trace repetitions only as details.
     Instant const before = sensor.throttled_until.value_or(Instant{});
     if (!sensor.throttled_until || env.now > before + window())
-        out.note(fact);
+        out.note(over_quota);
     else
-        out.detail(fact);
+        out.detail(over_quota);
     sensor.throttled_until = std::max(before, env.now + throttle);
     out.observe(ClientThrottled{
         broker_, static_cast<std::uint32_t>(client.value - clients_->first.value), quota, throttle,

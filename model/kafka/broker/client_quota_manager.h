@@ -45,7 +45,7 @@ public:
     void identify(RequestId request, std::string const& user, std::string const& client_id);
     void on_request(Env const& env, RequestId request, Message const& message);
     // Caps the size of a fetch according to the consumer's quota. Call on_request() first.
-    std::int32_t max_fetch_bytes(RequestId request, std::int32_t asked);
+    std::int32_t max_fetch_bytes(RequestId request, std::int32_t requested);
     // Meters and throttles the responses in `out`.
     void on_answers(Env const& env, Out& out);
 
@@ -78,7 +78,7 @@ private:
         sim::Ref<Sender> sender;
     };
 
-    Sensor& sensor_of(MeteredRequest const& asked, Type type);
+    Sensor& sensor_of(MeteredRequest const& metered, Type type);
     std::size_t find_or_add_sensor(std::string const& user, std::string const& client_id,
                                    Type type);
     void expire_sensors(Env const& env);
@@ -86,10 +86,10 @@ private:
     Duration record(Env const& env, Sensor& sensor, std::int64_t used) const;
     Duration charge_token_bucket(Env const& env, Sensor& sensor, std::int64_t bytes) const;
     Duration window() const;
-    void answer(Env const& env, MeteredRequest const& asked, Message* answer, Out& out);
+    void meter_response(Env const& env, MeteredRequest const& metered, Message* response, Out& out);
     void report_throttling(Env const& env, NodeId client, Sensor& sensor, Duration throttle,
                            Out& out) const;
-    void observe(Env const& env, MeteredRequest const& asked, Sensor const& sensor,
+    void observe(Env const& env, MeteredRequest const& metered, Sensor const& sensor,
                  std::int64_t bytes, Out& out) const;
 
     BrokerId broker_;
@@ -105,7 +105,7 @@ private:
     std::array<std::map<std::string, std::int64_t, std::less<>>, types> limits_;
     std::vector<Sensor> sensors_;
     // Cached indexes into sensors_, by client and type. Reset after each change.
-    std::vector<std::size_t> found_;
+    std::vector<std::size_t> sensor_indexes_;
     std::vector<MeteredRequest> metered_requests_;  // One for each connection at most.
     sim::Ref<Sender> identified_;
 };

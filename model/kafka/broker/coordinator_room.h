@@ -1,4 +1,5 @@
-// The broker's interface to a coordinator, valid for the duration of one handler call.
+// Adapts a broker to the interface that a coordinator uses, and builds the coordinator's context.
+// Valid for the duration of one handler call.
 #pragma once
 
 #include <algorithm>
@@ -16,7 +17,7 @@ namespace odradek::kafka {
 class Broker::CoordinatorRoom final : public CoordinatorBroker {
 public:
     // `guard` belongs to the verified transaction for which the handler writes (KIP-890).
-    CoordinatorRoom(Broker& broker, Coordinator const& whose, Env const& env, Out& out,
+    CoordinatorRoom(Broker& broker, Coordinator const& coordinator, Env const& env, Out& out,
                     VerificationGuard guard = no_guard)
         : at{broker.config_.id,
              broker.config_.version,
@@ -27,10 +28,11 @@ public:
              env,
              out},
           broker_(broker),
-          acks_(whose.kind().acks),
+          acks_(coordinator.kind().acks),
           guard_(guard),
           // Only request threads run the action queue, which the other coordinators bypass.
-          defers_wake_(whose.kind().type == CoordinatorType::transaction && !broker.is_in_request_)
+          defers_wake_(coordinator.kind().type == CoordinatorType::transaction &&
+                       !broker.is_in_request_)
     {
     }
     CoordinatorContext const at;

@@ -30,7 +30,7 @@ std::uint32_t thread_of(std::string const& topic, std::int32_t partition, std::s
                : static_cast<std::uint32_t>(std::abs(hash)) % static_cast<std::uint32_t>(threads);
 }
 
-bool is_assigned_there(ServiceContext const& at, LogLoading::Opening const& log)
+bool is_in_assigned_directory(ServiceContext const& at, LogLoading::Opening const& log)
 {
     PartitionRegistration const* const partition = at.image.partition(log.partition);
     return !at.broker.config().zookeeper && partition != nullptr &&
@@ -51,27 +51,27 @@ void MoveService::before_load(ServiceContext const& at)
     for (LogLoading::Opening& log : std::exchange(current, {})) {
         if (!dirs[log.directory].online)
             continue;
-        if (is_assigned_there(at, log))
+        if (is_in_assigned_directory(at, log))
             assigned.push_back(log);
         (FutureLogs::is_future(log) ? found_ : current).push_back(std::move(log));
     }
     for (LogLoading::Opening& log : assigned) {
         std::string const name = FutureLogs::partition_name(log);
-        auto const is_rival = [&](LogLoading::Opening const& other) {
+        auto const is_duplicate = [&](LogLoading::Opening const& other) {
             return other.partition == log.partition && other.files != log.files;
         };
-        auto const rival = std::find_if(current.begin(), current.end(), is_rival);
+        auto const duplicate = std::find_if(current.begin(), current.end(), is_duplicate);
         bool const future = FutureLogs::is_future(log);
         std::string from;
-        if (rival != current.end()) {
+        if (duplicate != current.end()) {
             if (future ? proposed_fix(at.switches.startup_keeps_current_log)
                        : !at.switches.no_recreate_while_dir_offline)
                 continue;
             if (!future)
                 at.out.note(words::FutureLogEvent{name, words::FutureLogEvent::What::duplicate});
-            from = dirs[rival->directory].path;
-            logs(at).discard(*rival);
-            current.erase(rival);
+            from = dirs[duplicate->directory].path;
+            logs(at).discard(*duplicate);
+            current.erase(duplicate);
         }
         if (!future)
             continue;
@@ -118,27 +118,27 @@ void MoveService::on_start(ServiceContext const& at)
 
 bool MoveService::on_request(ServiceContext const& at, RequestId request, Message const& message)
 {
-    auto const* const wanted = get_if<AlterReplicaLogDirsRequest>(&message);
-    if (wanted == nullptr)
+    auto const* const alter_request = get_if<AlterReplicaLogDirsRequest>(&message);
+    if (alter_request == nullptr)
         return false;
     AlterReplicaLogDirsResponse response;
-    for (ReplicaLogDir const& replica : wanted->replicas)
+    for (ReplicaLogDir const& replica : alter_request->replicas)
         response.errors.push_back(alter(at, replica));
     at.out.reply(request, std::move(response));
     return true;
 }
 
-Error MoveService::alter(ServiceContext const& at, ReplicaLogDir const& wanted)
+Error MoveService::alter(ServiceContext const& at, ReplicaLogDir const& requested)
 {
-    std::string const name = fmt::format("{}-{}", wanted.topic, wanted.partition);
+    std::string const name = fmt::format("{}-{}", requested.topic, requested.partition);
     auto const reject = [&](Error error, char const* reason) {
-        at.out.note(words::MoveRejected{name, wanted.log_dir, error, reason});
+        at.out.note(words::MoveRejected{name, requested.log_dir, error, reason});
         return error;
     };
     LogDirs const& dirs = at.replicas.directories();
     std::vector<std::string> const& paths = at.config.log_dirs;
     auto const to = static_cast<std::uint32_t>(
-        std::find(paths.begin(), paths.end(), wanted.log_dir) - paths.begin());
+        std::find(paths.begin(), paths.end(), requested.log_dir) - paths.begin());
     if (name.size() > longest_movable_name)
         return reject(Error::invalid_topic_exception, "the topic name is too long");
     if (to == paths.size())
@@ -147,11 +147,11 @@ Error MoveService::alter(ServiceContext const& at, ReplicaLogDir const& wanted)
         return reject(Error::kafka_storage_error, "the directory is offline");
     if (dirs[to].is_cordoned(at.config))
         return reject(Error::invalid_replica_assignment, "the directory is cordoned");
-    std::optional<TopicView> const topic = at.image.topic(std::string_view(wanted.topic));
-    TopicPartition const id{topic ? topic->id() : TopicId{}, wanted.partition};
+    std::optional<TopicView> const topic = at.image.topic(std::string_view(requested.topic));
+    TopicPartition const id{topic ? topic->id() : TopicId{}, requested.partition};
     if (topic && at.replicas.partitions().is_offline(id))
         return reject(Error::kafka_storage_error, "the replica is offline");
-    bool const exists = topic && wanted.partition >= 0 && at.image.partition(id) != nullptr;
+    bool const exists = topic && requested.partition >= 0 && at.image.partition(id) != nullptr;
     if (!exists || at.replicas.partition(id) == nullptr) {
         logs(at).prefer(name, to);
         return reject(exists ? Error::replica_not_available : Error::unknown_topic_or_partition,
@@ -168,7 +168,7 @@ Error MoveService::alter(ServiceContext const& at, ReplicaLogDir const& wanted)
     return Error::none;
 }
 
-// -- The life of a move ---------------------------------------------------------------------------
+// -- Starting and ending a move -------------------------------------------------------------------
 
 ReplicaMoveChanged MoveService::describe(ServiceContext const& at, Move const& move,
                                          MoveState state)

@@ -71,7 +71,7 @@ private:
     static void report(ServiceContext const& at, Move const& move, ReplicaMoveChanged change);
     static void assign(ServiceContext const& at, TopicPartition id, std::uint32_t directory);
 
-    Error alter(ServiceContext const& at, ReplicaLogDir const& wanted);
+    Error alter(ServiceContext const& at, ReplicaLogDir const& requested);
     void begin(ServiceContext const& at, TopicPartition id, MoveState state);
     void end(ServiceContext const& at, TopicPartition id, MoveState state);
     bool end_lost_moves(ServiceContext const& at);

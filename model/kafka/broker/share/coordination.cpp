@@ -12,11 +12,11 @@ namespace {
 // The share group handlers with their context, for one call.
 struct HostedGroups {
     explicit HostedGroups(ServiceContext const& at)
-        : room(at.broker, at.groups, at.env, at.out), groups(at.groups, room.at)
+        : adapter(at.broker, at.groups, at.env, at.out), groups(at.groups, adapter.at)
     {
     }
 
-    Broker::CoordinatorRoom room;
+    Broker::CoordinatorRoom adapter;
     ShareGroups groups;
 };
 

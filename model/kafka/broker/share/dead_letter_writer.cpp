@@ -150,8 +150,8 @@ void DeadLetterWriter::on_response(ServiceContext const& at, NodeId node,
                                    ProduceResponse const& response)
 {
     std::map<TopicPartition, Error> errors;
-    for (ProducePartitionResponse const& one : response.partitions)
-        errors[one.partition] = one.error;
+    for (ProducePartitionResponse const& partition : response.partitions)
+        errors[partition.partition] = partition.error;
     for (Job& job : std::exchange(jobs_[node], {})) {
         Error const error = job.in_flight == 0 ? Error::none : errors.at(job.target);
         if (error == Error::none && job.in_flight != 0) {

@@ -37,9 +37,9 @@ bool DelayedShareFetch::needs_attempt(Instant now, std::set<std::uint32_t> const
 {
     if (now >= deadline_ || !remote_reads_.empty())
         return true;
-    return !woken.empty() && std::any_of(targets_.begin(), targets_.end(), [&](Target const& one) {
-        return woken.contains(one.instance);
-    });
+    return !woken.empty() &&
+           std::any_of(targets_.begin(), targets_.end(),
+                       [&](Target const& target) { return woken.contains(target.instance); });
 }
 
 bool DelayedShareFetch::try_complete(ServiceContext const& at, SharePartitionManager& manager,
@@ -57,7 +57,7 @@ bool DelayedShareFetch::try_complete(ServiceContext const& at, SharePartitionMan
             return true;
         }
     }
-    if (!remote_reads_over(at, manager))
+    if (!remote_reads_finished(at, manager))
         return false;
     complete(at, manager, acquirable(at, manager), results);
     return true;
@@ -116,17 +116,18 @@ void DelayedShareFetch::start_remote_reads(ServiceContext const& at, SharePartit
     }
 }
 
-bool DelayedShareFetch::remote_reads_over(ServiceContext const& at, SharePartitionManager& manager)
+bool DelayedShareFetch::remote_reads_finished(ServiceContext const& at,
+                                              SharePartitionManager& manager)
 {
     bool all_done = true;
-    bool gives_up = at.env.now >= deadline_;
+    bool is_abandoned = at.env.now >= deadline_;
     for (Read& read : remote_reads_) {
         if (!read.data)
             read.data = remote_reader_of(at).take_read(read.remote_number);
         all_done = all_done && read.data;
-        gives_up = gives_up || manager.active(read.instance) == nullptr;
+        is_abandoned = is_abandoned || manager.active(read.instance) == nullptr;
     }
-    return all_done || gives_up;
+    return all_done || is_abandoned;
 }
 
 // Acquires the records from remote storage first, then those of `reads` that are local.
@@ -190,8 +191,9 @@ FetchPartitionResponse DelayedShareFetch::read_local(ServiceContext const& at, R
     if (read.read_committed && !data.batches.empty()) {
         std::vector<AbortedTxn> aborted;
         log.collect_aborted(read.offset, data.batches.back()->end_offset(), aborted);
-        for (AbortedTxn const& one : aborted)
-            data.aborted_transactions.value.push_back({one.producer_id, one.first_offset});
+        for (AbortedTxn const& transaction : aborted)
+            data.aborted_transactions.value.push_back(
+                {transaction.producer_id, transaction.first_offset});
     }
     return data;
 }
@@ -218,8 +220,8 @@ Error DelayedShareFetch::acquire(ServiceContext const& at, SharePartitionManager
         return acquired.error;
     ShareFetchPartitionResponse& result = results[read.partition];
     result.acquired = std::move(acquired.records);
-    for (AcquiredRecords const& one : result.acquired)
-        remaining_records_ -= one.last_offset - one.first_offset + 1;
+    for (AcquiredRecords const& range : result.acquired)
+        remaining_records_ -= range.last_offset - range.first_offset + 1;
     std::uint64_t bytes = 0;
     for (BatchRef const& batch : read.data->batches) {
         if (batch->base_offset > result.acquired.back().last_offset)

@@ -43,7 +43,7 @@ private:
     bool has_enough(ServiceContext const& at, std::vector<Read> const& reads) const;
     void start_remote_reads(ServiceContext const& at, SharePartitionManager& manager,
                             std::vector<Read> const& reads);
-    bool remote_reads_over(ServiceContext const& at, SharePartitionManager& manager);
+    bool remote_reads_finished(ServiceContext const& at, SharePartitionManager& manager);
     void complete(ServiceContext const& at, SharePartitionManager& manager, std::vector<Read> reads,
                   Results& results);
     FetchPartitionResponse read_local(ServiceContext const& at, Read const& read,

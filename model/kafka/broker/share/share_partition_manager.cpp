@@ -330,9 +330,9 @@ Instant SharePartitionManager::poll(ServiceContext const& at)
             collect(at, instance);
         }
         next = std::min(next, instance.partition.next_lock_check());
-        bool const is_over =
+        bool const is_finished =
             instance.unloaded && !instance.is_loading() && instance.partition.is_idle();
-        it = is_over ? instances_.erase(it) : std::next(it);
+        it = is_finished ? instances_.erase(it) : std::next(it);
     }
     return next;
 }

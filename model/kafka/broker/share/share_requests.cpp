@@ -111,22 +111,23 @@ void ShareRequests::acknowledge(ServiceContext const& at, Pending& pending,
                                 std::vector<TopicId> const& denied, bool may_renew)
 {
     if (std::all_of(partitions.begin(), partitions.end(),
-                    [](auto const& one) { return one.acknowledgements.empty(); }))
+                    [](auto const& partition) { return partition.acknowledgements.empty(); }))
         return;
     auto const& [group, member] = pending.session;
-    for (ShareRequestPartition const& one : partitions) {
-        std::optional<Error> error = access_error(at.image, denied, one.partition);
-        if (error != Error::unknown_topic_id && !are_well_formed(one.acknowledgements, may_renew))
+    for (ShareRequestPartition const& requested : partitions) {
+        std::optional<Error> error = access_error(at.image, denied, requested.partition);
+        if (error != Error::unknown_topic_id &&
+            !are_well_formed(requested.acknowledgements, may_renew))
             error = Error::invalid_request;
-        if (error == Error::none && !one.acknowledgements.empty())
-            error = manager_.acknowledge(at, {group, one.partition}, member, one.acknowledgements,
-                                         pending.number);
-        pending.results[one.partition].acknowledge_error = error.value_or(Error::none);
+        if (error == Error::none && !requested.acknowledgements.empty())
+            error = manager_.acknowledge(at, {group, requested.partition}, member,
+                                         requested.acknowledgements, pending.number);
+        pending.results[requested.partition].acknowledge_error = error.value_or(Error::none);
         if (!error)
             ++pending.pending_writes;
         else if (*error != Error::none)
             at.out.note(
-                ShareRequestRefused{group, member, at.image.name_of(one.partition), *error});
+                ShareRequestRefused{group, member, at.image.name_of(requested.partition), *error});
     }
 }
 
@@ -217,11 +218,11 @@ void ShareRequests::respond(ServiceContext const& at, Pending& pending)
 
 void ShareRequests::on_client_disconnect(ServiceContext const& at)
 {
-    for (ShareSessions::Disconnected const& one : sessions_.take_disconnected(at.env)) {
-        for (TopicPartition const id : one.partitions)
-            manager_.release_session(at, {one.key.group, id}, one.key.member);
-        if (one.was_last_of_group)
-            manager_.unload_group(at, one.key.group);
+    for (ShareSessions::Disconnected const& client : sessions_.take_disconnected(at.env)) {
+        for (TopicPartition const id : client.partitions)
+            manager_.release_session(at, {client.key.group, id}, client.key.member);
+        if (client.was_last_of_group)
+            manager_.unload_group(at, client.key.group);
     }
 }
 

@@ -33,10 +33,10 @@ std::optional<CallClient::Reply> CallClient::take(CallId& id)
 
 void CallClient::fail(NodeId node)
 {
-    for (auto& [id, one] : calls_)
-        if (one.node == node && !one.reply) {
-            one.unsent.reset();
-            one.reply = Reply{};
+    for (auto& [id, call] : calls_)
+        if (call.node == node && !call.reply) {
+            call.unsent.reset();
+            call.reply = Reply{};
         }
 }
 
@@ -61,8 +61,8 @@ void CallClient::on_channel(ServiceContext const& at, ChannelEvent const& event)
             fail(lost.node);
         break;
     }
-    for (auto& [id, one] : calls_)
-        send(at, id, one);
+    for (auto& [id, call] : calls_)
+        send(at, id, call);
 }
 
 }  // namespace odradek::kafka::tiered

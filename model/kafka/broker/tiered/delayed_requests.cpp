@@ -46,33 +46,33 @@ bool DelayedFetch::poll(PollContext const& at, ReaderPool& readers)
     return false;
 }
 
-static bool searches_tiered_log(ServiceContext const& at, ListOffsetsPartition const& wanted)
+static bool searches_tiered_log(ServiceContext const& at, ListOffsetsPartition const& requested)
 {
-    Partition const* const partition = at.replicas.partition(wanted.partition);
-    return (wanted.timestamp >= 0 || wanted.timestamp == max_timestamp) && partition != nullptr &&
-           partition->tiered();
+    Partition const* const partition = at.replicas.partition(requested.partition);
+    return (requested.timestamp >= 0 || requested.timestamp == max_timestamp) &&
+           partition != nullptr && partition->tiered();
 }
 
 // The time to search the remote segments for, if any.
 static std::optional<std::int64_t> remote_search_time(TaskContext const& at,
                                                       Partition const& partition,
-                                                      std::int64_t wanted,
+                                                      std::int64_t timestamp,
                                                       std::int64_t found_locally)
 {
     if (partition.log().start() == partition.log().end())
         return std::nullopt;
-    if (wanted != max_timestamp)
-        return wanted;
+    if (timestamp != max_timestamp)
+        return timestamp;
     if (!fixed_or_hit(proposed_fix(at.switches.max_timestamp_searches_remote),
                       "max-timestamp-searches-remote", {partition.id()}))
         return std::nullopt;
     std::int64_t largest = found_locally;
     if (at.metadata.is_ready(partition.id())) {
         RemoteLog const remote = at.remote_log(partition);
-        for (CachedSegment const& one : remote.segments())
-            if (one.finished() && one.segment->to > remote.log.start() &&
-                remote.matches_history(*one.segment))
-                largest = std::max(largest, one.segment->largest_timestamp.ms());
+        for (CachedSegment const& cached : remote.segments())
+            if (cached.finished() && cached.segment->to > remote.log.start() &&
+                remote.matches_history(*cached.segment))
+                largest = std::max(largest, cached.segment->largest_timestamp.ms());
     }
     return largest;
 }
@@ -81,32 +81,34 @@ bool DelayedListOffsets::is_needed(ServiceContext const& at, ListOffsetsRequest 
 {
     return std::any_of(
         request.partitions.begin(), request.partitions.end(),
-        [&](ListOffsetsPartition const& one) { return searches_tiered_log(at, one); });
+        [&](ListOffsetsPartition const& requested) { return searches_tiered_log(at, requested); });
 }
 
 DelayedListOffsets::DelayedListOffsets(TaskContext const& at, ReaderPool& readers, RequestId id,
                                        ListOffsetsRequest const& request)
     : request_(id),
       response_(at.replicas.list_offsets(at.env, request, ImageLeaders(at.image), at.out)),
-      deadline_(at.since(4, 0) ? at.env.now + at.config.remote_list_offsets_request_timeout
-                               : Instant::never())
+      deadline_(at.is_version_at_least(4, 0)
+                    ? at.env.now + at.config.remote_list_offsets_request_timeout
+                    : Instant::never())
 {
     for (std::size_t i = 0; i < request.partitions.size(); ++i) {
-        ListOffsetsPartition const& wanted = request.partitions[i];
+        ListOffsetsPartition const& requested = request.partitions[i];
         ListOffsetsPartitionResponse const& local = response_.partitions[i];
-        if (!searches_tiered_log(at, wanted) ||
+        if (!searches_tiered_log(at, requested) ||
             (local.error != Error::none && local.error != Error::offset_not_available))
             continue;
-        Partition const& partition = *at.replicas.partition(wanted.partition);
+        Partition const& partition = *at.replicas.partition(requested.partition);
         Log const& log = partition.log();
         Lookup lookup{i,
                       request.read_committed ? log.last_stable_offset() : log.high_watermark(),
-                      {at.self, wanted.partition, RemoteRead::Kind::offset_lookup, no_offset,
+                      {at.self, requested.partition, RemoteRead::Kind::offset_lookup, no_offset,
                        log.start(), log.high_watermark()}};
-        lookup.observation.timestamp = wanted.timestamp;
+        lookup.observation.timestamp = requested.timestamp;
         lookup.observation.read_committed = request.read_committed;
-        if (auto const time = remote_search_time(at, partition, wanted.timestamp, local.timestamp))
-            lookup.job = readers.submit(at, ReadJob({wanted.partition, log.start()}, time));
+        if (auto const time =
+                remote_search_time(at, partition, requested.timestamp, local.timestamp))
+            lookup.job = readers.submit(at, ReadJob({requested.partition, log.start()}, time));
         lookups_.push_back(std::move(lookup));
     }
 }

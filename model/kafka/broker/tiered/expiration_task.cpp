@@ -34,7 +34,8 @@ RetainedBytes retained_bytes(TaskContext const& at, RemoteLog const& remote,
 {
     RetainedBytes bytes;
     Offset counted_from{INT64_MAX};
-    Offset first_local = remote.log.highest_remote_offset() + (at.since(4, 4) ? 1 : 0);
+    Offset first_local =
+        remote.log.highest_remote_offset() + (at.is_version_at_least(4, 4) ? 1 : 0);
     if (proposed_fix(at.switches.remote_overlaps_count_once))
         first_local = std::max(first_local, remote.log.start());
     for (LogSegment const& segment : remote.log.segments())
@@ -42,9 +43,9 @@ RetainedBytes retained_bytes(TaskContext const& at, RemoteLog const& remote,
             bytes.local += static_cast<std::int64_t>(segment.size_bytes());
             counted_from = std::min(counted_from, segment.base());
         }
-    for (auto one = segments.rbegin(); one != segments.rend(); ++one) {
-        RemoteSegment const& segment = *one->segment;
-        if (!counts_for_size(at.switches, one->state) || !remote.matches_history(segment))
+    for (auto cached = segments.rbegin(); cached != segments.rend(); ++cached) {
+        RemoteSegment const& segment = *cached->segment;
+        if (!counts_for_size(at.switches, cached->state) || !remote.matches_history(segment))
             continue;
         if (proposed_fix(at.switches.remote_overlaps_count_once) &&
             (segment.to > counted_from || segment.to <= remote.log.start()))
@@ -58,7 +59,8 @@ RetainedBytes retained_bytes(TaskContext const& at, RemoteLog const& remote,
 bool is_too_old(TaskContext const& at, RemoteSegment const& segment, Duration retention)
 {
     std::int64_t const age_ms = at.env.wall.ms() - segment.largest_timestamp.ms();
-    return retention != Duration::forever() && age_ms >= retention.ms() + (at.since(4, 3) ? 1 : 0);
+    return retention != Duration::forever() &&
+           age_ms >= retention.ms() + (at.is_version_at_least(4, 3) ? 1 : 0);
 }
 
 Expiry find_expired(TaskContext const& at, Partition const& partition,
@@ -92,7 +94,7 @@ Expiry find_expired(TaskContext const& at, Partition const& partition,
         }
     }
     if (std::any_of(expiry.segments.begin(), expiry.segments.end(),
-                    [](auto const& one) { return one.second == Reason::size; }))
+                    [](auto const& cached) { return cached.second == Reason::size; }))
         at.out.note(words::RemoteSizeExceeded{partition.name(), size.remote, size.local,
                                               log.highest_remote_offset(), limit});
     return expiry;
@@ -130,11 +132,11 @@ void ExpirationTask::add_unreferenced(TaskContext const& at, Partition const& pa
     for (Epoch const epoch : cache.epochs()) {
         if (history.empty() || epoch >= history.front().epoch)
             break;
-        for (CachedSegment const& one : cache.list(epoch))
-            if (one.segment->epochs.back().epoch < history.front().epoch &&
-                seen.insert(one.segment->id).second) {
-                at.announce_deletion(one.segment, RemoteDeletionReason::unreferenced_epochs);
-                expired_.push_back(one.segment);
+        for (CachedSegment const& cached : cache.list(epoch))
+            if (cached.segment->epochs.back().epoch < history.front().epoch &&
+                seen.insert(cached.segment->id).second) {
+                at.announce_deletion(cached.segment, RemoteDeletionReason::unreferenced_epochs);
+                expired_.push_back(cached.segment);
             }
     }
 }

@@ -23,9 +23,9 @@ Progress LogRemovals::Removal::poll(TaskContext const& at)
         return Progress::failed;
     }
     std::vector<RemoteSegmentRef> segments;
-    for (auto const& [id, one] : cache->segments()) {
-        at.announce_deletion(one.segment, reason);
-        segments.push_back(one.segment);
+    for (auto const& [id, cached] : cache->segments()) {
+        at.announce_deletion(cached.segment, reason);
+        segments.push_back(cached.segment);
     }
     if (segments.empty())
         return Progress::done;

@@ -150,11 +150,11 @@ void MetadataConsumer::send_fetches(PollContext const& at, MetadataTopic const& 
         if (!leader || cursor.position == no_offset || fetches_[*leader].call != no_call ||
             !at.reached(cursor.retry_at))
             continue;
-        FetchPartition& wanted = requests[*leader].partitions.emplace_back();
-        wanted.partition = {topic.id, partition};
-        wanted.current_leader_epoch = topic.leader_epoch(partition);
-        wanted.fetch_offset = cursor.position;
-        wanted.last_fetched_epoch = cursor.epoch;
+        FetchPartition& requested = requests[*leader].partitions.emplace_back();
+        requested.partition = {topic.id, partition};
+        requested.current_leader_epoch = topic.leader_epoch(partition);
+        requested.fetch_offset = cursor.position;
+        requested.last_fetched_epoch = cursor.epoch;
         fetches_[*leader].offsets[partition] = cursor.position;
     }
     for (auto& [node, request] : requests)

@@ -24,12 +24,12 @@ void MetadataManager::assign(ServiceContext const& at, TopicPartition partition,
 
 void MetadataManager::unassign(TopicPartition partition)
 {
-    auto const gone = assigned_.extract(partition);
+    auto const removed = assigned_.extract(partition);
     loading_.erase(partition);
-    if (gone && std::none_of(assigned_.begin(), assigned_.end(), [&](auto const& other) {
-            return other.second.source == gone.mapped().source;
+    if (removed && std::none_of(assigned_.begin(), assigned_.end(), [&](auto const& other) {
+            return other.second.source == removed.mapped().source;
         }))
-        consumer_.unassign(gone.mapped().source);
+        consumer_.unassign(removed.mapped().source);
 }
 
 WriteId MetadataManager::write(ServiceContext const& at,
@@ -75,7 +75,7 @@ void MetadataManager::start(PollContext const& at, MetadataImage const& latest)
     // Its admin client connects to this broker. Since KIP-1197, the timeout starts only then.
     BrokerRegistration const* const self = latest.broker(at.self);
     bool const reachable = self != nullptr && !self->fenced;
-    if (!start_deadline_ && !reachable && at.since(4, 2))
+    if (!start_deadline_ && !reachable && at.is_version_at_least(4, 2))
         return;
     if (!start_deadline_)
         start_deadline_ = at.env.now + config.initialization_retry_max_timeout;

@@ -56,8 +56,8 @@ BatchRef MetadataProducer::make_batch(Queue const& queue) const
     std::vector<MetadataRecord> records;
     for (std::size_t i = 0; i < std::min(queue.records.size(), max_records); ++i)
         records.push_back(queue.records[i].record);
-    BatchRef made;
-    RecordBatch& batch = sim::own(made);
+    BatchRef result;
+    RecordBatch& batch = sim::own(result);
     batch.record_count = static_cast<std::int32_t>(records.size());
     batch.base_timestamp = batch.max_timestamp = records.back().time;
     batch.producer_id = id_;
@@ -65,7 +65,7 @@ BatchRef MetadataProducer::make_batch(Queue const& queue) const
     batch.base_sequence = queue.sequence;
     batch.contents = sim::share<MetadataRecords>(std::move(records));
     batch.size_bytes = static_cast<std::uint32_t>(batch_header_bytes + batch.contents->size());
-    return made;
+    return result;
 }
 
 void MetadataProducer::receive(PollContext const& at, Queue& queue, std::vector<Outcome>& outcomes)

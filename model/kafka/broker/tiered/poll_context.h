@@ -14,14 +14,17 @@ enum class Progress : std::uint8_t { pending, done, failed };
 struct PollContext : ServiceContext {
     Instant& next_poll;
 
-    // If not, another poll is scheduled for that time.
+    // Whether the time has come. If not, another poll is scheduled for that time.
     bool reached(Instant time) const
     {
         if (time > env.now)
             next_poll = std::min(next_poll, time);
         return time <= env.now;
     }
-    bool since(int major, int minor) const { return version >= KafkaVersion{major, minor}; }
+    bool is_version_at_least(int major, int minor) const
+    {
+        return version >= KafkaVersion{major, minor};
+    }
 };
 
 }  // namespace odradek::kafka::tiered

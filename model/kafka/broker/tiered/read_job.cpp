@@ -140,10 +140,10 @@ bool ReadJob::add_aborted(TransactionIndex const& index)
     Offset const to = result_.response.batches.back()->end_offset();
     auto& aborted = result_.response.aborted_transactions.value;
     for (AbortedTxn const& entry : index.entries()) {
-        AbortedTransaction const one{entry.producer_id, entry.first_offset};
+        AbortedTransaction const transaction{entry.producer_id, entry.first_offset};
         if (entry.last_offset >= from && entry.first_offset < to &&
-            std::find(aborted.begin(), aborted.end(), one) == aborted.end())
-            aborted.push_back(one);
+            std::find(aborted.begin(), aborted.end(), transaction) == aborted.end())
+            aborted.push_back(transaction);
         if (entry.last_stable_offset >= to)
             return true;
     }
@@ -153,8 +153,8 @@ bool ReadJob::add_aborted(TransactionIndex const& index)
 void ReadJob::next_transaction_index(TaskContext const& at, RemoteLog const& remote)
 {
     // KIP-1058: the metadata tells which segments have an empty index.
-    segment_ =
-        at.since(4, 0) ? remote.next_with_aborted(segment_->to) : remote.segment_at(segment_->to);
+    segment_ = at.is_version_at_least(4, 0) ? remote.next_with_aborted(segment_->to)
+                                            : remote.segment_at(segment_->to);
     if (segment_)
         return;
     stage_ = Stage::finished;

@@ -104,8 +104,8 @@ void ReaderPool::report(ServiceContext const& at, Entry const& entry, RemoteRead
         FetchPartitionResponse const& response = entry.job.result().response;
         read.bytes = fetched_bytes(response);
         read.batches = response.batches;
-        for (AbortedTransaction const& one : response.aborted_transactions.value)
-            read.aborted.push_back({one.producer_id, one.first_offset});
+        for (AbortedTransaction const& transaction : response.aborted_transactions.value)
+            read.aborted.push_back({transaction.producer_id, transaction.first_offset});
     }
     at.out.note(words::RemoteReadEnded{partition->name(), request.offset, read.bytes, read.duration,
                                        problem});

@@ -19,8 +19,8 @@ std::unique_ptr<BrokerService> RemoteLogManager::clone() const
 void RemoteLogManager::on_start(ServiceContext const& at)
 {
     TaskContext const task = context(at);
-    at.replicas.remote_fetches().reads_all_partitions = task.since(4, 2);
-    at.replicas.remote_fetches().reserves_bytes = task.since(4, 2);
+    at.replicas.remote_fetches().reads_all_partitions = task.is_version_at_least(4, 2);
+    at.replicas.remote_fetches().reserves_bytes = task.is_version_at_least(4, 2);
     update_partitions(task);
     needs_poll_ = true;
 }

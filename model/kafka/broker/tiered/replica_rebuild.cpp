@@ -65,23 +65,23 @@ void ReplicaRebuild::on_reply(TaskContext const& at, Partition& partition,
 }
 
 void ReplicaRebuild::on_offset(TaskContext const& at, Partition& partition,
-                               ListOffsetsPartitionResponse const& answer)
+                               ListOffsetsPartitionResponse const& response)
 {
     if (stage_ == Stage::log_end) {  // Kafka needs it for the lag metric.
         outcome_ = Error::none;
         return;
     }
     if (stage_ == Stage::log_start)
-        log_start_ = answer.offset;
+        log_start_ = response.offset;
     if (stage_ == Stage::log_start && skips_uploaded_)
         return list_offset(at, partition, Stage::pending_upload, earliest_pending_upload_timestamp);
     if (stage_ == Stage::log_start ||
-        (stage_ == Stage::pending_upload && answer.offset == no_offset))
+        (stage_ == Stage::pending_upload && response.offset == no_offset))
         return list_offset(at, partition, Stage::local_start, earliest_local_timestamp);
-    if (stage_ == Stage::local_start && skips_uploaded_ && answer.offset != log_start_)
+    if (stage_ == Stage::local_start && skips_uploaded_ && response.offset != log_start_)
         return fail(at, partition, "the leader does not know its highest remote offset");
-    first_fetched_ = answer.offset;
-    epoch_ = answer.leader_epoch;
+    first_fetched_ = response.offset;
+    epoch_ = response.leader_epoch;
     find_epoch(at, partition);
 }
 

@@ -35,7 +35,7 @@ private:
                      std::int64_t timestamp);
     void on_reply(TaskContext const& at, Partition& partition, CallClient::Reply const& reply);
     void on_offset(TaskContext const& at, Partition& partition,
-                   ListOffsetsPartitionResponse const& answer);
+                   ListOffsetsPartitionResponse const& response);
     void find_epoch(TaskContext const& at, Partition& partition);
     void find_segment(TaskContext const& at, Partition& partition);
     void on_download(TaskContext const& at, Partition& partition, SegmentObjects const& objects);

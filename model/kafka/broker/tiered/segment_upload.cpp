@@ -115,7 +115,7 @@ Progress SegmentUpload::on_response(TaskContext const& at, Log const& log, Store
         return Progress::pending;
     }
     report_failure(at, store_failed);
-    if (status == StoreStatus::retriable && at.since(4, 3))
+    if (status == StoreStatus::retriable && at.is_version_at_least(4, 3))
         return Progress::failed;
     stage_ = Stage::cleaning_up;
     at.announce_deletion(segment(), RemoteDeletionReason::failed_copy);
