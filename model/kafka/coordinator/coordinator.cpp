@@ -23,11 +23,11 @@ void Coordinator::on_metadata(CoordinatorContext const& at,
     for (TopicPartition const id : changed) {
         if (id.topic != topic)
             continue;
-        PartitionRegistration const* const now = at.image.partition(id);
-        bool const leads = now != nullptr && now->leader == at.self;
+        PartitionRegistration const* const registration = at.image.partition(id);
+        bool const leads = registration != nullptr && registration->leader == at.self;
         CoordinatedPartition const* const known = find(id.partition);
-        if (leads && (known == nullptr || known->epoch < now->leader_epoch))
-            on_election(at, id.partition, now->leader_epoch);
+        if (leads && (known == nullptr || known->epoch < registration->leader_epoch))
+            on_election(at, id.partition, registration->leader_epoch);
         else if (!leads)
             on_resignation(at, id.partition);
     }
@@ -38,13 +38,13 @@ void Coordinator::on_election(CoordinatorContext const& at, std::int32_t partiti
                               std::optional<TopicId> topic)
 {
     on_resignation(at, partition);
-    CoordinatedPartition& now = add(partition);
-    now.partition = partition;
-    now.topic = topic ? *topic : at.topic_id(kind_.topic).value_or(TopicId{});
-    now.epoch = epoch;
+    CoordinatedPartition& elected = add(partition);
+    elected.partition = partition;
+    elected.topic = topic ? *topic : at.topic_id(kind_.topic).value_or(TopicId{});
+    elected.epoch = epoch;
     // The log is loaded asynchronously, without a delay.
     at.out.arm(timer(kind_.load, static_cast<std::uint32_t>(partition)), {});
-    on_elected(at, now);
+    on_elected(at, elected);
 }
 
 void Coordinator::on_resignation(CoordinatorContext const& at, std::int32_t partition)
@@ -83,9 +83,9 @@ bool Coordinator::on_appended(CoordinatorContext const& at, std::uint64_t ticket
     if (!append)
         return false;
     CoordinatedPartition* const known = find(append.mapped().partition);
-    bool const goes_on =
+    bool const is_current =
         known != nullptr && !known->loading && known->epoch == append.mapped().epoch;
-    on_written(at, append.mapped(), goes_on ? known : nullptr, coordinator_error(error));
+    on_written(at, append.mapped(), is_current ? known : nullptr, coordinator_error(error));
     return true;
 }
 

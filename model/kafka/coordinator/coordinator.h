@@ -45,22 +45,22 @@ class DeferredEvent : public sim::Shared {};
 using DeferredEvents = std::vector<sim::Ref<DeferredEvent>>;
 
 // A deferred event that keeps all of its state in a plain value.
-template <class What>
+template <class Value>
 struct DeferredValue final : DeferredEvent {
-    explicit DeferredValue(What what) : is(std::move(what)) {}
-    What is;
+    explicit DeferredValue(Value initial) : value(std::move(initial)) {}
+    Value value;
 };
-template <class What>
-sim::Ref<DeferredEvent> deferred(What what)
+template <class Value>
+sim::Ref<DeferredEvent> deferred(Value value)
 {
-    return sim::share<DeferredValue<What>>(std::move(what));
+    return sim::share<DeferredValue<Value>>(std::move(value));
 }
 // Returns null if the event has another type.
-template <class What>
-What const* deferred_as(DeferredEvent const& event)
+template <class Value>
+Value const* deferred_as(DeferredEvent const& event)
 {
-    auto const* const value = dynamic_cast<DeferredValue<What> const*>(&event);
-    return value == nullptr ? nullptr : &value->is;
+    auto const* const typed = dynamic_cast<DeferredValue<Value> const*>(&event);
+    return typed == nullptr ? nullptr : &typed->value;
 }
 
 class Coordinator {
@@ -125,7 +125,7 @@ protected:
     virtual void replay(CoordinatorContext const& at, CoordinatedPartition& to,
                         std::vector<BatchRef> log) = 0;
     virtual std::size_t entries(CoordinatedPartition const& of) const = 0;
-    virtual void on_loaded(CoordinatorContext const& /*at*/, CoordinatedPartition& /*now*/) {}
+    virtual void on_loaded(CoordinatorContext const& /*at*/, CoordinatedPartition& /*loaded*/) {}
     // `in` is null if this broker has resigned or been re-elected since the append.
     virtual void on_written(CoordinatorContext const& at, Append const& append,
                             CoordinatedPartition* in, Error error) = 0;
@@ -150,18 +150,18 @@ public:
     std::vector<Entry>& entries() { return entries_; }  // Sorted by partition.
     Entry* find(std::int32_t partition)
     {
-        auto const at = place_of(partition);
+        auto const at = lower_bound_of(partition);
         return at != entries_.end() && at->partition == partition ? &*at : nullptr;
     }
-    Entry& add(std::int32_t partition) { return *entries_.emplace(place_of(partition)); }
-    void drop(std::int32_t partition) { entries_.erase(place_of(partition)); }
+    Entry& add(std::int32_t partition) { return *entries_.emplace(lower_bound_of(partition)); }
+    void drop(std::int32_t partition) { entries_.erase(lower_bound_of(partition)); }
 
 private:
-    auto place_of(std::int32_t partition)
+    auto lower_bound_of(std::int32_t partition)
     {
         return std::lower_bound(
             entries_.begin(), entries_.end(), partition,
-            [](Entry const& entry, std::int32_t wanted) { return entry.partition < wanted; });
+            [](Entry const& entry, std::int32_t key) { return entry.partition < key; });
     }
 
     std::vector<Entry> entries_;

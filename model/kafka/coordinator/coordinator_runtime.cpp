@@ -83,20 +83,20 @@ void CoordinatorRuntime::append_in_transaction(CoordinatorContext const& at, Par
     ++to.position;
     for (CoordinatorRecord const& record : records)
         apply(to, record, producer);
-    Gathered gathered{at.env.now, std::move(records), {}};
+    PendingBatch gathered{at.env.now, std::move(records), {}};
     gathered.then.push_back(deferred(std::move(answer)));
-    write_gathered(at, to, std::move(gathered), producer, producer_epoch);
+    write_pending(at, to, std::move(gathered), producer, producer_epoch);
 }
 
 void CoordinatorRuntime::flush(CoordinatorContext const& at, Partition& of)
 {
     if (auto gathered = std::exchange(of.gathered, std::nullopt))
-        write_gathered(at, of, *std::move(gathered));
+        write_pending(at, of, *std::move(gathered));
 }
 
-void CoordinatorRuntime::write_gathered(CoordinatorContext const& at, Partition& to,
-                                        Gathered gathered, ProducerId producer,
-                                        std::int16_t producer_epoch)
+void CoordinatorRuntime::write_pending(CoordinatorContext const& at, Partition& to,
+                                       PendingBatch gathered, ProducerId producer,
+                                       std::int16_t producer_epoch)
 {
     // Kafka's CoordinatorRuntime sets a base sequence; the legacy coordinator did not.
     std::int32_t const base_sequence = at.version >= KafkaVersion{4, 0} ? 0 : -1;
@@ -181,24 +181,24 @@ void CoordinatorRuntime::defer(CoordinatorContext const& at, Partition& of,
 
 void CoordinatorRuntime::poll_waiters(CoordinatorContext const& at)
 {
-    std::vector<ReplicationWaiter> still;
-    for (ReplicationWaiter& one : std::exchange(waiters_, {})) {
-        auto* const in = static_cast<Partition*>(find(one.partition));
+    std::vector<ReplicationWaiter> remaining;
+    for (ReplicationWaiter& waiter : std::exchange(waiters_, {})) {
+        auto* const in = static_cast<Partition*>(find(waiter.partition));
         Error error = Error::none;
-        if (in == nullptr || in->epoch != one.epoch) {
+        if (in == nullptr || in->epoch != waiter.epoch) {
             error = Error::not_coordinator;
         } else {
             look_at_log(at, *in);
-            if (!in->unreplicated.empty() && at.env.now < one.until) {
-                still.push_back(std::move(one));
+            if (!in->unreplicated.empty() && at.env.now < waiter.until) {
+                remaining.push_back(std::move(waiter));
                 continue;
             }
             if (!in->unreplicated.empty())
                 error = Error::coordinator_not_available;
         }
-        complete(at, error == Error::not_coordinator ? nullptr : in, {one.then}, error);
+        complete(at, error == Error::not_coordinator ? nullptr : in, {waiter.then}, error);
     }
-    waiters_.insert(waiters_.begin(), still.begin(), still.end());
+    waiters_.insert(waiters_.begin(), remaining.begin(), remaining.end());
     if (!waiters_.empty())
         plan(at, {at.env.now + waiter_poll_interval,
                   waiters_.front().partition,

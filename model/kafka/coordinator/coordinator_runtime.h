@@ -44,7 +44,7 @@ public:
         BatchRef batch;
     };
     // The pending batch.
-    struct Gathered {
+    struct PendingBatch {
         Instant since;
         std::vector<CoordinatorRecord> records;
         DeferredEvents then;
@@ -52,7 +52,7 @@ public:
     struct Partition : CoordinatedPartition {
         std::uint64_t position{0};  // The ordinal number of the last batch, written or pending.
         std::deque<Written> unreplicated;
-        std::optional<Gathered> gathered;
+        std::optional<PendingBatch> gathered;
     };
 
 protected:
@@ -89,6 +89,7 @@ protected:
     void defer(CoordinatorContext const& at, Partition& of, sim::Ref<DeferredEvent> then);
     // Calls on_replicated() for the batches that the high watermark has passed.
     void look_at_log(CoordinatorContext const& at, Partition& of);
+    // Schedules a deadline, which on_due() receives.
     void plan(CoordinatorContext const& at, Due due);
 
     void on_resigning(CoordinatorContext const& at, CoordinatedPartition& from) override;
@@ -106,10 +107,12 @@ protected:
     // A batch is replicated. During loading, this includes batches that were already reported.
     virtual void on_replicated(CoordinatorContext const& at, Partition& of,
                                Written const& written) = 0;
+    // A deferred response is about to be sent without an error.
     virtual void on_answered(CoordinatorContext const& /*at*/, DeferredAnswer const& /*answer*/) {}
+    // A write with this deferred event has succeeded or failed.
     // `in` is null if this broker has resigned or been re-elected since the append.
     virtual void on_decided(CoordinatorContext const& /*at*/, CoordinatedPartition* /*in*/,
-                            DeferredEvent const& /*what*/, Error /*error*/)
+                            DeferredEvent const& /*event*/, Error /*error*/)
     {
     }
     virtual void on_due(CoordinatorContext const& /*at*/, Partition& /*in*/, Due const& /*due*/) {}
@@ -124,8 +127,8 @@ private:
     };
 
     void flush(CoordinatorContext const& at, Partition& of);
-    void write_gathered(CoordinatorContext const& at, Partition& to, Gathered gathered,
-                        ProducerId producer = no_producer, std::int16_t producer_epoch = -1);
+    void write_pending(CoordinatorContext const& at, Partition& to, PendingBatch gathered,
+                       ProducerId producer = no_producer, std::int16_t producer_epoch = -1);
     void on_written(CoordinatorContext const& at, Append const& append, CoordinatedPartition* in,
                     Error error) override;
     void complete(CoordinatorContext const& at, CoordinatedPartition* in,

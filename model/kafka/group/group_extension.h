@@ -13,7 +13,7 @@ namespace odradek::kafka {
 class GroupCoordinator;
 
 // Whether a record of __consumer_offsets belongs to a share group: its key type is 10 to 15.
-inline bool is_of_share_group(CoordinatorRecord const& record)
+inline bool is_share_group_record(CoordinatorRecord const& record)
 {
     return record.key[0] == 0 && record.key[1] >= 10 && record.key[1] <= 15;
 }

@@ -30,7 +30,7 @@ public:
     // A deferred response is sent, because all earlier records are replicated.
     virtual void on_answered(DeferredAnswer const& /*answer*/) {}
     // A write with this deferred event has succeeded or failed.
-    virtual void on_decided(Entry& /*entry*/, DeferredEvent const& /*what*/, Error /*error*/) {}
+    virtual void on_decided(Entry& /*entry*/, DeferredEvent const& /*event*/, Error /*error*/) {}
     // An append has failed, and these groups have been rolled back.
     virtual void on_undone(Entry& /*entry*/, std::vector<std::string> const& /*groups*/) {}
 

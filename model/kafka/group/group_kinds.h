@@ -6,26 +6,26 @@
 
 namespace odradek::kafka {
 
-template <class Tell>
-void for_each_kind(GroupCoordinator& groups, CoordinatorContext const& at, Tell&& tell)
+template <class Visit>
+void for_each_kind(GroupCoordinator& groups, CoordinatorContext const& at, Visit&& visit)
 {
     ClassicGroups classic(groups, at);
-    tell(static_cast<GroupKind&>(classic));
+    visit(static_cast<GroupKind&>(classic));
     ConsumerGroups consumer(groups, at);
-    tell(static_cast<GroupKind&>(consumer));
+    visit(static_cast<GroupKind&>(consumer));
 }
 
 // The group's type selects the handler for a request of the classic protocol
 // (GroupMetadataManager.classicGroupJoin).
-template <class Tell>
-void with_kind_of(std::string const& group, GroupCoordinator& groups, CoordinatorContext const& at,
-                  Tell&& tell)
+template <class Visit>
+void with_handler_for(std::string const& group, GroupCoordinator& groups,
+                      CoordinatorContext const& at, Visit&& visit)
 {
     ConsumerGroups consumer(groups, at);
     if (consumer.has(group))
-        return tell(static_cast<GroupKind&>(consumer));
+        return visit(static_cast<GroupKind&>(consumer));
     ClassicGroups classic(groups, at);
-    tell(static_cast<GroupKind&>(classic));
+    visit(static_cast<GroupKind&>(classic));
 }
 
 }  // namespace odradek::kafka

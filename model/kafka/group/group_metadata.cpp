@@ -11,10 +11,10 @@ namespace odradek::kafka {
 namespace {
 
 // org.apache.kafka.coordinator.group.Utils.computeTopicHash (KIP-1101), TopicMetadata.
-std::uint64_t racks_of(MetadataImage const& image, TopicView const& topic)
+std::uint64_t hash_of_racks(MetadataImage const& image, TopicView const& topic)
 {
-    std::uint64_t all = 0;
-    auto const add = [&all](std::uint64_t what) { all = (all ^ what) * 1'099'511'628'211; };
+    std::uint64_t hash = 0;
+    auto const add = [&hash](std::uint64_t value) { hash = (hash ^ value) * 1'099'511'628'211; };
     for (std::int32_t i = 0; i < topic.partition_count(); ++i) {
         std::vector<std::string_view> racks;
         for (BrokerId const replica : topic.partition(i).replicas)
@@ -31,7 +31,7 @@ std::uint64_t racks_of(MetadataImage const& image, TopicView const& topic)
                 add(static_cast<unsigned char>(letter));
         }
     }
-    return all;
+    return hash;
 }
 
 }  // namespace
@@ -63,7 +63,8 @@ std::optional<SubscribedTopic> subscribed_topic(CoordinatorContext const& at,
     if (!topic)
         return std::nullopt;
     return SubscribedTopic{topic->id(), topic->partition_count(),
-                           at.config.group_consumer_sees_racks ? racks_of(at.image, *topic) : 0};
+                           at.config.group_consumer_sees_racks ? hash_of_racks(at.image, *topic)
+                                                               : 0};
 }
 
 }  // namespace odradek::kafka

@@ -14,58 +14,55 @@ struct GroupCoordinator::Answers {
     CoordinatorContext const& at;
     RequestId request;
 
-    void operator()(JoinGroupRequest const& asked) const
+    void operator()(JoinGroupRequest const& body) const
     {
         // GroupCoordinatorService checks the timeout before it looks up the group.
         if (!has_legacy_coordinator(at.version, at.config) &&
-            ClassicGroups(groups, at).refuses_session_timeout(request, asked))
+            ClassicGroups(groups, at).refuses_session_timeout(request, body))
             return;
-        ask(&GroupKind::join, asked);
+        dispatch(&GroupKind::join, body);
     }
-    void operator()(SyncGroupRequest const& asked) const { ask(&GroupKind::sync, asked); }
-    void operator()(HeartbeatRequest const& asked) const { ask(&GroupKind::heartbeat, asked); }
-    void operator()(LeaveGroupRequest const& asked) const { ask(&GroupKind::leave, asked); }
+    void operator()(SyncGroupRequest const& body) const { dispatch(&GroupKind::sync, body); }
+    void operator()(HeartbeatRequest const& body) const { dispatch(&GroupKind::heartbeat, body); }
+    void operator()(LeaveGroupRequest const& body) const { dispatch(&GroupKind::leave, body); }
     template <class Request>
-    void ask(void (GroupKind::*what)(RequestId, Request const&), Request const& asked) const
+    void dispatch(void (GroupKind::*handler)(RequestId, Request const&), Request const& body) const
     {
-        with_kind_of(asked.group, groups, at,
-                     [&](GroupKind& kind) { (kind.*what)(request, asked); });
+        with_handler_for(body.group, groups, at,
+                         [&](GroupKind& kind) { (kind.*handler)(request, body); });
     }
-    void operator()(ConsumerGroupHeartbeatRequest const& asked) const
+    void operator()(ConsumerGroupHeartbeatRequest const& body) const
     {
-        ConsumerGroups(groups, at).heartbeat(request, asked);
+        ConsumerGroups(groups, at).heartbeat(request, body);
     }
-    void operator()(ConsumerGroupDescribeRequest const& asked) const
+    void operator()(ConsumerGroupDescribeRequest const& body) const
     {
-        ConsumerGroups(groups, at).describe(request, asked);
-    }
-
-    void operator()(OffsetCommitRequest const& asked) const
-    {
-        GroupOffsets(groups, at).commit(request, asked);
-    }
-    void operator()(TxnOffsetCommitRequest const& asked) const
-    {
-        GroupOffsets(groups, at).commit_in_transaction(request, asked);
-    }
-    void operator()(OffsetFetchRequest const& asked) const
-    {
-        GroupOffsets(groups, at).fetch(request, asked);
-    }
-    void operator()(OffsetDeleteRequest const& asked) const
-    {
-        GroupOffsets(groups, at).remove(request, asked);
-    }
-    void operator()(DeleteGroupsRequest const& asked) const
-    {
-        GroupOffsets(groups, at).remove_group(request, asked);
+        ConsumerGroups(groups, at).describe(request, body);
     }
 
-    void operator()(ListGroupsRequest const& /*asked*/) const { groups.list(at, request); }
-    void operator()(DescribeGroupsRequest const& asked) const
+    void operator()(OffsetCommitRequest const& body) const
     {
-        groups.describe(at, request, asked);
+        GroupOffsets(groups, at).commit(request, body);
     }
+    void operator()(TxnOffsetCommitRequest const& body) const
+    {
+        GroupOffsets(groups, at).commit_in_transaction(request, body);
+    }
+    void operator()(OffsetFetchRequest const& body) const
+    {
+        GroupOffsets(groups, at).fetch(request, body);
+    }
+    void operator()(OffsetDeleteRequest const& body) const
+    {
+        GroupOffsets(groups, at).remove(request, body);
+    }
+    void operator()(DeleteGroupsRequest const& body) const
+    {
+        GroupOffsets(groups, at).remove_group(request, body);
+    }
+
+    void operator()(ListGroupsRequest const& /*body*/) const { groups.list(at, request); }
+    void operator()(DescribeGroupsRequest const& body) const { groups.describe(at, request, body); }
 };
 
 void GroupCoordinator::on_request(CoordinatorContext const& at, RequestId request,

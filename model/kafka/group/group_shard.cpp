@@ -19,7 +19,7 @@ void GroupShard::replay(RecordBatch const& batch, std::uint64_t position)
             // A standalone consumer's commit implicitly creates a classic group.
             if (record.value && !consumer_groups.contains(record.name))
                 groups.try_emplace(record.name, record.name);
-        } else if (is_of_share_group(record)) {
+        } else if (is_share_group_record(record)) {
             if (share)
                 share->apply(record);
             if (record.value)
@@ -54,7 +54,7 @@ void GroupShard::apply(CoordinatorRecord const& record, std::uint64_t position,
 {
     if (offsets.apply(record, position, transaction))
         return;
-    if (is_of_share_group(record)) {
+    if (is_share_group_record(record)) {
         share->apply(record);
     } else if (is_of_consumer_group(record)) {
         if (!before_.contains(record.name)) {
@@ -82,10 +82,10 @@ ConsumerGroup* GroupShard::find_consumer(std::string const& group)
 
 Group* GroupShard::any(std::string const& group)
 {
-    if (ConsumerGroup* const modern = find_consumer(group))
-        return modern;
-    if (Group* const shared = find_share(group))
-        return shared;
+    if (ConsumerGroup* const consumer_group = find_consumer(group))
+        return consumer_group;
+    if (Group* const share_group = find_share(group))
+        return share_group;
     return find(group);
 }
 
@@ -109,7 +109,7 @@ std::vector<std::string> GroupShard::undo()
 {
     if (share)
         share->undo();
-    std::vector<std::string> back;
+    std::vector<std::string> restored;
     for (auto& [id, group] : std::exchange(before_, {})) {
         if (!group) {
             consumer_groups.erase(id);
@@ -118,13 +118,13 @@ std::vector<std::string> GroupShard::undo()
         // The group may have been downgraded to the classic protocol in the meantime.
         groups.erase(id);
         consumer_groups.insert_or_assign(id, std::move(*group));
-        back.push_back(id);
+        restored.push_back(id);
     }
     for (ClassicGroup& group : std::exchange(removed_, {})) {
         std::string const id = group.id();
         groups.try_emplace(id, std::move(group));
     }
-    return back;
+    return restored;
 }
 
 ConsumerGroup* GroupShard::before(std::string const& group)
@@ -135,40 +135,41 @@ ConsumerGroup* GroupShard::before(std::string const& group)
 
 std::string GroupShard::difference(std::vector<BatchRef> const& log) const
 {
-    GroupShard fold;
-    fold.latest_wins = latest_wins;
+    GroupShard replayed;
+    replayed.latest_wins = latest_wins;
     std::uint64_t position = 0;
     for (BatchRef const& batch : log)
-        fold.replay(*batch, ++position);
-    for (auto const& [group, logged] : fold.offsets.all())
-        for (auto const& [partition_of, committed] : logged) {
-            OffsetStore::Committed const* const mine = offsets.find(group, partition_of);
-            if (mine == nullptr || mine->is.offset != committed.is.offset)
+        replayed.replay(*batch, ++position);
+    for (auto const& [group, logged] : replayed.offsets.all())
+        for (auto const& [key, committed] : logged) {
+            OffsetStore::Committed const* const in_memory = offsets.find(group, key);
+            if (in_memory == nullptr || in_memory->is.offset != committed.is.offset)
                 return fmt::format(
                     "group {} has committed {} for {}-{} in memory, but {} in the log", group,
-                    mine == nullptr ? std::string("nothing")
-                                    : fmt::format("offset {}", mine->is.offset.value),
-                    partition_of.topic, partition_of.partition, committed.is.offset.value);
+                    in_memory == nullptr ? std::string("nothing")
+                                         : fmt::format("offset {}", in_memory->is.offset.value),
+                    key.topic, key.partition, committed.is.offset.value);
         }
     for (auto const& [group, known] : offsets.all())
-        if (fold.offsets.of(group) == nullptr)
+        if (replayed.offsets.of(group) == nullptr)
             return fmt::format("group {} has committed offsets that are not in the log", group);
-    for (auto const& [id, group] : fold.groups) {
-        auto const mine = groups.find(id);
-        if (mine == groups.end())
+    for (auto const& [id, group] : replayed.groups) {
+        auto const in_memory = groups.find(id);
+        if (in_memory == groups.end())
             return fmt::format("group {} is in the log but not in memory", id);
-        if (mine->second.is(GroupState::stable) && group.generation() != mine->second.generation())
+        if (in_memory->second.is(GroupState::stable) &&
+            group.generation() != in_memory->second.generation())
             return fmt::format("group {} is stable in generation {}, but the log has generation {}",
-                               id, mine->second.generation(), group.generation());
+                               id, in_memory->second.generation(), group.generation());
     }
     for (auto const& [id, group] : consumer_groups) {
-        auto const logged = fold.consumer_groups.find(id);
+        auto const logged = replayed.consumer_groups.find(id);
         std::string const difference = group.difference(
-            logged == fold.consumer_groups.end() ? ConsumerGroup(id) : logged->second);
+            logged == replayed.consumer_groups.end() ? ConsumerGroup(id) : logged->second);
         if (!difference.empty())
             return fmt::format("group {}: {}", id, difference);
     }
-    for (auto const& [id, group] : fold.consumer_groups)
+    for (auto const& [id, group] : replayed.consumer_groups)
         if (!consumer_groups.contains(id))
             return fmt::format("group {} is in the log but not in memory", id);
     return {};

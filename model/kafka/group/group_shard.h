@@ -33,13 +33,13 @@ public:
     // -- Groups of any type
     // Returns null for an unknown group.
     Group* any(std::string const& group);
-    template <class See>
-    void for_each(See&& see) const
+    template <class Visit>
+    void for_each(Visit&& visit) const
     {
         for (auto const& [id, group] : groups)
-            see(group);
+            visit(group);
         for (auto const& [id, group] : consumer_groups)
-            see(group);
+            visit(group);
     }
     std::size_t entries() const;  // The number of groups and committed offsets.
 

@@ -30,14 +30,14 @@ public:
     {
         return fetches_.empty() ? Instant::never() : fetches_.front().deadline;
     }
-    // Calls answer(fetch) for each fetch, and removes those for which it returns true.
-    template <class Answer>
-    void answer(Answer&& answer)
+    // Calls respond(fetch) for each fetch, and removes those for which it returns true.
+    template <class Respond>
+    void answer(Respond&& respond)
     {
         awake_ = false;
         std::size_t kept = 0;
         for (std::size_t i = 0; i < fetches_.size(); ++i) {
-            if (answer(fetches_[i]))
+            if (respond(fetches_[i]))
                 continue;
             if (kept != i)
                 fetches_[kept] = std::move(fetches_[i]);

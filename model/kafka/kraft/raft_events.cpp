@@ -32,18 +32,19 @@ std::uint64_t ListenerContext::commit(ReplicatedLog const& log, Offset high_wate
     return bytes;
 }
 
-void ListenerContext::change_leader(RaftLeaderChanged const& now, std::optional<Offset> epoch_start)
+void ListenerContext::change_leader(RaftLeaderChanged const& change,
+                                    std::optional<Offset> epoch_start)
 {
-    bool const is_new = now.epoch > reported_leader_.epoch ||
-                        (now.epoch == reported_leader_.epoch && now.leader != no_broker &&
+    bool const is_new = change.epoch > reported_leader_.epoch ||
+                        (change.epoch == reported_leader_.epoch && change.leader != no_broker &&
                          reported_leader_.leader == no_broker);
     if (!is_new || (epoch_start && (!delivered_end_ || *delivered_end_ <= *epoch_start)))
         return;
-    reported_leader_ = now;
+    reported_leader_ = change;
     events_.push_back(reported_leader_);
     if (epoch_start) {
         claimed_ = true;
-        events_.push_back(RaftClaimed{now.epoch});
+        events_.push_back(RaftClaimed{change.epoch});
     }
 }
 

@@ -10,40 +10,40 @@ struct RaftClient::Answers {
     RequestId request;
     Out& out;
 
-    void operator()(FetchRequest const& asked) const { quorum.on_fetch(env, request, asked, out); }
-    void operator()(VoteRequest const& asked) const { reply(quorum.on_vote(env, asked, out)); }
-    void operator()(BeginQuorumEpochRequest const& asked) const
+    void operator()(FetchRequest const& body) const { quorum.on_fetch(env, request, body, out); }
+    void operator()(VoteRequest const& body) const { reply(quorum.on_vote(env, body, out)); }
+    void operator()(BeginQuorumEpochRequest const& body) const
     {
-        reply(quorum.on_begin(env, asked, out));
+        reply(quorum.on_begin(env, body, out));
     }
-    void operator()(EndQuorumEpochRequest const& asked) const
+    void operator()(EndQuorumEpochRequest const& body) const
     {
-        reply(quorum.on_end(env, asked, out));
+        reply(quorum.on_end(env, body, out));
     }
-    void operator()(FetchSnapshotRequest const& asked) const
+    void operator()(FetchSnapshotRequest const& body) const
     {
-        reply(quorum.on_fetch_snapshot(env, asked, out));
+        reply(quorum.on_fetch_snapshot(env, body, out));
     }
-    void operator()(AddRaftVoterRequest const& asked) const
+    void operator()(AddRaftVoterRequest const& body) const
     {
-        quorum.on_add_voter(env, request, asked, out);
+        quorum.on_add_voter(env, request, body, out);
     }
-    void operator()(RemoveRaftVoterRequest const& asked) const
+    void operator()(RemoveRaftVoterRequest const& body) const
     {
-        quorum.on_remove_voter(env, request, asked, out);
+        quorum.on_remove_voter(env, request, body, out);
     }
-    void operator()(UpdateRaftVoterRequest const& asked) const
+    void operator()(UpdateRaftVoterRequest const& body) const
     {
-        reply(quorum.on_update_voter(env, asked, out));
+        reply(quorum.on_update_voter(env, body, out));
     }
-    void operator()(DescribeQuorumRequest const& /*asked*/) const { reply(quorum.describe(env)); }
-    void operator()(ApiVersionsRequest const& /*asked*/) const
+    void operator()(DescribeQuorumRequest const& /*body*/) const { reply(quorum.describe(env)); }
+    void operator()(ApiVersionsRequest const& /*body*/) const
     {
         reply(ApiVersionsResponse{Error::none, 0, quorum.self_as_voter().max_kraft_version});
     }
 
 private:
-    void reply(Message answer) const { out.reply(request, std::move(answer)); }
+    void reply(Message response) const { out.reply(request, std::move(response)); }
 };
 
 void RaftClient::handle_request(Env const& env, RequestId request, Message const& message, Out& out)

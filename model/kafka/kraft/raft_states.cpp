@@ -25,7 +25,7 @@ void RaftClient::initialize(Env const& env, Out& out)
         log_.latest_snapshot() ? log_.latest_snapshot()->id.end_offset : no_offset,
         log_.batches()});
     Instant const deadline = is_voter() ? env.now + election_timeout(env) : Instant::never();
-    auto const lost_sight = [&](BrokerId leader) {
+    auto const unattached = [&](BrokerId leader) {
         return Unattached{leader, stored.voted, deadline};
     };
     bool const voted_itself =
@@ -53,7 +53,7 @@ void RaftClient::initialize(Env const& env, Out& out)
     } else if (stored.leader != no_broker) {
         Voter const* const known = voters().find(stored.leader);
         if (known == nullptr)
-            enter(env, lost_sight(stored.leader), stored.epoch, true, out);
+            enter(env, unattached(stored.leader), stored.epoch, true, out);
         else
             enter(env,
                   Follower{stored.leader, known->node, stored.voted,
@@ -65,7 +65,7 @@ void RaftClient::initialize(Env const& env, Out& out)
               stored.epoch, true, out);
         on_votes(env, out);
     } else
-        enter(env, lost_sight(no_broker), stored.epoch, true, out);
+        enter(env, unattached(no_broker), stored.epoch, true, out);
     if (voters().is_only_voter(quorum_.self()) && !is_leader() && !quorum_.is<Candidate>())
         stand(env, out);
 }
@@ -116,10 +116,10 @@ void RaftClient::enter(Env const&, EpochState next, Epoch epoch, bool durable, O
         listener_.resign(quorum_.epoch());
     }
     words::QuorumRole const role = role_of(next, epoch);
-    bool const says_so_itself =
+    bool const has_own_trace_event =
         std::holds_alternative<LeaderState>(next) || std::holds_alternative<Resigned>(next);
     // A vote alone does not change the role.
-    if (!says_so_itself && role != role_of(quorum_.state(), quorum_.epoch()))
+    if (!has_own_trace_event && role != role_of(quorum_.state(), quorum_.epoch()))
         out.note(words::QuorumRoleChanged{role, is_leader(), !is_voter()});
     quorum_.enter(std::move(next), epoch);
     ENSURE(!vote || is_leader() || quorum_.voted() == vote,
@@ -238,8 +238,9 @@ void RaftClient::to_leader(Env const& env, Out& out)
         change.voters.push_back(voter.id);
     std::vector<MetadataRecord> records{std::move(change)};
     // KIP-853: write the bootstrap voters, or update this node's entry in the voter set.
-    std::optional<Offset> const said_at = history_.voters_offset();
-    if (kraft_version() > 0 && (said_at == no_offset || voters().needs_update(self_as_voter()))) {
+    std::optional<Offset> const voters_offset = history_.voters_offset();
+    if (kraft_version() > 0 &&
+        (voters_offset == no_offset || voters().needs_update(self_as_voter()))) {
         std::optional<VoterSet> const updated = voters().updated(self_as_voter());
         records.push_back(KRaftVersionRecord{kraft_version()});
         records.push_back(VotersRecord{updated ? updated->list() : voters().list()});

@@ -28,6 +28,7 @@ public:
 
     // A snapshot has been requested from the owner or is being written.
     void under_way() { in_progress_ = true; }
+    // The snapshot is no longer in progress.
     void over() { in_progress_ = false; }
     // Resets both limits when the owner creates a snapshot, even if it is not yet written.
     void made(Instant now)

@@ -14,7 +14,7 @@ bool LogFlushes::any_of(sim::FileId file) const
     return false;
 }
 
-void LogFlushes::ask(Offset end, sim::FileId file)
+void LogFlushes::on_requested(Offset end, sim::FileId file)
 {
     requested_end_ = std::max(requested_end_, end);
     in_flight_.push({end, file});
@@ -50,7 +50,7 @@ void Log::flush(Env const& env, Out& out)
             segment.flush(env, false, out);
     active().flush(env, true, out);
     flushes_.set_last(env.now);
-    flushes_.ask(end_, active().file());
+    flushes_.on_requested(end_, active().file());
 }
 
 void Log::flush_rolled(Env const& env, Out& out)
@@ -65,7 +65,7 @@ void Log::flush_rolled(Env const& env, Out& out)
     for (std::size_t i = 0; i + 1 < segments_.size(); ++i)
         if (segments_[i].end() > flushes_.asked_to() || i + 2 == segments_.size())
             segments_[i].flush(env, i + 2 == segments_.size(), out);
-    flushes_.ask(end, segments_[segments_.size() - 2].file());
+    flushes_.on_requested(end, segments_[segments_.size() - 2].file());
 }
 
 std::optional<sim::FileId> Log::close(Env const& env, Out& out)

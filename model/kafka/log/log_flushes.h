@@ -25,7 +25,7 @@ public:
         last_ = now;
     }
     void set_last(Instant now) { last_ = now; }
-    void ask(Offset end, sim::FileId file);
+    void on_requested(Offset end, sim::FileId file);
     // Completes the oldest flush. Returns true if the recovery point has advanced.
     bool on_flushed();
     // The log has been truncated to `end`.

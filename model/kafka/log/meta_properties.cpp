@@ -12,10 +12,10 @@ std::string MetaPropertiesFile::text() const
                        to_string(id), cluster);
 }
 
-DirectoryId made_uuid(std::uint64_t seed, std::string_view what, std::uint64_t number)
+DirectoryId made_uuid(std::uint64_t seed, std::string_view label, std::uint64_t number)
 {
     sim::Digest digest;
-    digest.add(what);
+    digest.add(label);
     digest.add(seed);
     digest.add(number);
     for (;;) {

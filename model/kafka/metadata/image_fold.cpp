@@ -42,9 +42,9 @@ Parts::BrokerPartitions& partitions_of(Parts::Index& index, BrokerId broker)
     return own(*place);
 }
 
-void set(PartitionSet& partitions, TopicPartition partition, bool in)
+void set(PartitionSet& partitions, TopicPartition partition, bool is_member)
 {
-    if (in)
+    if (is_member)
         partitions.insert(partition);
     else
         partitions.erase(partition);
@@ -55,39 +55,39 @@ std::vector<Ref<BrokerNode>>::iterator place_of(Parts::Brokers& brokers, BrokerI
     return brokers.list.begin() + (std::as_const(brokers).place_of(id) - brokers.list.cbegin());
 }
 
-// Updates the index. `was` is null for a new partition, and `is` for a removed one.
-void update(Ref<Parts::Index>& shared, TopicPartition partition, PartitionRegistration const* was,
-            PartitionRegistration const* is)
+// Updates the index. `before` is null for a new partition, and `after` for a removed one.
+void update(Ref<Parts::Index>& shared, TopicPartition partition,
+            PartitionRegistration const* before, PartitionRegistration const* after)
 {
-    BrokerId const led = was != nullptr ? was->leader : no_broker;
-    BrokerId const leads = is != nullptr ? is->leader : no_broker;
-    auto const flags = [](PartitionRegistration const* one) {
-        return std::array<bool, 3>{one != nullptr && !one->has_leader(),
-                                   one != nullptr && !one->has_preferred_leader(),
-                                   one != nullptr && one->reassigning()};
+    BrokerId const old_leader = before != nullptr ? before->leader : no_broker;
+    BrokerId const new_leader = after != nullptr ? after->leader : no_broker;
+    auto const flags = [](PartitionRegistration const* registration) {
+        return std::array<bool, 3>{registration != nullptr && !registration->has_leader(),
+                                   registration != nullptr && !registration->has_preferred_leader(),
+                                   registration != nullptr && registration->reassigning()};
     };
-    bool const moved = was == nullptr || is == nullptr || was->replicas != is->replicas;
-    if (!moved && led == leads && flags(was) == flags(is))
+    bool const moved = before == nullptr || after == nullptr || before->replicas != after->replicas;
+    if (!moved && old_leader == new_leader && flags(before) == flags(after))
         return;
     Parts::Index& index = own(shared);
-    if (was != nullptr && moved)
-        for (BrokerId const broker : was->replicas)
-            if (is == nullptr || !contains(is->replicas, broker))
+    if (before != nullptr && moved)
+        for (BrokerId const broker : before->replicas)
+            if (after == nullptr || !contains(after->replicas, broker))
                 partitions_of(index, broker).replicas.erase(partition);
-    if (is != nullptr && moved)
-        for (BrokerId const broker : is->replicas)
-            if (was == nullptr || !contains(was->replicas, broker))
+    if (after != nullptr && moved)
+        for (BrokerId const broker : after->replicas)
+            if (before == nullptr || !contains(before->replicas, broker))
                 partitions_of(index, broker).replicas.insert(partition);
-    if (led != leads) {
-        if (led != no_broker)
-            --partitions_of(index, led).leads;
-        if (leads != no_broker)
-            ++partitions_of(index, leads).leads;
+    if (old_leader != new_leader) {
+        if (old_leader != no_broker)
+            --partitions_of(index, old_leader).leads;
+        if (new_leader != no_broker)
+            ++partitions_of(index, new_leader).leads;
     }
-    auto const now = flags(is);
-    set(index.leaderless, partition, now[0]);
-    set(index.imbalanced, partition, now[1]);
-    set(index.reassigning, partition, now[2]);
+    auto const new_flags = flags(after);
+    set(index.leaderless, partition, new_flags[0]);
+    set(index.imbalanced, partition, new_flags[1]);
+    set(index.reassigning, partition, new_flags[2]);
 }
 
 struct Fold {
@@ -141,8 +141,8 @@ struct Fold {
     void operator()(TopicRecord const& record)
     {
         // Migrated IDs can have gaps, left by topics that were deleted in ZooKeeper mode.
-        bool const is_copied = state.zk_migration == ZkMigrationState::pre_migration;
-        ENSURE(record.topic == state.next_topic || (is_copied && record.topic > state.next_topic),
+        bool const is_migrated = state.zk_migration == ZkMigrationState::pre_migration;
+        ENSURE(record.topic == state.next_topic || (is_migrated && record.topic > state.next_topic),
                "topic ids are consecutive");
         state.next_topic = record.topic.next();
         state.topics.add(record.topic, record.name);
@@ -302,9 +302,9 @@ void MetadataImage::put_partition(TopicPartition partition, PartitionRegistratio
     MetadataState& state = own(state_);
     Ref<PartitionNode>& node = state.topics.partition(partition);
     bool const is_new = !node || node->registration.replicas.empty();
-    Ref<PartitionNode> const now = share<PartitionNode>(std::move(registration));
-    update(state.index, partition, is_new ? nullptr : &node->registration, &now->registration);
-    node = now;
+    Ref<PartitionNode> const updated = share<PartitionNode>(std::move(registration));
+    update(state.index, partition, is_new ? nullptr : &node->registration, &updated->registration);
+    node = updated;
 }
 
 }  // namespace odradek::kafka

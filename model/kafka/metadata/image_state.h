@@ -19,13 +19,13 @@ namespace odradek::kafka {
 
 // The lower bound of `id` in a list sorted by broker ID, with a fast path for consecutive IDs.
 template <class T, class IdOf>
-auto place_among(std::vector<sim::Ref<T>> const& list, BrokerId id, IdOf id_of)
+auto lower_bound_by_broker(std::vector<sim::Ref<T>> const& list, BrokerId id, IdOf id_of)
 {
     std::int64_t const guess = list.empty() ? 0 : std::int64_t{id.value} - id_of(*list[0]).value;
     if (guess >= 0 && guess < std::ssize(list) && id_of(*list.begin()[guess]) == id)
         return list.begin() + guess;
     return std::partition_point(list.begin(), list.end(),
-                                [&](sim::Ref<T> const& one) { return id_of(*one) < id; });
+                                [&](sim::Ref<T> const& entry) { return id_of(*entry) < id; });
 }
 
 struct MetadataState final : sim::Shared {
@@ -34,8 +34,8 @@ struct MetadataState final : sim::Shared {
 
         auto place_of(BrokerId id) const
         {
-            return place_among(list, id,
-                               [](BrokerNode const& node) { return node.registration.id; });
+            return lower_bound_by_broker(
+                list, id, [](BrokerNode const& node) { return node.registration.id; });
         }
     };
     struct Features final : sim::Shared {
@@ -55,8 +55,8 @@ struct MetadataState final : sim::Shared {
 
         auto place_of(BrokerId broker) const
         {
-            return place_among(brokers, broker,
-                               [](BrokerPartitions const& entry) { return entry.broker; });
+            return lower_bound_by_broker(
+                brokers, broker, [](BrokerPartitions const& entry) { return entry.broker; });
         }
     };
 

@@ -71,7 +71,7 @@ sim::Digest digest_of(TopicState const& topic)
 }
 
 template <class T>
-void sort_once(std::vector<T>& list)
+void sort_unique_ids(std::vector<T>& list)
 {
     std::sort(list.begin(), list.end());
     list.erase(std::unique(list.begin(), list.end()), list.end());
@@ -81,14 +81,14 @@ struct Patch {
     Parts& state;
     MetadataDelta& delta;
 
-    void count(sim::Digest const& digest, bool in)
+    void count(sim::Digest const& digest, bool is_added)
     {
-        state.sum_low += in ? digest.low() : -digest.low();
-        state.sum_high += in ? digest.high() : -digest.high();
+        state.sum_low += is_added ? digest.low() : -digest.low();
+        state.sum_high += is_added ? digest.high() : -digest.high();
     }
 
     // Derives the history digest from the contents, so that MetadataImage::same_as compares those.
-    void sign()
+    void update_history()
     {
         state.history = {};
         state.history.add(state.sum_low);
@@ -98,38 +98,38 @@ struct Patch {
     void set_brokers(std::vector<LiveBroker> const& live)
     {
         Ref<Parts::Brokers> const before = std::exchange(state.brokers, {});
-        Parts::Brokers& now = own(state.brokers);
-        for (LiveBroker const& one : live) {
-            BrokerRegistration is;
-            is.id = one.broker;
-            is.epoch = one.epoch;
-            is.node = one.node;
-            is.rack = one.rack;
-            is.fenced = false;
+        Parts::Brokers& current = own(state.brokers);
+        for (LiveBroker const& broker : live) {
+            BrokerRegistration registration;
+            registration.id = broker.broker;
+            registration.epoch = broker.epoch;
+            registration.node = broker.node;
+            registration.rack = broker.rack;
+            registration.fenced = false;
             Ref<BrokerNode> node;
             if (before)
-                if (auto const at = before->place_of(one.broker);
-                    at != before->list.end() && (*at)->registration == is)
+                if (auto const at = before->place_of(broker.broker);
+                    at != before->list.end() && (*at)->registration == registration)
                     node = *at;
             if (!node) {
-                delta.brokers.push_back(one.broker);
-                node = share<BrokerNode>(std::move(is));
+                delta.brokers.push_back(broker.broker);
+                node = share<BrokerNode>(std::move(registration));
             }
             count(digest_of(node->registration), true);
-            now.list.push_back(std::move(node));
+            current.list.push_back(std::move(node));
         }
-        std::sort(now.list.begin(), now.list.end(), [](auto const& a, auto const& b) {
+        std::sort(current.list.begin(), current.list.end(), [](auto const& a, auto const& b) {
             return a->registration.id < b->registration.id;
         });
         if (before)
             for (Ref<BrokerNode> const& node : before->list) {
                 count(digest_of(node->registration), false);
                 BrokerId const id = node->registration.id;
-                if (auto const at = std::as_const(now).place_of(id);
-                    at == now.list.end() || (*at)->registration.id != id)
+                if (auto const at = std::as_const(current).place_of(id);
+                    at == current.list.end() || (*at)->registration.id != id)
                     delta.brokers.push_back(id);
             }
-        sort_once(delta.brokers);
+        sort_unique_ids(delta.brokers);
     }
 
     void name_topic(NamedTopic const& named)
@@ -147,51 +147,51 @@ struct Patch {
 
     void remove_topic(TopicId id)
     {
-        Ref<TopicState> const gone = state.topics.remove(id);
-        for (std::int32_t i = 0; i < gone->count; ++i)
-            if (!gone->at(i).replicas.empty())
-                count(digest_of({id, i}, gone->at(i)), false);
-        count(digest_of(*gone), false);
+        Ref<TopicState> const removed = state.topics.remove(id);
+        for (std::int32_t i = 0; i < removed->count; ++i)
+            if (!removed->at(i).replicas.empty())
+                count(digest_of({id, i}, removed->at(i)), false);
+        count(digest_of(*removed), false);
         delta.topics_deleted.push_back(id);
     }
 
-    bool knows(TopicId id) const { return state.topics.find(id) != nullptr; }
+    bool has_topic(TopicId id) const { return state.topics.find(id) != nullptr; }
 
-    void set_partition(UpdateMetadataPartition const& told)
+    void set_partition(UpdateMetadataPartition const& update)
     {
-        if (!knows(told.partition.topic))
+        if (!has_topic(update.partition.topic))
             return;
-        Ref<PartitionNode>& node = state.topics.partition(told.partition);
+        Ref<PartitionNode>& node = state.topics.partition(update.partition);
         if (node && !node->registration.replicas.empty())
-            count(digest_of(told.partition, node->registration), false);
-        PartitionRegistration is;
-        if (told.leader != UpdateMetadataPartition::leader_during_delete) {
-            is.replicas = told.replicas;
-            is.isr = told.isr;
-            is.leader = told.leader;
-            is.leader_epoch = told.leader_epoch;
-            is.partition_epoch = told.partition_epoch;
-            count(digest_of(told.partition, is), true);
+            count(digest_of(update.partition, node->registration), false);
+        PartitionRegistration registration;
+        if (update.leader != UpdateMetadataPartition::leader_during_delete) {
+            registration.replicas = update.replicas;
+            registration.isr = update.isr;
+            registration.leader = update.leader;
+            registration.leader_epoch = update.leader_epoch;
+            registration.partition_epoch = update.partition_epoch;
+            count(digest_of(update.partition, registration), true);
         }
-        node = share<PartitionNode>(std::move(is));
-        delta.partitions.push_back(told.partition);
+        node = share<PartitionNode>(std::move(registration));
+        delta.partitions.push_back(update.partition);
     }
 
     // Partitions that the controller has not announced yet become gaps.
     void extend_to(TopicPartition last)
     {
-        if (knows(last.topic) && state.topics.find(last.topic)->count <= last.partition)
+        if (has_topic(last.topic) && state.topics.find(last.topic)->count <= last.partition)
             state.topics.partition(last) = share<PartitionNode>(PartitionRegistration{});
     }
 
     // Removes the topics under deletion that have only gaps left.
-    void remove_empty(std::vector<UpdateMetadataPartition> const& told)
+    void remove_empty(std::vector<UpdateMetadataPartition> const& partitions)
     {
         TopicId last;
-        for (UpdateMetadataPartition const& one : told) {
-            TopicId const id = one.partition.topic;
-            if (one.leader != UpdateMetadataPartition::leader_during_delete || id == last ||
-                !knows(id))
+        for (UpdateMetadataPartition const& partition : partitions) {
+            TopicId const id = partition.partition.topic;
+            if (partition.leader != UpdateMetadataPartition::leader_during_delete || id == last ||
+                !has_topic(id))
                 continue;
             last = id;
             TopicState const& topic = *state.topics.find(id);
@@ -207,8 +207,8 @@ struct Patch {
     {
         std::set<TopicId> unnamed;
         state.topics.for_each([&](TopicState const& topic) { unnamed.insert(topic.id); });
-        for (NamedTopic const& one : named)
-            unnamed.erase(one.topic);
+        for (NamedTopic const& named_topic : named)
+            unnamed.erase(named_topic.topic);
         for (TopicId const id : unnamed)
             remove_topic(id);
     }
@@ -245,10 +245,10 @@ void MetadataImage::apply_update(MetadataUpdate const& update, bool full, Metada
     for (TopicPartition const last : update.last_internal_partitions)
         patch.extend_to(last);
     patch.remove_empty(update.partitions);
-    sort_once(delta.partitions);
-    sort_once(delta.topics_created);
-    sort_once(delta.topics_deleted);
-    patch.sign();
+    sort_unique_ids(delta.partitions);
+    sort_unique_ids(delta.topics_created);
+    sort_unique_ids(delta.topics_deleted);
+    patch.update_history();
     own(applied).after = state_;
     own(applied).delta = delta;
     update.applied.is = applied;

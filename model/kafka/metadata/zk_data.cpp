@@ -56,22 +56,22 @@ std::string BrokerIdZNode::json() const
         fmt::format_to(std::back_inserter(levels),
                        R"({}"{}":{{"min_version":{},"max_version":{}}})", levels.empty() ? "" : ",",
                        feature.name, feature.min, feature.max);
-    std::string const where =
+    std::string const rack_field =
         rack.empty() ? "" : fmt::format(R"("rack":"{}",)", json_escaped(rack));
     return fmt::format(R"({{"features":{{{}}},)"
                        R"("listener_security_protocol_map":{{"PLAINTEXT":"PLAINTEXT"}},)"
                        R"("endpoints":["PLAINTEXT://broker-{}:9092"],"jmx_port":-1,{})"
                        R"("port":9092,"host":"broker-{}","version":5,"timestamp":"{}"}})",
-                       levels, broker.value, where, broker.value, milliseconds(timestamp));
+                       levels, broker.value, rack_field, broker.value, milliseconds(timestamp));
 }
 
 std::vector<BrokerId> ReplicaAssignment::target() const
 {
-    std::vector<BrokerId> stay;
+    std::vector<BrokerId> remaining;
     for (BrokerId const replica : replicas)
         if (!contains(removing, replica))
-            stay.push_back(replica);
-    return stay;
+            remaining.push_back(replica);
+    return remaining;
 }
 
 std::string TopicZNode::path(std::string_view topic)

@@ -25,7 +25,7 @@ namespace odradek::kafka {
 template <class Fields>
 class ZnodeContents final : public zookeeper::Contents {
 public:
-    explicit ZnodeContents(Fields says) : Contents(says.json()), fields(std::move(says)) {}
+    explicit ZnodeContents(Fields value) : Contents(value.json()), fields(std::move(value)) {}
     Fields const fields;
 };
 template <class Fields>

@@ -34,28 +34,30 @@ void LogCheckpoints::write(Written& before, LogDirs const& dirs, PartitionTable 
         Offset offset;
         Log const* log;
     };
-    std::vector<std::vector<Line>> of_directory(dirs.all().size());
-    for (std::vector<Line>& lines : of_directory)
-        lines.reserve(partitions.size() / of_directory.size());
+    std::vector<std::vector<Line>> by_directory(dirs.all().size());
+    for (std::vector<Line>& lines : by_directory)
+        lines.reserve(partitions.size() / by_directory.size());
     for (std::uint32_t slot = 0; slot < partitions.slots(); ++slot)
         if (Partition const* const partition = partitions.at(slot))
             if (std::optional<Offset> const offset = offset_of(*partition, partition->log()))
-                of_directory[partition->log().files().directory].push_back(
+                by_directory[partition->log().files().directory].push_back(
                     {partition->id(), *offset, &partition->log()});
     for (auto const& [id, log] : partitions.future_logs())
         if (Partition const* const partition = partitions.find(id))
             if (std::optional<Offset> const offset = offset_of(*partition, log))
-                of_directory[log.files().directory].push_back({id, *offset, &log});
-    auto const ascends = [](Line const& a, Line const& b) { return a.partition < b.partition; };
+                by_directory[log.files().directory].push_back({id, *offset, &log});
+    auto const by_partition = [](Line const& a, Line const& b) {
+        return a.partition < b.partition;
+    };
     auto const same = [](Line const& a, OffsetCheckpoint::Entry const& b) {
         return a.partition == b.partition && a.offset == b.offset;
     };
-    for (std::uint32_t i = 0; i < of_directory.size(); ++i) {
+    for (std::uint32_t i = 0; i < by_directory.size(); ++i) {
         if (!dirs[i].online)
             continue;
-        std::vector<Line>& lines = of_directory[i];
-        if (!std::is_sorted(lines.begin(), lines.end(), ascends))
-            std::sort(lines.begin(), lines.end(), ascends);
+        std::vector<Line>& lines = by_directory[i];
+        if (!std::is_sorted(lines.begin(), lines.end(), by_partition))
+            std::sort(lines.begin(), lines.end(), by_partition);
         sim::Ref<OffsetCheckpoint>& last = before.contents[i];
         if (last ? std::equal(lines.begin(), lines.end(), last->entries.begin(),
                               last->entries.end(), same)
@@ -75,15 +77,15 @@ void LogCheckpoints::write_high_watermarks(LogDirs const& dirs, PartitionTable c
 {
     if (!std::exchange(watermarks_moved_, false))
         return;
-    OffsetOf const of_all = [](Partition const&, Log const& log) {
+    OffsetOf const every_replica = [](Partition const&, Log const& log) {
         return std::optional(log.high_watermark());
     };
     // Before KAFKA-1647 a partition was not known before it had a leader.
-    OffsetOf const of_led = [](Partition const& partition, Log const& log) {
+    OffsetOf const replicas_with_leader = [](Partition const& partition, Log const& log) {
         return partition.was_led() ? std::optional(log.high_watermark()) : std::nullopt;
     };
     write(high_watermarks_, dirs, partitions,
-          switches.high_watermark_without_leader ? of_all : of_led, out);
+          switches.high_watermark_without_leader ? every_replica : replicas_with_leader, out);
 }
 
 void LogCheckpoints::write_recovery_points(LogDirs const& dirs, PartitionTable const& partitions,

@@ -33,7 +33,7 @@ std::optional<Offset> checkpointed(Env const& env, sim::FileId file, TopicPartit
         return std::nullopt;
     auto const at = std::lower_bound(
         written->entries.begin(), written->entries.end(), partition,
-        [](auto const& entry, TopicPartition wanted) { return entry.partition < wanted; });
+        [](auto const& entry, TopicPartition key) { return entry.partition < key; });
     return at != written->entries.end() && at->partition == partition ? std::optional(at->offset)
                                                                       : std::nullopt;
 }
@@ -52,37 +52,40 @@ void LogLoading::begin(Env const& env, LogDirs const& dirs, BrokerConfig const& 
         auto const directory = dirs.of(path);
         if (!directory || !dirs[*directory].online)
             continue;
-        std::string const& in = dirs[*directory].path;
-        std::string_view const name = directory_in(path.substr(in.empty() ? 0 : in.size() + 1));
+        std::string const& prefix = dirs[*directory].path;
+        std::string_view const name =
+            directory_in(path.substr(prefix.empty() ? 0 : prefix.size() + 1));
         if (!name.empty())
             found[{*directory, std::string(name)}].push_back(file);
     }
     unread_.assign(dirs.all().size(), {});
     reading_.assign(dirs.all().size(), 0);
-    for (auto& [where, own] : found) {
-        auto const& [directory, name] = where;
+    for (auto& [key, log_files] : found) {
+        auto const& [directory, name] = key;
         if (name.ends_with("-delete")) {
             // The previous process stopped before it completed this deletion.
-            for (sim::FileId const file : own)
+            for (sim::FileId const file : log_files)
                 out.arm(timer(TimerKind::log_file_delete, file.value),
                         config.topic->file_delete_delay);
             continue;
         }
         LogDirectory const& dir = dirs[directory];
         auto const metadata = env.disk->find(dir.path_of(name) + "/partition.metadata");
-        auto const* const whole =
+        auto const* const contents =
             metadata ? whole_file<PartitionMetadataFile>(env.read(*metadata)) : nullptr;
-        if (whole == nullptr)
+        if (contents == nullptr)
             continue;  // The log's creation was interrupted.
-        auto const told = [&, partition = whole->partition](sim::FileId file) {
+        auto const offset_in = [&, partition = contents->partition](sim::FileId file) {
             return checkpointed(env, file, partition);
         };
-        Log::Checkpoints const checkpoints{
-            told(dir.recovery_points).value_or(Offset{0}), told(dir.log_starts).value_or(Offset{0}),
-            told(dir.high_watermarks).value_or(Offset{0}), told(dir.cleaned)};
-        for (sim::FileId const file : Log::to_recover(env, own, dir.last, checkpoints))
+        Log::Checkpoints const checkpoints{offset_in(dir.recovery_points).value_or(Offset{0}),
+                                           offset_in(dir.log_starts).value_or(Offset{0}),
+                                           offset_in(dir.high_watermarks).value_or(Offset{0}),
+                                           offset_in(dir.cleaned)};
+        for (sim::FileId const file : Log::to_recover(env, log_files, dir.last, checkpoints))
             unread_[directory].push_back(file);
-        opening_.push_back({directory, name, whole->partition, std::move(own), checkpoints});
+        opening_.push_back(
+            {directory, name, contents->partition, std::move(log_files), checkpoints});
     }
     for (std::uint32_t i = 0; i < unread_.size(); ++i) {
         // Files are taken from the back.
@@ -113,7 +116,7 @@ void LogLoading::on_read(Env const& env, LogDirs const& dirs, BrokerConfig const
     start_reads(env, *directory, config, out);
 }
 
-void LogLoading::give_up(std::uint32_t directory)
+void LogLoading::abandon_reads(std::uint32_t directory)
 {
     if (directory >= reading_.size())
         return;

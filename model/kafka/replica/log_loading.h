@@ -29,7 +29,7 @@ public:
     void on_read(Env const& env, LogDirs const& dirs, BrokerConfig const& config, sim::FileId file,
                  Out& out);
     // Abandons the pending reads of a failed directory.
-    void give_up(std::uint32_t directory);
+    void abandon_reads(std::uint32_t directory);
     bool all_read() const;
     // Returns the logs that were found, which the caller must open.
     std::vector<Opening> take();

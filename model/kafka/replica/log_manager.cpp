@@ -47,10 +47,11 @@ std::optional<std::uint32_t> LogManager::place(ReplicaContext const& at,
         at.switches.no_recreate_while_dir_offline)
         return std::nullopt;
     if (!preferred_.empty())
-        if (auto const wanted =
+        if (auto const preferred =
                 preferred_.find(state.topic_name + "-" + std::to_string(state.partition.partition));
-            wanted != preferred_.end())
-            return dirs_[wanted->second].online ? std::optional(wanted->second) : std::nullopt;
+            preferred != preferred_.end())
+            return dirs_[preferred->second].online ? std::optional(preferred->second)
+                                                   : std::nullopt;
     return assigned ? *assigned : dirs_.next(hosted_, at.config);
 }
 
@@ -77,27 +78,28 @@ Log LogManager::begin_log(ReplicaContext const& at, PartitionState const& state,
 
 std::optional<Log> LogManager::take_leaving(std::string_view path)
 {
-    auto const at = std::find_if(leaving_.begin(), leaving_.end(),
-                                 [&](Leaving const& one) { return one.log.path() == path; });
-    if (at == leaving_.end())
+    auto const at =
+        std::find_if(removed_logs_.begin(), removed_logs_.end(),
+                     [&](RemovedLog const& removed) { return removed.log.path() == path; });
+    if (at == removed_logs_.end())
         return std::nullopt;
     std::optional<Log> log(std::move(at->log));
-    leaving_.erase(at);
+    removed_logs_.erase(at);
     return log;
 }
 
 void LogManager::leave(Log log, Duration delay, Out& out)
 {
-    leaving_.push_back({std::move(log), delay});
+    removed_logs_.push_back({std::move(log), delay});
     out.arm(timer(TimerKind::log_leaves), {});
 }
 
-void LogManager::delete_leaving(ReplicaContext const& at, PartitionTable const& partitions)
+void LogManager::delete_removed_logs(ReplicaContext const& at, PartitionTable const& partitions)
 {
-    for (Leaving const& leaving : std::exchange(leaving_, {}))
-        if (dirs_[leaving.log.files().directory].online) {
-            leaving.log.mark_deleted(at.env, leaving.delay, at.out);
-            checkpoints_.read_inherited(at.env, dirs_, leaving.log.files().directory);
+    for (RemovedLog const& removed : std::exchange(removed_logs_, {}))
+        if (dirs_[removed.log.files().directory].online) {
+            removed.log.mark_deleted(at.env, removed.delay, at.out);
+            checkpoints_.read_inherited(at.env, dirs_, removed.log.files().directory);
         }
     // Remove the deleted logs from the checkpoints, or a new log of the same partition would be
     // recovered with stale offsets (LogManager.asyncDelete).
@@ -122,7 +124,7 @@ bool LogManager::fail(std::uint32_t directory)
         return false;
     dirs_.set_offline(directory);
     failed_.push_back(directory);
-    loading_.give_up(directory);
+    loading_.abandon_reads(directory);
     return true;
 }
 
@@ -160,7 +162,7 @@ bool LogManager::retain(ReplicaContext const& at, Partition& partition) const
 }
 
 // Enforces flush.ms, which is checked only every log.flush.scheduler.interval.ms.
-void LogManager::flush_old(ReplicaContext const& at, PartitionTable& partitions) const
+void LogManager::flush_overdue_logs(ReplicaContext const& at, PartitionTable& partitions) const
 {
     for (std::uint32_t slot = 0; slot < partitions.slots(); ++slot)
         if (Partition* const partition = partitions.at(slot);
@@ -175,7 +177,7 @@ void LogManager::flush_old(ReplicaContext const& at, PartitionTable& partitions)
 
 bool LogManager::on_timer(ReplicaContext const& at, PartitionTable& partitions, Timer which)
 {
-    auto const again_in = [&](Duration period) { at.out.arm(which, period); };
+    auto const rearm = [&](Duration period) { at.out.arm(which, period); };
     switch (static_cast<TimerKind>(which.kind)) {
     case TimerKind::log_rolled:
         if (std::uint32_t const slot = partitions.slot_of_file(sim::FileId{which.index});
@@ -190,23 +192,23 @@ bool LogManager::on_timer(ReplicaContext const& at, PartitionTable& partitions, 
         return true;
     }
     case TimerKind::log_leaves:
-        delete_leaving(at, partitions);
+        delete_removed_logs(at, partitions);
         return true;
     case TimerKind::log_flush:
-        flush_old(at, partitions);
-        again_in(at.config.log_flush_scheduler_interval);
+        flush_overdue_logs(at, partitions);
+        rearm(at.config.log_flush_scheduler_interval);
         return true;
     case TimerKind::high_watermark_checkpoint:
         checkpoints_.write_high_watermarks(dirs_, partitions, at.switches, at.out);
-        again_in(at.config.replica_high_watermark_checkpoint_interval);
+        rearm(at.config.replica_high_watermark_checkpoint_interval);
         return true;
     case TimerKind::recovery_point_checkpoint:
         checkpoints_.write_recovery_points(dirs_, partitions, at.out);
-        again_in(at.config.log_flush_offset_checkpoint_interval);
+        rearm(at.config.log_flush_offset_checkpoint_interval);
         return true;
     case TimerKind::log_start_checkpoint:
         checkpoints_.write_log_starts(dirs_, partitions, at.out);
-        again_in(at.config.log_flush_start_offset_checkpoint_interval);
+        rearm(at.config.log_flush_start_offset_checkpoint_interval);
         return true;
     default:
         return false;

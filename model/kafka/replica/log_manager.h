@@ -59,6 +59,7 @@ public:
     std::optional<Log> take_leaving(std::string_view path);
     // Marks the log as deleted after the current input, unless it is reused before then.
     void leave(Log log, Duration delay, Out& out);
+    // These two count a log that was added to its directory or removed from it.
     void came(Log const& log) { ++hosted_[log.files().directory]; }
     void went(Log const& log) { --hosted_[log.files().directory]; }
     // KIP-858: with several directories the controller cannot know where a replica went.
@@ -91,8 +92,8 @@ public:
     void write_clean_shutdown(ReplicaContext const& at, PartitionTable const& partitions);
 
 private:
-    void flush_old(ReplicaContext const& at, PartitionTable& partitions) const;
-    void delete_leaving(ReplicaContext const& at, PartitionTable const& partitions);
+    void flush_overdue_logs(ReplicaContext const& at, PartitionTable& partitions) const;
+    void delete_removed_logs(ReplicaContext const& at, PartitionTable const& partitions);
 
     LogDirs dirs_;
     LogLoading loading_;
@@ -106,11 +107,11 @@ private:
     std::map<std::string, std::uint32_t> preferred_;
     std::vector<sim::FileId> closing_;  // Files whose final flush is in flight.
     std::vector<bool> unclean_;         // By directory: whether a final flush failed.
-    struct Leaving {
+    struct RemovedLog {
         Log log;
         Duration delay;
     };
-    std::vector<Leaving> leaving_;  // Logs that are scheduled for deletion.
+    std::vector<RemovedLog> removed_logs_;  // Logs that are scheduled for deletion.
 };
 
 }  // namespace odradek::kafka

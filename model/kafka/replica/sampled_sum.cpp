@@ -57,14 +57,14 @@ sim::Duration SampledSum::time_over(sim::Instant now, std::int64_t per_second)
 {
     using sim::Wide;
     auto [sum, elapsed_ms] = measure(now);
-    std::int64_t const quiet = samples_max_ - 1 - elapsed_ms / window_ms_;
-    elapsed_ms += std::max<std::int64_t>(quiet, 0) * window_ms_;
+    std::int64_t const idle_windows = samples_max_ - 1 - elapsed_ms / window_ms_;
+    elapsed_ms += std::max<std::int64_t>(idle_windows, 0) * window_ms_;
     Wide const total = Wide{sum} * 1'000;
     if (total <= Wide{per_second} * elapsed_ms)
         return {};
-    constexpr Wide most = std::numeric_limits<std::int32_t>::max();  // An int in Kafka.
-    Wide const late_ms = (total + per_second / 2) / per_second - elapsed_ms;
-    return sim::Duration{1'000'000} * static_cast<std::int64_t>(std::min(late_ms, most));
+    constexpr Wide max_ms = std::numeric_limits<std::int32_t>::max();  // An int in Kafka.
+    Wide const throttle_ms = (total + per_second / 2) / per_second - elapsed_ms;
+    return sim::Duration{1'000'000} * static_cast<std::int64_t>(std::min(throttle_ms, max_ms));
 }
 
 }  // namespace odradek::kafka

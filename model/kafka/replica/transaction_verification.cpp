@@ -10,12 +10,12 @@ namespace odradek::kafka {
 namespace {
 
 // Maps a verification error to a Produce error. Transient errors become one that every client
-// retries. `told_to_wait` means that the producer understands CONCURRENT_TRANSACTIONS.
-Error produce_error_for(Error said, bool told_to_wait)
+// retries. CONCURRENT_TRANSACTIONS is kept only for a producer that understands it.
+Error produce_error_for(Error error, bool knows_concurrent_transactions)
 {
-    switch (said) {
+    switch (error) {
     case Error::concurrent_transactions:
-        return told_to_wait ? said : Error::not_enough_replicas;
+        return knows_concurrent_transactions ? error : Error::not_enough_replicas;
     case Error::network_exception:
     case Error::coordinator_load_in_progress:
     case Error::coordinator_not_available:
@@ -24,34 +24,34 @@ Error produce_error_for(Error said, bool told_to_wait)
     case Error::producer_fenced:
         return Error::invalid_producer_epoch;
     default:
-        return said;
+        return error;
     }
 }
 
 }  // namespace
 
 void TransactionVerification::verify(ReplicaContext const& at, PartitionTable& partitions,
-                                     AddPartitionsToTxnTransaction const& asked,
+                                     AddPartitionsToTxnTransaction const& transaction,
                                      AppendTicket ticket)
 {
     auto* batch = new RecordBatch;
-    batch->producer_id = asked.producer_id;
-    batch->producer_epoch = asked.producer_epoch;
+    batch->producer_id = transaction.producer_id;
+    batch->producer_epoch = transaction.producer_epoch;
     batch->transactional = true;
-    ProduceRequest question;
-    question.transactional_id.value = asked.transactional_id;
-    question.adds_partitions.value = !asked.verify_only;
-    for (TopicPartition const partition : asked.partitions)
-        question.partitions.push_back({partition, BatchRef(batch)});
+    ProduceRequest produce;
+    produce.transactional_id.value = transaction.transactional_id;
+    produce.adds_partitions.value = !transaction.verify_only;
+    for (TopicPartition const partition : transaction.partitions)
+        produce.partitions.push_back({partition, BatchRef(batch)});
     std::vector<Error> errors;
-    if (!begin(at, partitions, {}, question, errors, ticket))
+    if (!begin(at, partitions, {}, produce, errors, ticket))
         results_.push_back({ticket, errors.empty() ? Error::none : errors.front(), no_guard});
 }
 
 // If the leader adds partitions itself (transaction.version 2), it always calls the coordinator.
 bool TransactionVerification::begin(ReplicaContext const& at, PartitionTable& partitions,
                                     RequestId request, ProduceRequest const& message,
-                                    std::vector<Error>& errors, std::optional<AppendTicket> asker)
+                                    std::vector<Error>& errors, std::optional<AppendTicket> ticket)
 {
     if (!at.config.transaction_verification_enable && !message.adds_partitions.value)
         return false;
@@ -63,7 +63,7 @@ bool TransactionVerification::begin(ReplicaContext const& at, PartitionTable& pa
     }
     waiting.number = ++last_number_;
     waiting.request = request;
-    waiting.asker = asker;
+    waiting.asker = ticket;
     waiting.begun = at.env.now;
     request_verification(waiting);
     at.out.note(words::AsksCoordinator{.transactional_id = message.transactional_id.value,
@@ -94,47 +94,47 @@ bool TransactionVerification::open(ReplicaContext const& at, PartitionTable& par
 
 void TransactionVerification::request_verification(WaitingProduce const& waiting)
 {
-    VerificationWish& wish = requests_.emplace_back();
-    wish.number = waiting.number;
-    wish.asked.transactional_id = waiting.message.transactional_id.value;
-    wish.asked.verify_only = !waiting.message.adds_partitions.value;
+    VerificationWish& request = requests_.emplace_back();
+    request.number = waiting.number;
+    request.asked.transactional_id = waiting.message.transactional_id.value;
+    request.asked.verify_only = !waiting.message.adds_partitions.value;
     for (std::size_t i = 0; i < waiting.guards.size(); ++i) {
         if (waiting.guards[i] == no_guard)
             continue;
         ProducePartition const& part = waiting.message.partitions[i];
-        wish.asked.producer_id = part.batch->producer_id;
-        wish.asked.producer_epoch = part.batch->producer_epoch;
-        wish.asked.partitions.push_back(part.partition);
+        request.asked.producer_id = part.batch->producer_id;
+        request.asked.producer_epoch = part.batch->producer_epoch;
+        request.asked.partitions.push_back(part.partition);
     }
 }
 
 std::optional<WaitingProduce>
 TransactionVerification::on_verified(ReplicaContext const& at, std::uint64_t number,
-                                     std::vector<AddedPartition> const& said)
+                                     std::vector<AddedPartition> const& results)
 {
-    auto const at_number =
+    auto const found =
         std::find_if(waiting_.begin(), waiting_.end(),
                      [number](WaitingProduce const& known) { return known.number == number; });
-    if (at_number == waiting_.end())
+    if (found == waiting_.end())
         return std::nullopt;
-    WaitingProduce& waiting = *at_number;
+    WaitingProduce& waiting = *found;
     if (waiting.asker) {
         results_.push_back({*waiting.asker,
-                            said.empty() ? waiting.errors.front() : said.front().error,
+                            results.empty() ? waiting.errors.front() : results.front().error,
                             waiting.guards.front()});
-        waiting_.erase(at_number);
+        waiting_.erase(found);
         return std::nullopt;
     }
     bool const adds = waiting.message.adds_partitions.value;
     bool ending = false;
-    for (AddedPartition const& answer : said) {
-        ending = ending || answer.error == Error::concurrent_transactions;
-        if (answer.error != Error::none)
-            waiting.coordinator_error = answer.error;
+    for (AddedPartition const& result : results) {
+        ending = ending || result.error == Error::concurrent_transactions;
+        if (result.error != Error::none)
+            waiting.coordinator_error = result.error;
         for (std::size_t i = 0; i < waiting.errors.size(); ++i)
-            if (waiting.message.partitions[i].partition == answer.partition)
+            if (waiting.message.partitions[i].partition == result.partition)
                 waiting.errors[i] = produce_error_for(
-                    answer.error, adds && at.switches.concurrent_transactions_told);
+                    result.error, adds && at.switches.concurrent_transactions_told);
     }
     // The previous transaction is still ending: retry here instead of in the producer (KIP-890).
     if (ending && adds && at.env.now - waiting.begun < at.config.add_partitions_retry_backoff_max) {
@@ -143,7 +143,7 @@ TransactionVerification::on_verified(ReplicaContext const& at, std::uint64_t num
         return std::nullopt;
     }
     WaitingProduce done = std::move(waiting);
-    waiting_.erase(at_number);
+    waiting_.erase(found);
     return done;
 }
 

@@ -19,17 +19,20 @@ public:
     // partition, or is empty.
     bool begin(ReplicaContext const& at, PartitionTable& partitions, RequestId request,
                ProduceRequest const& message, std::vector<Error>& errors,
-               std::optional<AppendTicket> asker = std::nullopt);
+               std::optional<AppendTicket> ticket = std::nullopt);
     // Verifies a coordinator's append. The result appears in take_vouched(), possibly at once.
     void verify(ReplicaContext const& at, PartitionTable& partitions,
-                AddPartitionsToTxnTransaction const& asked, AppendTicket ticket);
+                AddPartitionsToTxnTransaction const& transaction, AppendTicket ticket);
     // Returns the request that can proceed after this response, if any.
     std::optional<WaitingProduce> on_verified(ReplicaContext const& at, std::uint64_t number,
-                                              std::vector<AddedPartition> const& said);
+                                              std::vector<AddedPartition> const& results);
+    // Retries the verifications whose backoff after CONCURRENT_TRANSACTIONS has ended.
     void ask_again(ReplicaContext const& at, PartitionTable& partitions);
 
+    // The results of the verifications of coordinator appends.
     bool any_vouched() const { return !results_.empty(); }
     std::vector<Vouched> take_vouched() { return std::exchange(results_, {}); }
+    // The AddPartitionsToTxn requests that the broker must send.
     bool any_wishes() const { return !requests_.empty(); }
     std::vector<VerificationWish> take_wishes() { return std::exchange(requests_, {}); }
 

@@ -72,19 +72,19 @@ std::uint64_t MetadataRecords::size() const
 {
     std::uint64_t bytes = 0;
     std::int32_t offset_delta = 0;
-    for (MetadataRecord const& one : records)
-        bytes +=
-            record_bytes(offset_delta++, 0, -1, static_cast<std::int32_t>(serialize(one).size()));
+    for (MetadataRecord const& record : records)
+        bytes += record_bytes(offset_delta++, 0, -1,
+                              static_cast<std::int32_t>(serialize(record).size()));
     return bytes;
 }
 
 std::string MetadataRecords::text() const
 {
     std::string all;
-    for (MetadataRecord const& one : records)
-        all += fmt::format("{}{} {}-{} {}..{}", all.empty() ? "" : ", ", state_name(one.state),
-                           one.topic, one.segment->partition.partition, one.segment->from.value,
-                           one.segment->to.value - 1);
+    for (MetadataRecord const& record : records)
+        all += fmt::format("{}{} {}-{} {}..{}", all.empty() ? "" : ", ", state_name(record.state),
+                           record.topic, record.segment->partition.partition,
+                           record.segment->from.value, record.segment->to.value - 1);
     return all;
 }
 

@@ -36,9 +36,9 @@ std::vector<CachedSegment> RemoteLog::segments() const
     std::vector<CachedSegment> all;
     std::set<RemoteSegmentId> seen;  // Only those that several epochs list.
     for (EpochEntry const& entry : log.epochs().entries())
-        for (CachedSegment& one : cache.list(entry.epoch))
-            if (one.segment->epochs.size() == 1 || seen.insert(one.segment->id).second)
-                all.push_back(std::move(one));
+        for (CachedSegment& cached : cache.list(entry.epoch))
+            if (cached.segment->epochs.size() == 1 || seen.insert(cached.segment->id).second)
+                all.push_back(std::move(cached));
     return all;
 }
 
@@ -48,21 +48,23 @@ bool RemoteLog::matches_history(RemoteSegment const& segment) const
     auto const& history = log.epochs().entries();
     if (history.empty() || segment.to > log.end())
         return false;
-    auto theirs =
+    auto remote =
         std::find_if(segment.epochs.begin(), segment.epochs.end(),
-                     [&](EpochStart const& one) { return one.epoch >= history.front().epoch; });
-    if (theirs == segment.epochs.end())
+                     [&](EpochStart const& entry) { return entry.epoch >= history.front().epoch; });
+    if (remote == segment.epochs.end())
         return false;
-    auto ours = std::find_if(history.begin(), history.end(),
-                             [&](EpochEntry const& one) { return one.epoch == theirs->epoch; });
-    if (ours == history.end() || (ours != history.begin() && theirs->start < ours->start))
+    auto local = std::find_if(history.begin(), history.end(), [&](EpochEntry const& entry) {
+        return entry.epoch == remote->epoch;
+    });
+    if (local == history.end() || (local != history.begin() && remote->start < local->start))
         return false;
     if (!switches.overlapping_remote_segment_expires && segment.from < history.front().start)
         return false;
-    for (++ours, ++theirs; theirs != segment.epochs.end(); ++ours, ++theirs)
-        if (ours == history.end() || ours->epoch != theirs->epoch || ours->start != theirs->start)
+    for (++local, ++remote; remote != segment.epochs.end(); ++local, ++remote)
+        if (local == history.end() || local->epoch != remote->epoch ||
+            local->start != remote->start)
             return false;
-    return ours == history.end() || segment.to <= ours->start;
+    return local == history.end() || segment.to <= local->start;
 }
 
 RemoteSegmentRef RemoteLog::next_with_aborted(Offset from) const
@@ -84,10 +86,10 @@ RemoteSegmentRef RemoteLog::first_at_time(std::int64_t timestamp_ms) const
 {
     if (log.epochs().epoch_at(log.start()) == no_epoch)
         return {};
-    for (CachedSegment const& one : segments())
-        if (one.finished() && one.segment->largest_timestamp.ms() >= timestamp_ms &&
-            one.segment->to > log.start() && matches_history(*one.segment))
-            return one.segment;
+    for (CachedSegment const& cached : segments())
+        if (cached.finished() && cached.segment->largest_timestamp.ms() >= timestamp_ms &&
+            cached.segment->to > log.start() && matches_history(*cached.segment))
+            return cached.segment;
     return {};
 }
 

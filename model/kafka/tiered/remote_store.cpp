@@ -71,20 +71,20 @@ RemoteStoreDetails RemoteStore::conditions_of(Call const& call) const
     RemoteStoreDetails all;
     all.is = settings_;
     for (auto const& [number, fault] : faults_) {
-        RemoteStoreDetails const& one = fault.details;
+        RemoteStoreDetails const& details = fault.details;
         if (!is_listed(fault.brokers, call.id.client) ||
-            (!one.operations.empty() &&
-             !is_listed(one.operations, class_of(call.request.operation))))
+            (!details.operations.empty() &&
+             !is_listed(details.operations, class_of(call.request.operation))))
             continue;
-        all.outage = all.outage || one.outage;
-        all.stall = all.stall || one.stall;
-        all.retriable = all.retriable || one.retriable;
-        if (one.is.latency)
-            all.is.latency = one.is.latency;
-        if (one.is.bandwidth)
-            all.is.bandwidth = one.is.bandwidth;
-        if (one.is.errors)
-            all.is.errors = one.is.errors;
+        all.outage = all.outage || details.outage;
+        all.stall = all.stall || details.stall;
+        all.retriable = all.retriable || details.retriable;
+        if (details.is.latency)
+            all.is.latency = details.is.latency;
+        if (details.is.bandwidth)
+            all.is.bandwidth = details.is.bandwidth;
+        if (details.is.errors)
+            all.is.errors = details.is.errors;
     }
     return all;
 }
@@ -185,8 +185,8 @@ RemoteStoreResponse RemoteStore::execute(RemoteStoreRequest const& request, Out&
         ++counters_.uploads;
         SegmentObjectsRef const& objects = objects_[segment->id] = objects_of(request.payload);
         RemoteSegmentChanged stored{request.broker, segment->partition, Step::stored, segment};
-        for (StoredBatch const& one : objects->log.batches().one_by_one())
-            stored.batches.push_back(one.batch);
+        for (StoredBatch const& batch : objects->log.batches().one_by_one())
+            stored.batches.push_back(batch.batch);
         out.observe(std::move(stored));
     } else if (request.operation == Operation::remove) {
         ++counters_.deletions;

@@ -10,10 +10,10 @@ AddPartitionsCalls::Part AddPartitionsCalls::begin(RequestId request,
     Call& call = calls_[++last_];
     call.request = request;
     call.left = message.transactions.size() + 1;  // One more for end().
-    for (AddPartitionsToTxnTransaction const& asked : message.transactions) {
+    for (AddPartitionsToTxnTransaction const& requested : message.transactions) {
         AddPartitionsToTxnResult& result = call.results.emplace_back();
-        result.transactional_id = asked.transactional_id;
-        for (TopicPartition const partition : asked.partitions)
+        result.transactional_id = requested.transactional_id;
+        for (TopicPartition const partition : requested.partitions)
             result.partitions.push_back({partition, Error::none});
     }
     return {last_, 0};

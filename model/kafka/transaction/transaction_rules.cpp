@@ -8,17 +8,17 @@
 namespace odradek::kafka {
 
 // Pending transitions are ignored, because the leader's verification guard is the final check.
-Error verify(TransactionMetadata const& transaction, AddPartitionsToTxnTransaction const& asked,
+Error verify(TransactionMetadata const& transaction, AddPartitionsToTxnTransaction const& requested,
              AddPartitionsToTxnResult& result)
 {
-    if (transaction.is.producer_id != asked.producer_id)
+    if (transaction.is.producer_id != requested.producer_id)
         return Error::invalid_producer_id_mapping;
-    if (transaction.is.producer_epoch != asked.producer_epoch)
+    if (transaction.is.producer_epoch != requested.producer_epoch)
         return Error::producer_fenced;
     if (transaction.is.state == TransactionState::prepare_commit ||
         transaction.is.state == TransactionState::prepare_abort)
         return Error::concurrent_transactions;
-    for (TopicPartition const partition : asked.partitions)
+    for (TopicPartition const partition : requested.partitions)
         result.partitions.push_back(
             {partition, transaction.has(partition) ? Error::none : Error::transaction_abortable});
     return Error::none;
@@ -28,25 +28,25 @@ std::optional<Error> refuse_add(ProtocolSwitches const& switches,
                                 TransactionMetadata const& transaction, ProducerId id,
                                 std::int16_t epoch, std::vector<TopicPartition> const& partitions)
 {
-    TransactionSnapshot const& is = transaction.is;
-    bool const ending = transaction.pending || is.state == TransactionState::prepare_commit ||
-                        is.state == TransactionState::prepare_abort;
+    TransactionSnapshot const& current = transaction.is;
+    bool const ending = transaction.pending || current.state == TransactionState::prepare_commit ||
+                        current.state == TransactionState::prepare_abort;
     // KAFKA-18660: on epoch overflow, a producer learns its next ID before the coordinator has
     // stored it.
     if (ending && switches.pending_before_producer_id)
         return Error::concurrent_transactions;
-    if (ending && (is.producer_id != id || is.producer_epoch != epoch))
+    if (ending && (current.producer_id != id || current.producer_epoch != epoch))
         record_hit("pending-before-producer-id",
                    {.transactional_id = transaction.transactional_id});
-    if (is.producer_id != id)
+    if (current.producer_id != id)
         return Error::invalid_producer_id_mapping;
-    if (is.producer_epoch != epoch)
+    if (current.producer_epoch != epoch)
         return Error::producer_fenced;
     if (ending)
         return Error::concurrent_transactions;
     bool const all = std::all_of(partitions.begin(), partitions.end(),
                                  [&](TopicPartition part) { return transaction.has(part); });
-    if (is.state == TransactionState::ongoing && all)
+    if (current.state == TransactionState::ongoing && all)
         return Error::none;
     return std::nullopt;
 }
@@ -54,26 +54,28 @@ std::optional<Error> refuse_add(ProtocolSwitches const& switches,
 std::pair<Error, bool> judge_end(ProtocolSwitches const& switches,
                                  TransactionMetadata const& transaction, TransactionEnd const& end)
 {
-    using S = TransactionState;
-    TransactionSnapshot const& is = transaction.is;
+    using TxnState = TransactionState;
+    TransactionSnapshot const& current = transaction.is;
     bool const tv2 = bumps_epoch(end.client) && !end.fencing;
     // With TV2, the epoch before the stored one identifies a retry of the last EndTxn.
-    bool const overflow = tv2 && is.previous_producer_id == end.producer_id &&
+    bool const overflow = tv2 && current.previous_producer_id == end.producer_id &&
                           end.producer_epoch == last_epoch(switches.few_epochs) - 1 &&
-                          is.producer_epoch == 0;
-    bool const bumped = tv2 && is.producer_epoch == end.producer_epoch + 1;
+                          current.producer_epoch == 0;
+    bool const bumped = tv2 && current.producer_epoch == end.producer_epoch + 1;
     bool const retry = overflow || bumped;
     // KAFKA-18660, as in refuse_add().
     if (tv2 && transaction.pending &&
         fixed_or_hit(switches.pending_before_producer_id, "pending-before-producer-id",
                      {.transactional_id = transaction.transactional_id}))
         return {Error::concurrent_transactions, false};
-    if (is.producer_id != end.producer_id && !overflow)
+    if (current.producer_id != end.producer_id && !overflow)
         return {Error::invalid_producer_id_mapping, false};
-    bool valid = is.producer_epoch == end.producer_epoch;
-    if (tv2 && (is.state == S::prepare_commit || is.state == S::prepare_abort))
+    bool valid = current.producer_epoch == end.producer_epoch;
+    if (tv2 &&
+        (current.state == TxnState::prepare_commit || current.state == TxnState::prepare_abort))
         valid = bumped;
-    else if (tv2 && (is.state == S::complete_commit || is.state == S::complete_abort))
+    else if (tv2 && (current.state == TxnState::complete_commit ||
+                     current.state == TxnState::complete_abort))
         valid = valid || retry;
     if (!valid)
         return {Error::producer_fenced, false};
@@ -83,16 +85,16 @@ std::pair<Error, bool> judge_end(ProtocolSwitches const& switches,
     auto const contradiction = [&]() -> std::pair<Error, bool> {
         return {Error::invalid_txn_state, false};
     };
-    switch (is.state) {
-    case S::ongoing:
+    switch (current.state) {
+    case TxnState::ongoing:
         return {Error::none, true};
-    case S::complete_commit:
+    case TxnState::complete_commit:
         if (tv2 && !retry)
             return end.commit ? contradiction() : std::pair{Error::none, true};
         if (!end.commit)
             return contradiction();
         return {switches.end_txn_idempotent ? Error::none : Error::invalid_txn_state, false};
-    case S::complete_abort:
+    case TxnState::complete_abort:
         if (tv2 && !retry)
             return end.commit ? contradiction() : std::pair{Error::none, true};
         // KAFKA-20785: the coordinator has aborted the transaction in the meantime.
@@ -103,11 +105,11 @@ std::pair<Error, bool> judge_end(ProtocolSwitches const& switches,
                        ? std::pair{Error::producer_fenced, false}
                        : contradiction();
         return {Error::none, false};
-    case S::prepare_commit:
+    case TxnState::prepare_commit:
         return end.commit ? std::pair{Error::concurrent_transactions, false} : contradiction();
-    case S::prepare_abort:
+    case TxnState::prepare_abort:
         return end.commit ? contradiction() : std::pair{Error::concurrent_transactions, false};
-    case S::empty:
+    case TxnState::empty:
         return tv2 && !end.commit ? std::pair{Error::none, true} : contradiction();
     default:
         return contradiction();

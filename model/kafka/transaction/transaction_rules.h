@@ -17,7 +17,7 @@
 namespace odradek::kafka {
 
 // Records in `result` which of the partitions belong to the transaction.
-Error verify(TransactionMetadata const& transaction, AddPartitionsToTxnTransaction const& asked,
+Error verify(TransactionMetadata const& transaction, AddPartitionsToTxnTransaction const& requested,
              AddPartitionsToTxnResult& result);
 
 // Returns nullopt if the partitions must be added, Error::none if they already belong to the
@@ -31,8 +31,8 @@ struct TransactionEnd {
     std::int16_t producer_epoch{0};
     bool commit{false};
     TransactionVersion client{TransactionVersion::tv0};
-    bool fencing{false};  // The coordinator itself aborts to fence the producer.
-    bool takes_epoch{false};
+    bool fencing{false};      // The coordinator itself aborts to fence the producer.
+    bool takes_epoch{false};  // The end bumps the producer epoch, as with transaction version 2.
 };
 // Validates an EndTxn. Returns the error, and whether a transition must be written. {Error::none,
 // false} means that the transaction has already ended with this result.

@@ -15,16 +15,16 @@ ConsumerGroupDescribeResponse ShareGroup::describe() const
     ConsumerGroupDescribeResponse result{Error::none,           id(),     state(), metadata.epoch,
                                          target_metadata.epoch, "simple", {}};
     for (auto const& [member, subscription] : members) {
-        DescribedConsumer& one = result.members.emplace_back();
-        one.member_id = member;
-        one.rack = subscription.rack;
-        one.client_id = subscription.client_id;
-        one.host = "/" + subscription.client_id;
-        one.topics.assign(subscription.topics.begin(), subscription.topics.end());
+        DescribedConsumer& described = result.members.emplace_back();
+        described.member_id = member;
+        described.rack = subscription.rack;
+        described.client_id = subscription.client_id;
+        described.host = "/" + subscription.client_id;
+        described.topics.assign(subscription.topics.begin(), subscription.topics.end());
         if (auto const current = assignments.find(member); current != assignments.end()) {
-            one.member_epoch = current->second.epoch;
-            one.assignment.assign(current->second.partitions.begin(),
-                                  current->second.partitions.end());
+            described.member_epoch = current->second.epoch;
+            described.assignment.assign(current->second.partitions.begin(),
+                                        current->second.partitions.end());
         }
     }
     return result;

@@ -38,84 +38,85 @@ struct GroupValueWriter {
             put_no_tagged_fields(bytes);
         });
     }
-    void put(ShareGroup::Subscription const& is)
+    void put(ShareGroup::Subscription const& fields)
     {
-        is.rack.empty() ? to.null() : to.string(is.rack);
-        to.string(is.client_id);
-        to.string("/" + is.client_id);
-        to.array(is.topics, [&](std::string const& topic) { to.string(topic); });
+        fields.rack.empty() ? to.null() : to.string(fields.rack);
+        to.string(fields.client_id);
+        to.string("/" + fields.client_id);
+        to.array(fields.topics, [&](std::string const& topic) { to.string(topic); });
     }
-    void put(ShareGroup::Metadata const& is)
+    void put(ShareGroup::Metadata const& fields)
     {
-        to.int32(is.epoch);
-        to.int64(static_cast<std::int64_t>(is.topics_hash));
+        to.int32(fields.epoch);
+        to.int64(static_cast<std::int64_t>(fields.topics_hash));
     }
-    void put(ShareGroup::TargetMetadata const& is)
+    void put(ShareGroup::TargetMetadata const& fields)
     {
-        to.int32(is.epoch);
-        if (is.computed_at != Instant{})
-            tagged.add(0, [&](FieldWriter& field) { field.int64(is.computed_at.ms()); });
+        to.int32(fields.epoch);
+        if (fields.computed_at != Instant{})
+            tagged.add(0, [&](FieldWriter& field) { field.int64(fields.computed_at.ms()); });
     }
-    void put(ShareGroup::CurrentAssignment const& is)
+    void put(ShareGroup::CurrentAssignment const& fields)
     {
-        to.int32(is.epoch);
-        to.int32(is.previous_epoch);
+        to.int32(fields.epoch);
+        to.int32(fields.previous_epoch);
         to.int8(0);  // A member is always STABLE.
-        put(is.partitions);
+        put(fields.partitions);
     }
-    void put(ShareGroup::StatePartitions const& is)
+    void put(ShareGroup::StatePartitions const& fields)
     {
-        put(is.initializing, &is.names);
-        put(is.initialized, &is.names);
-        to.array(is.deleting, [&](TopicId topic) {
+        put(fields.initializing, &fields.names);
+        put(fields.initialized, &fields.names);
+        to.array(fields.deleting, [&](TopicId topic) {
             to.uuid(uuid_of(topic));
-            to.string(is.names.at(topic));
+            to.string(fields.names.at(topic));
             put_no_tagged_fields(bytes);
         });
     }
 };
 
-std::string group_value_text(PartitionIds const& is)
+std::string group_value_text(PartitionIds const& fields)
 {
-    return fmt::format("target assignment of {} partitions", is.size());
+    return fmt::format("target assignment of {} partitions", fields.size());
 }
-std::string group_value_text(ShareGroup::Subscription const& is)
+std::string group_value_text(ShareGroup::Subscription const& fields)
 {
-    return fmt::format("subscribes to {}", fmt::join(is.topics, ", "));
+    return fmt::format("subscribes to {}", fmt::join(fields.topics, ", "));
 }
-std::string group_value_text(ShareGroup::Metadata const& is)
+std::string group_value_text(ShareGroup::Metadata const& fields)
 {
-    return fmt::format("share group epoch {}", is.epoch);
+    return fmt::format("share group epoch {}", fields.epoch);
 }
-std::string group_value_text(ShareGroup::TargetMetadata const& is)
+std::string group_value_text(ShareGroup::TargetMetadata const& fields)
 {
-    return fmt::format("assignment epoch {}", is.epoch);
+    return fmt::format("assignment epoch {}", fields.epoch);
 }
-std::string group_value_text(ShareGroup::CurrentAssignment const& is)
+std::string group_value_text(ShareGroup::CurrentAssignment const& fields)
 {
-    return fmt::format("epoch {}, {} partitions assigned", is.epoch, is.partitions.size());
+    return fmt::format("epoch {}, {} partitions assigned", fields.epoch, fields.partitions.size());
 }
-std::string group_value_text(ShareGroup::StatePartitions const& is)
+std::string group_value_text(ShareGroup::StatePartitions const& fields)
 {
     return fmt::format("{} partitions initializing, {} initialized, {} topics being deleted",
-                       is.initializing.size(), is.initialized.size(), is.deleting.size());
+                       fields.initializing.size(), fields.initialized.size(),
+                       fields.deleting.size());
 }
 
 template <class Fields>
 class ShareGroupValue final : public CoordinatorValue {
 public:
-    explicit ShareGroupValue(Fields value) : is(std::move(value)) {}
-    Fields is;
+    explicit ShareGroupValue(Fields value) : fields(std::move(value)) {}
+    Fields fields;
 
     std::string bytes() const override
     {
         GroupValueWriter writer;
         writer.to.int16(0);
-        writer.put(is);
+        writer.put(fields);
         writer.tagged.write_to(writer.bytes);
         return writer.bytes;
     }
-    std::string text() const override { return group_value_text(is); }
+    std::string text() const override { return group_value_text(fields); }
 };
 
 struct GroupRecordList {
@@ -134,16 +135,16 @@ struct GroupRecordList {
         records.push_back({group, std::move(key), std::move(value)});
     }
     template <class Fields>
-    void add_changed(GroupKeyType type, Fields const& old, Fields const& now) const
+    void add_changed(GroupKeyType type, Fields const& old, Fields const& current) const
     {
-        if (old != now)
-            add(type, {}, sim::share<ShareGroupValue<Fields>>(now));
+        if (old != current)
+            add(type, {}, sim::share<ShareGroupValue<Fields>>(current));
     }
     template <class Fields>
     void add_changed(GroupKeyType type, std::map<std::string, Fields> const& old,
-                     std::map<std::string, Fields> const& now) const
+                     std::map<std::string, Fields> const& current) const
     {
-        for (auto const& [member, value] : now)
+        for (auto const& [member, value] : current)
             if (auto const known = old.find(member); known == old.end() || known->second != value)
                 add(type, member, sim::share<ShareGroupValue<Fields>>(value));
     }
@@ -152,7 +153,8 @@ struct GroupRecordList {
 template <class Fields>
 void replay_into(Fields& field, CoordinatorRecord const& record)
 {
-    field = record.value ? static_cast<ShareGroupValue<Fields> const&>(*record.value).is : Fields{};
+    field =
+        record.value ? static_cast<ShareGroupValue<Fields> const&>(*record.value).fields : Fields{};
 }
 
 template <class Fields>
@@ -177,22 +179,22 @@ sim::Ref<CoordinatorValue> decode_group_record(std::int16_t type, ByteReader& in
         return wrap(ShareGroup::Metadata{in.i32()});
     if (GroupKeyType{type} == GroupKeyType::target_metadata)
         return wrap(ShareGroup::TargetMetadata{in.i32()});
-    ShareGroup::StatePartitions is;
-    is.replayed_at.emplace();
+    ShareGroup::StatePartitions partitions;
+    partitions.replayed_at.emplace();
     auto const read_topics = [&](auto const& read_rest) {
         read_compact_array(in, [&] {
             TopicId const topic = read_topic_id(in);
-            is.names[topic] = in.take(in.unsigned_varint() - 1, "a topic name");
+            partitions.names[topic] = in.take(in.unsigned_varint() - 1, "a topic name");
             read_rest(topic);
             in.unsigned_varint();  // No tagged fields.
         });
     };
-    for (PartitionIds* const ids : {&is.initializing, &is.initialized})
+    for (PartitionIds* const ids : {&partitions.initializing, &partitions.initialized})
         read_topics([&](TopicId topic) {
             read_compact_array(in, [&] { ids->insert({topic, in.i32()}); });
         });
-    read_topics([&](TopicId topic) { is.deleting.insert(topic); });
-    return wrap(std::move(is));
+    read_topics([&](TopicId topic) { partitions.deleting.insert(topic); });
+    return wrap(std::move(partitions));
 }
 
 std::vector<CoordinatorRecord> ShareGroup::changes_since(ShareGroup const& old) const

@@ -51,10 +51,10 @@ void ShareGroups::write(Entry& entry, ShareGroup group, sim::Ref<DeferredEvent> 
 void ShareGroups::mark_initializing(ShareGroup& group,
                                     std::vector<ShareStatePartition> const& partitions) const
 {
-    for (ShareStatePartition const& one : partitions) {
-        group.partitions.initializing.insert(one.partition);
-        group.partitions.deleting.erase(one.partition.topic);
-        group.partitions.names[one.partition.topic] = at_.topic_name(one.partition.topic);
+    for (ShareStatePartition const& data : partitions) {
+        group.partitions.initializing.insert(data.partition);
+        group.partitions.deleting.erase(data.partition.topic);
+        group.partitions.names[data.partition.topic] = at_.topic_name(data.partition.topic);
         group.partitions.replayed_at = at_.env.wall;
     }
 }
@@ -95,12 +95,12 @@ void ShareGroups::report(Event kind, GroupOperation const& operation)
                                   : kind == Event::deleting   ? "deletes"
                                                               : "has initialized",
                                   {}};
-    for (ShareStatePartition const& one : operation.partitions) {
-        event.partitions.push_back(one.partition);
-        line.partitions.push_back(at_.image.name_of(one.partition));
+    for (ShareStatePartition const& data : operation.partitions) {
+        event.partitions.push_back(data.partition);
+        line.partitions.push_back(at_.image.name_of(data.partition));
         if (kind == Event::initializing || kind == Event::resetting) {
-            event.epoch = one.state.state_epoch;
-            event.starts.push_back(one.state.start);
+            event.epoch = data.state.state_epoch;
+            event.starts.push_back(data.state.start);
         }
     }
     at_.out.note(line);
@@ -178,11 +178,11 @@ void ShareGroups::finish_initialization(GroupOperation const& operation, Error e
         shard_of(*entry).find(operation.group) == nullptr)
         return;
     ShareGroup group = shard_of(*entry).copy_or_new(operation.group);
-    for (ShareStatePartition const& one : operation.partitions) {
-        group.partitions.initializing.erase(one.partition);
+    for (ShareStatePartition const& data : operation.partitions) {
+        group.partitions.initializing.erase(data.partition);
         if (error == Error::none) {
-            group.partitions.initialized.insert(one.partition);
-            group.partitions.names.try_emplace(one.partition.topic, "<UNKNOWN>");
+            group.partitions.initialized.insert(data.partition);
+            group.partitions.names.try_emplace(data.partition.topic, "<UNKNOWN>");
         }
     }
     if (error != Error::none) {

@@ -179,7 +179,7 @@ void FetchManager::read_one(ReplicaContext const& at, PartitionTable& partitions
     }
     if (fetch.replica != no_broker && reading.listener != nullptr &&
         proves_follower_position(at.switches, response))
-        take_position(at, partition, slot, reading, wanted, response);
+        update_follower_position(at, partition, slot, reading, wanted, response);
     reading.urgent |= response.error != Error::none || response.diverging_epoch.has_value();
     std::uint64_t const read_bytes = fetched_bytes(response);
     reading.bytes += read_bytes;
@@ -209,9 +209,10 @@ bool FetchManager::awaits_remote_read(TopicPartition partition) const
                        [&](RemoteReadRequest const& read) { return read.partition == partition; });
 }
 
-void FetchManager::take_position(ReplicaContext const& at, Partition& partition, std::uint32_t slot,
-                                 Reading const& reading, FetchPartition const& wanted,
-                                 FetchPartitionResponse& response)
+void FetchManager::update_follower_position(ReplicaContext const& at, Partition& partition,
+                                            std::uint32_t slot, Reading const& reading,
+                                            FetchPartition const& wanted,
+                                            FetchPartitionResponse& response)
 {
     FetchRequest const& fetch = reading.fetch;
     Partition::Followed const followed =
@@ -255,7 +256,7 @@ void FetchManager::wake(ReplicaContext const& at, PartitionTable& partitions, st
     answer_ready(at, partitions);
 }
 
-void FetchManager::answer_all_ready(ReplicaContext const& at, PartitionTable& partitions)
+void FetchManager::respond_to_ready(ReplicaContext const& at, PartitionTable& partitions)
 {
     // `response_` may contain the unfinished response to an arriving fetch.
     FetchResponse kept = std::exchange(response_, {});

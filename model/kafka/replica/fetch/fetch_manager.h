@@ -72,10 +72,11 @@ public:
     void defer_wake(ReplicaContext const& at, PartitionTable& partitions, std::uint32_t slot);
     bool any_deferred() const { return !deferred_.empty(); }
     void wake_deferred(ReplicaContext const& at, PartitionTable& partitions);
+    // Responds to the delayed fetches that are satisfied or have expired.
     void answer_ready(ReplicaContext const& at, PartitionTable& partitions)
     {
         if (!ready_.empty())
-            answer_all_ready(at, partitions);
+            respond_to_ready(at, partitions);
     }
     // A new replica occupies the slot.
     void slot_taken(std::uint32_t slot, TopicPartition partition)
@@ -106,7 +107,7 @@ public:
     std::vector<Untold> untold(PartitionTable const& partitions) const;
 
 private:
-    void answer_all_ready(ReplicaContext const& at, PartitionTable& partitions);
+    void respond_to_ready(ReplicaContext const& at, PartitionTable& partitions);
     void begin_response();
     // The state of one request while its partitions are read.
     struct Reading {
@@ -125,9 +126,9 @@ private:
     void read_one(ReplicaContext const& at, PartitionTable& partitions,
                   FetchPartition const& wanted, std::uint32_t slot, Reading& reading,
                   FetchPartitionResponse& response);
-    void take_position(ReplicaContext const& at, Partition& partition, std::uint32_t slot,
-                       Reading const& reading, FetchPartition const& wanted,
-                       FetchPartitionResponse& response);
+    void update_follower_position(ReplicaContext const& at, Partition& partition,
+                                  std::uint32_t slot, Reading const& reading,
+                                  FetchPartition const& wanted, FetchPartitionResponse& response);
     void plan_remote_read(ReplicaContext const& at, FetchPartition const& wanted,
                           std::uint64_t max_bytes, Reading& reading);
     bool awaits_remote_read(TopicPartition partition) const;

@@ -38,29 +38,29 @@ std::uint32_t FetcherTable::fetcher_for(BrokerId leader, NodeId node)
 {
     if (Fetcher const* known = find(leader))
         return static_cast<std::uint32_t>(known - fetchers_.data());
-    std::uint32_t made{};
+    std::uint32_t index{};
     if (free_.empty()) {
-        made = static_cast<std::uint32_t>(fetchers_.size());
+        index = static_cast<std::uint32_t>(fetchers_.size());
         fetchers_.emplace_back();
     } else {
-        made = free_.back();
+        index = free_.back();
         free_.pop_back();
     }
-    fetchers_[made].leader = leader;
-    fetchers_[made].node = node;
+    fetchers_[index].leader = leader;
+    fetchers_[index].node = node;
     by_leader_.insert(
         std::lower_bound(by_leader_.begin(), by_leader_.end(), leader,
                          [&](std::uint32_t i, BrokerId id) { return fetchers_[i].leader < id; }),
-        made);
+        index);
     if (by_node_.size() <= node.value)
         by_node_.resize(node.value + std::size_t{1}, none);
-    by_node_[node.value] = made;
-    return made;
+    by_node_[node.value] = index;
+    return index;
 }
 
-void FetcherTable::add(std::uint32_t slot, TopicPartition id, std::uint32_t at)
+void FetcherTable::add(std::uint32_t slot, TopicPartition id, std::uint32_t fetcher_index)
 {
-    Fetcher& fetcher = fetchers_[at];
+    Fetcher& fetcher = fetchers_[fetcher_index];
     std::uint32_t part{};
     if (fetcher.free.empty()) {
         part = static_cast<std::uint32_t>(fetcher.parts.size());
@@ -73,7 +73,7 @@ void FetcherTable::add(std::uint32_t slot, TopicPartition id, std::uint32_t at)
     fetcher.parts[part].slot = slot;
     fetcher.parts[part].turn = ++fetcher.turns;
     ++fetcher.size;
-    by_slot_[slot] = {at, part};
+    by_slot_[slot] = {fetcher_index, part};
     fetcher.has_news(part);
 }
 
@@ -94,14 +94,14 @@ void FetcherTable::place(ReplicaContext const& at, PartitionTable& partitions, s
         by_slot_.resize(slot + std::size_t{1});
     Partition* const partition = partitions.at(slot);
     FollowerRole* const role = partition != nullptr ? partition->follower_role() : nullptr;
-    Index const was = by_slot_[slot];
-    if (was.fetcher != none) {
-        Fetcher& fetcher = fetchers_[was.fetcher];
-        if (role != nullptr && partition->id() == fetcher.parts[was.part].id &&
+    Index const previous = by_slot_[slot];
+    if (previous.fetcher != none) {
+        Fetcher& fetcher = fetchers_[previous.fetcher];
+        if (role != nullptr && partition->id() == fetcher.parts[previous.part].id &&
             partition->leader() == fetcher.leader) {
             role->in_fetcher = true;
-            fetcher.has_news(was.part);  // The leader epoch may have changed.
-            touched_.push_back(was.fetcher);
+            fetcher.has_news(previous.part);  // The leader epoch may have changed.
+            touched_.push_back(previous.fetcher);
             return;
         }
         drop(slot);

@@ -14,6 +14,7 @@
 namespace odradek::kafka {
 
 struct Fetcher {
+    // The operation in flight.
     enum class Turn : std::uint8_t {
         idle,
         fetching,
@@ -22,7 +23,7 @@ struct Fetcher {
         asking_epochs,
         rebuilding,  // The tiered storage service works on the first of `to_rebuild`.
     };
-    // A partition that we follow.
+    // A followed partition.
     struct Part {
         TopicPartition id;
         std::uint32_t slot{PartitionTable::none};  // `none` marks a free entry.
@@ -43,12 +44,13 @@ struct Fetcher {
     std::uint64_t turns{0};
     std::vector<std::uint32_t> news;     // Parts that may have changed since the last request.
     std::vector<std::uint32_t> delayed;  // Parts that back off.
-    std::vector<TopicPartition> gone;    // To be forgotten by the session.
+    std::vector<TopicPartition> gone;    // Removed partitions, which the session must forget.
     std::vector<FetchPartition> out_of_range;  // Handled before the next fetch.
     std::vector<FetchPartition> to_rebuild;
-    std::vector<OffsetForLeaderPartition> asked_epochs;
+    std::vector<OffsetForLeaderPartition> asked_epochs;  // In the request in flight.
     Instant armed{Instant::never()};
 
+    // Marks the part as changed, so that the next request includes it.
     void has_news(std::uint32_t part);
     // Delays the part until its backoff ends or the quota allows it again.
     void hold_back(std::uint32_t part);
@@ -71,13 +73,13 @@ public:
     // Retries the partitions whose leader had no known address.
     void place_unplaced(ReplicaContext const& at, PartitionTable& partitions);
     // Visits the fetchers that place() has touched since forget_touched(), ordered by leader.
-    template <class See>
-    void for_each_touched(See&& see)
+    template <class Visit>
+    void for_each_touched(Visit&& visit)
     {
         sort_touched();
         for (std::uint32_t const i : touched_)
             if (fetchers_[i].leader != no_broker)
-                see(fetchers_[i]);
+                visit(fetchers_[i]);
     }
     void forget_touched() { touched_.clear(); }
     void remove(Fetcher& fetcher);
@@ -89,7 +91,7 @@ private:
         std::uint32_t part{0};
     };
     std::uint32_t fetcher_for(BrokerId leader, NodeId node);
-    void add(std::uint32_t slot, TopicPartition id, std::uint32_t fetcher);
+    void add(std::uint32_t slot, TopicPartition id, std::uint32_t fetcher_index);
     void drop(std::uint32_t slot);
     void sort_touched();
 

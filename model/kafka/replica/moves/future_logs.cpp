@@ -235,8 +235,9 @@ sim::FileId ReplicaManager::FutureLogs::charge_disks(TopicPartition id, Copied c
         source.load(copied.from, copied.bytes, at_.out);
     } else {
         auto const segment = std::find_if(
-            source.segments().begin(), source.segments().end(),
-            [&](LogSegment const& one) { return !one.empty() && one.end() > copied.from; });
+            source.segments().begin(), source.segments().end(), [&](LogSegment const& candidate) {
+                return !candidate.empty() && candidate.end() > copied.from;
+            });
         at_.out.read(segment->file(), std::min(copied.bytes, at_.env.disk->size(segment->file())));
     }
     // An empty read completes after the operations before it, and after the destination's queue.
@@ -261,9 +262,10 @@ bool ReplicaManager::FutureLogs::is_written(TopicPartition id) const
     return !disk.device_state(log.path()).stalled &&
            !disk.device_state(current(id)->log().path()).stalled &&
            log.flushes_done() >= log.flush_ticket() && disk.size(log.files().metadata) != 0 &&
-           std::all_of(log.segments().begin(), log.segments().end(), [&](LogSegment const& one) {
-               return disk.size(one.file()) >= one.size_bytes();
-           });
+           std::all_of(log.segments().begin(), log.segments().end(),
+                       [&](LogSegment const& segment) {
+                           return disk.size(segment.file()) >= segment.size_bytes();
+                       });
 }
 
 // Kafka neither flushes the future log nor copies the leader epoch cache (KAFKA-15608).

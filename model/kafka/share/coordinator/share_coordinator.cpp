@@ -137,12 +137,12 @@ std::size_t ShareCoordinator::entries(CoordinatedPartition const& of) const
     return shard_of(of).latest.all().size();
 }
 
-void ShareCoordinator::on_loaded(CoordinatorContext const& at, CoordinatedPartition& now)
+void ShareCoordinator::on_loaded(CoordinatorContext const& at, CoordinatedPartition& loaded)
 {
-    for (auto const& [key, stored] : shard_of(now).latest.all())
-        report_stored(at, now, ShareStateStored::Kind::loaded, key, stored);
-    schedule(at, now.partition, prune_due);
-    schedule(at, now.partition, snapshot_due);
+    for (auto const& [key, stored] : shard_of(loaded).latest.all())
+        report_stored(at, loaded, ShareStateStored::Kind::loaded, key, stored);
+    schedule(at, loaded.partition, prune_due);
+    schedule(at, loaded.partition, snapshot_due);
 }
 
 CoordinatorRuntime::Pace ShareCoordinator::pace(BrokerConfig const& config) const

@@ -55,7 +55,7 @@ private:
 
     void on_elected(CoordinatorContext const& at, CoordinatedPartition& to) override;
     std::size_t entries(CoordinatedPartition const& of) const override;
-    void on_loaded(CoordinatorContext const& at, CoordinatedPartition& now) override;
+    void on_loaded(CoordinatorContext const& at, CoordinatedPartition& loaded) override;
     Pace pace(BrokerConfig const& config) const override;
     using CoordinatorRuntime::replay;
     void replay(Partition& to, RecordBatch const& batch) override;

@@ -14,24 +14,24 @@ enum class StateKeyType : std::int16_t { snapshot, update };
 
 class StateValue final : public CoordinatorValue {
 public:
-    explicit StateValue(StateRecord value) : is(std::move(value)) {}
-    StateRecord is;
+    explicit StateValue(StateRecord value) : record(std::move(value)) {}
+    StateRecord record;
 
     std::string bytes() const override
     {
         std::string bytes;
         FieldWriter to(bytes);
         to.int16(0);
-        to.int32(is.snapshot_epoch);
-        if (is.is_snapshot)
-            to.int32(is.state.state_epoch);
-        to.int32(is.state.leader_epoch.value);
-        to.int64(is.state.start.value);
-        if (is.is_snapshot) {
-            to.int64(is.created_ms);
-            to.int64(is.written_ms);
+        to.int32(record.snapshot_epoch);
+        if (record.is_snapshot)
+            to.int32(record.state.state_epoch);
+        to.int32(record.state.leader_epoch.value);
+        to.int64(record.state.start.value);
+        if (record.is_snapshot) {
+            to.int64(record.created_ms);
+            to.int64(record.written_ms);
         }
-        to.array(is.state.batches, [&](ShareStateBatch const& batch) {
+        to.array(record.state.batches, [&](ShareStateBatch const& batch) {
             to.int64(batch.first.value);
             to.int64(batch.last.value);
             to.int8(static_cast<std::int8_t>(batch.state));
@@ -39,15 +39,15 @@ public:
             put_no_tagged_fields(bytes);
         });
         TaggedFields tagged;
-        if (is.state.delivery_complete_count != -1)
-            tagged.add(0,
-                       [&](FieldWriter& field) { field.int32(is.state.delivery_complete_count); });
+        if (record.state.delivery_complete_count != -1)
+            tagged.add(
+                0, [&](FieldWriter& field) { field.int32(record.state.delivery_complete_count); });
         tagged.write_to(bytes);
         return bytes;
     }
     std::string text() const override
     {
-        return (is.is_snapshot ? "snapshot: " : "update: ") + words::text_of(is.state);
+        return (record.is_snapshot ? "snapshot: " : "update: ") + words::text_of(record.state);
     }
 };
 
@@ -116,7 +116,7 @@ SharePartitionKey state_key_of(CoordinatorRecord const& record)
 StateRecord const* state_value_of(CoordinatorRecord const& record)
 {
     auto const* const value = dynamic_cast<StateValue const*>(record.value.get());
-    return value == nullptr ? nullptr : &value->is;
+    return value == nullptr ? nullptr : &value->record;
 }
 
 }  // namespace odradek::kafka::share

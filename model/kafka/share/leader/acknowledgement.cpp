@@ -43,17 +43,18 @@ public:
     {
         if (range.states.front().is_held_by(member_) && range.straddles(partition_.start_))
             range.split();
-        for (InFlightState& one : range.states) {
-            if (one.is_held_by(member_)) {
-                bool const refunds = one.last >= partition_.start_ &&
+        for (InFlightState& records : range.states) {
+            if (records.is_held_by(member_)) {
+                bool const refunds = records.last >= partition_.start_ &&
                                      !fixed_or_hit(at_.switches.share_session_end_keeps_count,
                                                    "share-session-end-keeps-count",
                                                    {partition_.identity_.key.partition});
-                change(one, refunds ? RecordState::available : partition_.released_state(one),
+                change(records,
+                       refunds ? RecordState::available : partition_.released_state(records),
                        ShareChange::session_released);
                 if (refunds)
-                    --one.delivery_count;
-            } else if (one.state == RecordState::acquired &&
+                    --records.delivery_count;
+            } else if (records.state == RecordState::acquired &&
                        !fixed_or_hit(at_.switches.share_release_skips_other_members,
                                      "share-release-skips-other-members",
                                      {partition_.identity_.key.partition})) {
@@ -68,11 +69,11 @@ public:
             partition_.report(at_, partition_.event(ShareChange::renewed, renewed_, member_));
         partition_.effects_.wakes_fetches = true;
         Batches batches;
-        for (InFlightState* const one : changed_) {
+        for (InFlightState* const records : changed_) {
             if (error == Error::none)
-                append_merged(batches, *one);
+                append_merged(batches, *records);
             else
-                partition_.roll_back(at_, *one);
+                partition_.roll_back(at_, *records);
         }
         if (batches.empty())
             return {.error = error};
@@ -89,11 +90,12 @@ private:
         bool const has_one_type = batch.types.size() == 1;
         if (!has_one_type || !range.is_within(first, batch.last_offset))
             range.split();
-        for (InFlightState& one : range.states) {
-            if (one.first < first || one.last > batch.last_offset)
+        for (InFlightState& records : range.states) {
+            if (records.first < first || records.last > batch.last_offset)
                 continue;
-            auto const index = static_cast<std::size_t>(one.first - batch.first_offset);
-            if (!one.is_held_by(member_) || !apply(one, batch.types[has_one_type ? 0 : index]))
+            auto const index = static_cast<std::size_t>(records.first - batch.first_offset);
+            if (!records.is_held_by(member_) ||
+                !apply(records, batch.types[has_one_type ? 0 : index]))
                 return false;
         }
         return true;
@@ -190,15 +192,15 @@ void SharePartition::expire_locks(LeaderContext const& at)
         InFlightState const& front = range.states.front();
         if (front.lock_deadline <= at.now && front.write == 0 && range.straddles(start_))
             range.split();
-        for (InFlightState& one : range.states) {
-            if (one.lock_deadline > at.now) {
-                next_lock_check_ = std::min(next_lock_check_, one.lock_deadline);
+        for (InFlightState& records : range.states) {
+            if (records.lock_deadline > at.now) {
+                next_lock_check_ = std::min(next_lock_check_, records.lock_deadline);
                 continue;
             }
-            one.lock_deadline = Instant::never();
-            if (one.write == 0) {
-                one.state = released_state(one);
-                append_merged(expired[one.member], one);
+            records.lock_deadline = Instant::never();
+            if (records.write == 0) {
+                records.state = released_state(records);
+                append_merged(expired[records.member], records);
             }
         }
     }
@@ -216,9 +218,9 @@ std::uint32_t SharePartition::write(PendingWrite pending)
 {
     std::int64_t complete = 0;
     for (auto const& [first, range] : ranges_)
-        for (InFlightState const& one : range.states)
-            if (is_terminal(one.state) && one.last >= start_)
-                complete += one.last - std::max(one.first, start_) + 1;
+        for (InFlightState const& records : range.states)
+            if (is_terminal(records.state) && records.last >= start_)
+                complete += records.last - std::max(records.first, start_) + 1;
     effects_.writes.push_back({next_write_,
                                {state_epoch_, identity_.leader_epoch, start_,
                                 static_cast<std::int32_t>(complete), pending.batches}});
@@ -248,18 +250,18 @@ void SharePartition::finish_transition(LeaderContext const& at, std::uint32_t nu
 {
     std::map<ShareChange, Batches> changes;
     for (auto& [first, range] : ranges_)
-        for (InFlightState& one : range.states) {
-            if (one.write != number)
+        for (InFlightState& records : range.states) {
+            if (records.write != number)
                 continue;
-            one.write = 0;
-            if (!one.rollback_allowed)
+            records.write = 0;
+            if (!records.rollback_allowed)
                 continue;
             if (error == Error::none)
-                one.lock_deadline = Instant::never();
+                records.lock_deadline = Instant::never();
             else
-                roll_back(at, one);
-            append_merged(changes[error == Error::none ? one.cause : ShareChange::rolled_back],
-                          one);
+                roll_back(at, records);
+            append_merged(changes[error == Error::none ? records.cause : ShareChange::rolled_back],
+                          records);
         }
     for (auto& [cause, batches] : changes) {
         send_dead_letters(batches, cause);

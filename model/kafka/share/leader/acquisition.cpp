@@ -38,16 +38,16 @@ std::vector<AcquiredRecords> without_batches(std::vector<ShareStateBatch> const&
                                              std::vector<BatchRef> const& excluded)
 {
     std::vector<AcquiredRecords> rest;
-    for (ShareStateBatch one : acquired) {
+    for (ShareStateBatch range : acquired) {
         for (BatchRef const& batch : excluded) {
-            if (batch->last_offset() < one.first || batch->base_offset > one.last)
+            if (batch->last_offset() < range.first || batch->base_offset > range.last)
                 continue;
-            if (one.first < batch->base_offset)
-                rest.push_back({one.first, batch->base_offset - 1, one.delivery_count});
-            one.first = batch->end_offset();
+            if (range.first < batch->base_offset)
+                rest.push_back({range.first, batch->base_offset - 1, range.delivery_count});
+            range.first = batch->end_offset();
         }
-        if (one.first <= one.last)
-            rest.push_back({one.first, one.last, one.delivery_count});
+        if (range.first <= range.last)
+            rest.push_back({range.first, range.last, range.delivery_count});
     }
     return rest;
 }
@@ -162,8 +162,9 @@ private:
     void take_tracked(InFlightRange& range)
     {
         bool const is_isolated =
-            std::any_of(range.states.begin(), range.states.end(),
-                        [&](auto const& one) { return is_candidate(one) && shrinks(one); });
+            std::any_of(range.states.begin(), range.states.end(), [&](auto const& records) {
+                return is_candidate(records) && shrinks(records);
+            });
         if (is_isolated && !acquired_.empty()) {
             remaining_ = 0;
             return;
@@ -183,17 +184,18 @@ private:
         Batches taken;
         std::int64_t count = 0;
         std::int64_t portion = 0;  // Set by the first record with a high delivery count.
-        for (InFlightState& one : range.states) {
-            if (!is_candidate(one))
+        for (InFlightState& records : range.states) {
+            if (!is_candidate(records))
                 continue;
-            bool const is_last_attempt = shrinks(one) && one.delivery_count == delivery_limit_ - 1;
+            bool const is_last_attempt =
+                shrinks(records) && records.delivery_count == delivery_limit_ - 1;
             if (is_last_attempt && count > 0)
                 break;
-            if (portion == 0 && shrinks(one)) {
-                int const halvings = std::min(one.delivery_count - shrinks_from_ + 1, 62);
+            if (portion == 0 && shrinks(records)) {
+                int const halvings = std::min(records.delivery_count - shrinks_from_ + 1, 62);
                 portion = std::max<std::int64_t>(1, range.size() >> halvings);
             }
-            take(one, taken);
+            take(records, taken);
             // As in Kafka, a portion that earlier records have already exceeded is no limit.
             if (++count == portion || is_last_attempt || (request_.record_limit && remaining_ == 0))
                 break;
@@ -224,10 +226,10 @@ Offset SharePartition::lowest_available(LeaderContext const& at) const
             return gap;
         gap = std::max(gap, range.last() + 1);
         // Before KAFKA-19476, a fetch was also attempted while a release was being written.
-        for (InFlightState const& one : range.states)
-            if (one.state == RecordState::available &&
-                (one.write == 0 || !at.switches.share_rollback_checks_lock))
-                return one.first;
+        for (InFlightState const& records : range.states)
+            if (records.state == RecordState::available &&
+                (records.write == 0 || !at.switches.share_rollback_checks_lock))
+                return records.first;
     }
     return end_ + 1;
 }
@@ -289,9 +291,9 @@ SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
         return {.error = Error::unknown_server_error};  // fetchSubMap throws.
     Batches archived;
     for (BatchRef const& batch : aborted)
-        for (auto const& one :
+        for (auto const& records :
              archive(batch->base_offset, batch->last_offset(), RecordState::acquired))
-            append_merged(archived, one);
+            append_merged(archived, records);
     if (!archived.empty()) {
         report(at, event(ShareChange::aborted, std::move(archived), request.member_id));
         if (proposed_fix(at.switches.share_aborted_moves_start))

@@ -51,8 +51,8 @@ struct InFlightRange {
         InFlightState const whole = states.front();
         states.assign(static_cast<std::size_t>(whole.size()), whole);
         Offset offset = whole.first;
-        for (InFlightState& one : states) {
-            one.first = one.last = offset;
+        for (InFlightState& records : states) {
+            records.first = records.last = offset;
             offset += 1;
         }
     }

@@ -17,11 +17,11 @@ std::string story_ranges(std::vector<ShareStateBatch> const& ranges)
     constexpr std::size_t max_listed = 6;
     std::string text;
     for (std::size_t i = 0; i < std::min(ranges.size(), max_listed); ++i) {
-        ShareStateBatch const& one = ranges[i];
-        text += (i == 0 ? ": " : ", ") + to_string(one.first);
-        if (one.last != one.first)
-            text += ".." + to_string(one.last);
-        text += fmt::format(" {} (count {})", to_string(one.state), one.delivery_count);
+        ShareStateBatch const& range = ranges[i];
+        text += (i == 0 ? ": " : ", ") + to_string(range.first);
+        if (range.last != range.first)
+            text += ".." + to_string(range.last);
+        text += fmt::format(" {} (count {})", to_string(range.state), range.delivery_count);
     }
     if (ranges.size() > max_listed)
         text += fmt::format(" and {} more ranges", ranges.size() - max_listed);
@@ -89,7 +89,7 @@ bool PartitionStory::is_routine() const
     using enum ShareChange;
     if (event.change == acquired)
         return std::all_of(event.ranges.begin(), event.ranges.end(),
-                           [](ShareStateBatch const& one) { return one.delivery_count == 1; });
+                           [](ShareStateBatch const& range) { return range.delivery_count == 1; });
     return event.change == accepted || event.change == gap || event.change == writing ||
            event.change == start_moved || event.change == renewed;
 }

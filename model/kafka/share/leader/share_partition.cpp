@@ -91,13 +91,13 @@ SharePartition::Batches SharePartition::archive(Offset first, Offset last, Recor
         InFlightRange& range = it->second;
         if (!range.is_within(first, last) && range.states.front().state == from)
             range.split();
-        for (InFlightState& one : range.states) {
-            if (one.first < first || one.last > last || one.state != from)
+        for (InFlightState& records : range.states) {
+            if (records.first < first || records.last > last || records.state != from)
                 continue;
-            one.state = RecordState::archived;
-            one.lock_deadline = Instant::never();
-            one.rollback_allowed = false;
-            append_merged(archived, one);
+            records.state = RecordState::archived;
+            records.lock_deadline = Instant::never();
+            records.rollback_allowed = false;
+            append_merged(archived, records);
         }
     }
     return archived;
@@ -147,10 +147,10 @@ Offset SharePartition::end_of_finished_prefix() const
     for (auto const& [first, range] : ranges_) {
         if (has_gap_window() && range.last() >= gaps_->first)
             break;
-        for (InFlightState const& one : range.states) {
-            if (!one.is_finished())
+        for (InFlightState const& records : range.states) {
+            if (!records.is_finished())
                 return finished;
-            finished = one.last;
+            finished = records.last;
         }
     }
     return finished;

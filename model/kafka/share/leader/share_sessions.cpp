@@ -15,8 +15,8 @@ Error ShareSessions::on_fetch(RequestId request, ShareFetchRequest const& fetch,
     Key const key{fetch.group, fetch.member_id};
     bool const opens = fetch.session_epoch == initial_session_epoch;
     if (opens) {
-        for (ShareRequestPartition const& one : fetch.partitions)
-            if (!one.acknowledgements.empty())
+        for (ShareRequestPartition const& requested : fetch.partitions)
+            if (!requested.acknowledgements.empty())
                 return Error::invalid_request;
         sessions_.erase(key);  // The member keeps its records.
         if (sessions_.size() >= max_sessions)
@@ -30,13 +30,13 @@ Error ShareSessions::on_fetch(RequestId request, ShareFetchRequest const& fetch,
     }
     std::vector<TopicPartition>& partitions = sessions_.at(key).partitions;
     std::set<TopicPartition> members(partitions.begin(), partitions.end());
-    for (ShareRequestPartition const& one : fetch.partitions)
-        if (members.insert(one.partition).second)
-            partitions.push_back(one.partition);
+    for (ShareRequestPartition const& requested : fetch.partitions)
+        if (members.insert(requested.partition).second)
+            partitions.push_back(requested.partition);
     if (!opens)
-        for (TopicPartition const one : fetch.forgotten)
-            members.erase(one);
-    std::erase_if(partitions, [&](TopicPartition one) { return !members.contains(one); });
+        for (TopicPartition const id : fetch.forgotten)
+            members.erase(id);
+    std::erase_if(partitions, [&](TopicPartition id) { return !members.contains(id); });
     return Error::none;
 }
 
@@ -84,13 +84,14 @@ std::vector<ShareSessions::Disconnected> ShareSessions::take_disconnected(Env co
             ++it;
             continue;
         }
-        Disconnected& one = ended.emplace_back();
-        one.key = it->second;
-        auto const session = sessions_.find(one.key);
+        Disconnected& client = ended.emplace_back();
+        client.key = it->second;
+        auto const session = sessions_.find(client.key);
         if (session != sessions_.end() && session->second.connection == it->first)
-            one.partitions = close(one.key);
-        auto const other = sessions_.lower_bound({one.key.group, {}});
-        one.was_last_of_group = other == sessions_.end() || other->first.group != one.key.group;
+            client.partitions = close(client.key);
+        auto const other = sessions_.lower_bound({client.key.group, {}});
+        client.was_last_of_group =
+            other == sessions_.end() || other->first.group != client.key.group;
         it = connections_.erase(it);
     }
     return ended;
