@@ -9,9 +9,9 @@
 
 namespace odradek::kafka::check {
 
-bool OutcomeDigest::covers(Observation const& fact)
+bool OutcomeDigest::covers(Observation const& observation)
 {
-    return !holds_alternative<FetchSessionUsed>(fact);
+    return !holds_alternative<FetchSessionUsed>(observation);
 }
 
 void OutcomeDigest::see(Fact const& fact)
@@ -22,7 +22,7 @@ void OutcomeDigest::see(Fact const& fact)
     sim::add_to(digest, fact.time);
     digest.add(std::string_view(*fact.process));
     digest.add(fact.is.index());
-    visit([&](auto const& is) { sim::add_to(digest, is); }, fact.is);
+    visit([&](auto const& observed) { sim::add_to(digest, observed); }, fact.is);
     low_ += digest.low();
     high_ += digest.high();
     ++facts_;
@@ -33,9 +33,9 @@ std::string OutcomeDigest::text() const { return fmt::format("{:016x}{:016x}", h
 std::string digested_text(Fact const& fact)
 {
     return visit(
-        [&](auto const& is) {
-            return fmt::format("{} ns {} {} {}", fact.time.ns, *fact.process, describe_name(&is),
-                               sim::print(is));
+        [&](auto const& observed) {
+            return fmt::format("{} ns {} {} {}", fact.time.ns, *fact.process,
+                               describe_name(&observed), sim::print(observed));
         },
         fact.is);
 }

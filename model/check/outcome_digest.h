@@ -14,7 +14,7 @@ namespace odradek::kafka::check {
 class OutcomeDigest {
 public:
     // False for observations of the message exchange itself, which fast-forwarding omits.
-    static bool covers(Observation const& fact);
+    static bool covers(Observation const& observation);
 
     // The order of simultaneous observations does not affect the digest.
     void see(Fact const& fact);

@@ -12,14 +12,15 @@
 
 namespace odradek::kafka::check {
 
-bool KeyOrderLaws::FirstKeys::stays(std::uint32_t client, std::uint64_t key, std::int32_t partition)
+bool KeyOrderLaws::KeySample::keeps_partition(std::uint32_t client, std::uint64_t key,
+                                              std::int32_t partition)
 {
-    constexpr std::size_t watched = 1024;
+    constexpr std::size_t max_sampled_keys = 1024;
     std::uint16_t& last = last_[(key + std::uint64_t{101} * client) % last_.size()];
-    for (std::size_t at = last; at != 0; at = sent_[at - 1].before)
-        if (SentTo const& known = sent_[at - 1]; known.key == key && known.client == client)
-            return known.partition == partition;
-    if (sent_.size() < watched) {
+    for (std::size_t index = last; index != 0; index = sent_[index - 1].previous)
+        if (SampledKey const& entry = sent_[index - 1]; entry.key == key && entry.client == client)
+            return entry.partition == partition;
+    if (sent_.size() < max_sampled_keys) {
         sent_.push_back({key, client, partition, last});
         last = static_cast<std::uint16_t>(sent_.size());
     }
@@ -28,49 +29,50 @@ bool KeyOrderLaws::FirstKeys::stays(std::uint32_t client, std::uint64_t key, std
 
 void KeyOrderLaws::see(Fact const& fact)
 {
-    if (auto const* given = get_if<RecordsConsumed>(&fact.is)) {
-        FirstDeliveries& known = polls_.of_client(given->client)[given->partition];
-        std::int64_t from = given->from.value;
+    if (auto const* consumed = get_if<RecordsConsumed>(&fact.is)) {
+        FirstDeliveries& deliveries = polls_.of_client(consumed->client)[consumed->partition];
+        std::int64_t from = consumed->from.value;
         auto const add = [&](std::int64_t to) {
             if (from < to)
-                known.polls.push_back({from, to, {fact.time, fact.event}});
+                deliveries.polls.push_back({from, to, {fact.time, fact.event}});
         };
-        known.all.for_each(from, given->to.value, [&](std::int64_t begin, std::int64_t end) {
-            add(begin);
-            from = end;
-        });
-        add(given->to.value);
-        known.all.add(given->from.value, given->to.value);
+        deliveries.all.for_each(from, consumed->to.value,
+                                [&](std::int64_t begin, std::int64_t end) {
+                                    add(begin);
+                                    from = end;
+                                });
+        add(consumed->to.value);
+        deliveries.all.add(consumed->from.value, consumed->to.value);
     } else if (auto const* sent = get_if<RecordsSent>(&fact.is)) {
         std::optional<std::uint64_t> const key = sent->batch->key(0);
-        if (key && (!sent_to_[sent->partition.topic].stays(sent->client, *key,
-                                                           sent->partition.partition) ||
+        if (key && (!sampled_keys_[sent->partition.topic].keeps_partition(
+                        sent->client, *key, sent->partition.partition) ||
                     checks_every_key_))
             topics_with_moved_keys_.insert(sent->partition.topic);
     } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
         polls_.join(assigned->client, assigned->group);
     } else if (auto const* change = get_if<PartitionChanged>(&fact.is)) {
-        std::int32_t& known = partitions_[change->partition.topic];
-        if (change->partition.partition < known)
+        std::int32_t& partition_count = partitions_[change->partition.topic];
+        if (change->partition.partition < partition_count)
             return;
-        known = change->partition.partition + 1;
-        if (sent_to_.contains(change->partition.topic))
+        partition_count = change->partition.partition + 1;
+        if (sampled_keys_.contains(change->partition.topic))
             topics_with_moved_keys_.insert(change->partition.topic);
     }
 }
 
 std::optional<Moment> KeyOrderLaws::first_delivery_time(Polls const& polls, Record const& record)
 {
-    FirstDeliveries const* const known = polls.find(record.partition);
-    if (known == nullptr)
+    FirstDeliveries const* const deliveries = polls.find(record.partition);
+    if (deliveries == nullptr)
         return std::nullopt;
-    std::vector<Poll> const& all = known->polls;
-    auto const behind =
+    std::vector<Poll> const& all = deliveries->polls;
+    auto const next_poll =
         std::upper_bound(all.begin(), all.end(), record.offset.value,
                          [](std::int64_t offset, Poll const& poll) { return offset < poll.from; });
-    if (behind == all.begin() || record.offset.value >= std::prev(behind)->to)
+    if (next_poll == all.begin() || record.offset.value >= std::prev(next_poll)->to)
         return std::nullopt;
-    return std::prev(behind)->at;
+    return std::prev(next_poll)->at;
 }
 
 // Covers the records that every consumer can read at the end of the run.
@@ -84,11 +86,11 @@ KeyOrderLaws::ByKey KeyOrderLaws::keys_of(TopicId topic, ClusterEnd const& end) 
         if (leader == nullptr)
             continue;
         for (auto const& [batch, fate] : fates_of(*leader))
-            for (std::int32_t place = 0; place < batch->record_count; ++place)
-                if (auto const key = batch->synthetic() ? batch->key(place) : std::nullopt;
+            for (std::int32_t index = 0; index < batch->record_count; ++index)
+                if (auto const key = batch->synthetic() ? batch->key(index) : std::nullopt;
                     key && fate == Fate::committed)
                     keys[{batch->client, *key}].push_back(
-                        {batch->record(place).number, partition.partition, batch->offset(place)});
+                        {batch->record(index).number, partition.partition, batch->offset(index)});
     }
     for (auto& [key, records] : keys)
         std::stable_sort(records.begin(), records.end(),
@@ -100,7 +102,7 @@ void KeyOrderLaws::check_reader_order(ReaderName const& reader, Polls const& pol
                                       ByKey const& keys, Names const& names,
                                       Verdicts& verdicts) const
 {
-    std::string const who =
+    std::string const reader_name =
         reader.group.empty() ? names.client(reader.client) : "group " + reader.group;
     for (auto const& [key, records] : keys) {
         // Among the records sent earlier, the one that was delivered last.
@@ -111,29 +113,29 @@ void KeyOrderLaws::check_reader_order(ReaderName const& reader, Polls const& pol
             if (!at)
                 continue;
             verdicts.exercised(law("key-order"));
-            bool const same = latest != nullptr && latest->partition == record.partition;
-            bool const later =
-                latest == nullptr || (same ? record.offset > latest->offset
-                                           : std::pair(at->time, at->event) >=
-                                                 std::pair(latest_at.time, latest_at.event));
+            bool const same_partition = latest != nullptr && latest->partition == record.partition;
+            bool const later = latest == nullptr ||
+                               (same_partition ? record.offset > latest->offset
+                                               : std::pair(at->time, at->event) >=
+                                                     std::pair(latest_at.time, latest_at.event));
             if (later) {
                 latest = &record;
                 latest_at = *at;
                 continue;
             }
-            auto const name = [&, client = key.first](Record const& one) {
-                return fmt::format("{} (offset {} of {})", names.record({client, one.number}),
-                                   one.offset.value, names.partition(one.partition));
+            auto const name = [&, client = key.first](Record const& named) {
+                return fmt::format("{} (offset {} of {})", names.record({client, named.number}),
+                                   named.offset.value, names.partition(named.partition));
             };
             verdicts.violated(
                 law("key-order"),
                 violation_of(
                     record.partition, *at, 1,
                     fmt::format(
-                        "{} received {} before {}, which was sent earlier with the same key", who,
-                        name(record), name(*latest)),
-                    {{*at, fmt::format("{} receives {}", who, name(record))},
-                     {latest_at, fmt::format("{} receives {}", who, name(*latest))}}),
+                        "{} received {} before {}, which was sent earlier with the same key",
+                        reader_name, name(record), name(*latest)),
+                    {{*at, fmt::format("{} receives {}", reader_name, name(record))},
+                     {latest_at, fmt::format("{} receives {}", reader_name, name(*latest))}}),
                 {{key.first, record.number}, {key.first, latest->number}});
         }
     }
@@ -144,29 +146,29 @@ void KeyOrderLaws::check_reader_order(ReaderName const& reader, Polls const& pol
 void KeyOrderLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts)
 {
     polls_.for_each([](ReaderName const&, Polls& polls) {
-        polls.for_each([](TopicPartition, FirstDeliveries& given) {
+        polls.for_each([](TopicPartition, FirstDeliveries& deliveries) {
             auto const ascends = [](Poll const& a, Poll const& b) { return a.from < b.from; };
-            if (!std::is_sorted(given.polls.begin(), given.polls.end(), ascends))
-                std::sort(given.polls.begin(), given.polls.end(), ascends);
+            if (!std::is_sorted(deliveries.polls.begin(), deliveries.polls.end(), ascends))
+                std::sort(deliveries.polls.begin(), deliveries.polls.end(), ascends);
         });
     });
-    std::set<TopicId> doubtful = topics_with_moved_keys_;
+    std::set<TopicId> suspect_topics = topics_with_moved_keys_;
     for (PartitionEnd const& partition : end.partitions) {
         ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
-        if (leader == nullptr || !sent_to_.contains(partition.partition.topic))
+        if (leader == nullptr || !sampled_keys_.contains(partition.partition.topic))
             continue;
         std::map<std::uint32_t, std::uint64_t> last;
         for (BatchRef const& batch : leader->batches.one_by_one()) {
             if (!batch->synthetic())
                 continue;
             verdicts.exercised(law("key-order"));
-            std::uint64_t& before = last.try_emplace(batch->client, 0).first->second;
-            if (batch->first_number < before)
-                doubtful.insert(partition.partition.topic);
-            before = batch->first_number;
+            std::uint64_t& previous = last.try_emplace(batch->client, 0).first->second;
+            if (batch->first_number < previous)
+                suspect_topics.insert(partition.partition.topic);
+            previous = batch->first_number;
         }
     }
-    for (TopicId const topic : doubtful) {
+    for (TopicId const topic : suspect_topics) {
         ByKey const keys = keys_of(topic, end);
         polls_.for_each([&](ReaderName const& reader, Polls const& polls) {
             check_reader_order(reader, polls, keys, names, verdicts);

@@ -53,24 +53,24 @@ private:
                             Names const& names, Verdicts& verdicts) const;
 
     // The partitions of the first keys that were sent to a topic.
-    class FirstKeys {
+    class KeySample {
     public:
         // Returns false if the producer has sent the key to another partition before.
-        bool stays(std::uint32_t client, std::uint64_t key, std::int32_t partition);
+        bool keeps_partition(std::uint32_t client, std::uint64_t key, std::int32_t partition);
 
     private:
-        struct SentTo {
+        struct SampledKey {
             std::uint64_t key{0};
             std::uint32_t client{0};
             std::int32_t partition{0};
-            std::uint16_t before{0};  // One-based index of the previous entry with this hash.
+            std::uint16_t previous{0};  // One-based index of the previous entry with this hash.
         };
-        std::vector<SentTo> sent_;
+        std::vector<SampledKey> sent_;
         std::array<std::uint16_t, 512> last_{};  // One-based index of the last entry, by hash.
     };
 
     Readers<Polls> polls_;
-    std::map<TopicId, FirstKeys> sent_to_;
+    std::map<TopicId, KeySample> sampled_keys_;
     std::set<TopicId>
         topics_with_moved_keys_;  // Topics in which a key has changed partitions, or may.
     std::map<TopicId, std::int32_t> partitions_;

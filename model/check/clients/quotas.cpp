@@ -19,16 +19,16 @@ void QuotaLaws::see(Fact const& fact, Verdicts& verdicts)
     Bucket& bucket = buckets_[{used->broker, used->quota}];
     std::int64_t const rate = used->bytes_per_second;
     std::int64_t const now = used->wall.ms();
-    if (bucket.life != used->life || bucket.bytes_per_second != rate) {
-        bucket.life = used->life;
+    if (bucket.incarnation != used->life || bucket.bytes_per_second != rate) {
+        bucket.incarnation = used->life;
         bucket.bytes_per_second = rate;
         bucket.level = 0;
         bucket.as_of_ms = now;
     }
     // The level is in thousandths of a byte, so it drains by `rate` per millisecond.
-    sim::Wide const off = sim::Wide{std::max<std::int64_t>(now - bucket.as_of_ms, 0)} * rate;
-    bucket.level =
-        static_cast<std::int64_t>(std::max<sim::Wide>(bucket.level - off, 0)) + used->bytes * 1'000;
+    sim::Wide const drained = sim::Wide{std::max<std::int64_t>(now - bucket.as_of_ms, 0)} * rate;
+    bucket.level = static_cast<std::int64_t>(std::max<sim::Wide>(bucket.level - drained, 0)) +
+                   used->bytes * 1'000;
     bucket.as_of_ms = now;
     std::int64_t& largest = bucket.largest[used->client];
     largest = std::max(largest, used->bytes);

@@ -18,7 +18,7 @@ private:
     // A leaky bucket that drains at the quota's rate. It has room for a burst: the quota of a whole
     // window, plus two requests per client, because a request is metered only after it arrives.
     struct Bucket {
-        std::uint32_t life{0};
+        std::uint32_t incarnation{0};
         std::int64_t bytes_per_second{0};
         std::int64_t level{0};  // In thousandths of a byte.
         std::int64_t as_of_ms{0};

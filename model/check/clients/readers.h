@@ -19,7 +19,7 @@ struct ReaderName {
 };
 
 // Adding a reader invalidates references to the state of the others.
-template <class Kept>
+template <class State>
 class Readers {
 public:
     // Attributes the client's later reads to the group.
@@ -35,14 +35,14 @@ public:
     }
 
     // Creates the state on first use.
-    Kept& of_client(std::uint32_t client) { return reader_of(client).kept; }
-    Kept& of_group(std::string const& group) { return readers_[number_of({group, 0})].kept; }
+    State& of_client(std::uint32_t client) { return reader_of(client).state; }
+    State& of_group(std::string const& group) { return readers_[number_of({group, 0})].state; }
     ReaderName const& name_of(std::uint32_t client) { return reader_of(client).name; }
     // Returns null for an unknown reader.
-    Kept const* find(ReaderName const& name) const
+    State const* find(ReaderName const& name) const
     {
-        auto const known = numbers_.find(name);
-        return known == numbers_.end() ? nullptr : &readers_[known->second].kept;
+        auto const entry = numbers_.find(name);
+        return entry == numbers_.end() ? nullptr : &readers_[entry->second].state;
     }
     bool empty() const { return readers_.empty(); }
 
@@ -51,28 +51,28 @@ public:
     void for_each(Visit&& visit)
     {
         for (auto const& [name, number] : numbers_)
-            visit(name, readers_[number].kept);
+            visit(name, readers_[number].state);
     }
     template <class Visit>
     void for_each(Visit&& visit) const
     {
         for (auto const& [name, number] : numbers_)
-            visit(name, readers_[number].kept);
+            visit(name, readers_[number].state);
     }
 
 private:
     static constexpr std::size_t no_reader = SIZE_MAX;
     struct Reader {
         ReaderName name;
-        Kept kept;
+        State state;
     };
 
     std::size_t number_of(ReaderName const& name)
     {
-        auto const [known, is_new] = numbers_.try_emplace(name, readers_.size());
+        auto const [entry, is_new] = numbers_.try_emplace(name, readers_.size());
         if (is_new)
-            readers_.push_back({name, Kept{}});
-        return known->second;
+            readers_.push_back({name, State{}});
+        return entry->second;
     }
     std::size_t& reader_index_of(std::uint32_t client)
     {

@@ -10,34 +10,34 @@
 
 namespace odradek::kafka::check {
 
-void SendOrder::see(ReplicaEnd const& leader, std::size_t place, RecordBatch const& batch,
+void SendOrder::see(ReplicaEnd const& leader, std::size_t index, RecordBatch const& batch,
                     Moment sent, Verdicts& verdicts)
 {
     if (std::exchange(leader_, &leader) != &leader)
         latest_.clear();
-    Sent const next{BatchIdentity(batch), place, sent};
-    auto const known = std::find_if(latest_.begin(), latest_.end(), [&](Sent const& one) {
-        return one.identity.client == batch.client;
+    Sent const next{BatchIdentity(batch), index, sent};
+    auto const latest = std::find_if(latest_.begin(), latest_.end(), [&](Sent const& entry) {
+        return entry.identity.client == batch.client;
     });
-    if (known == latest_.end())
+    if (latest == latest_.end())
         return latest_.push_back(next);
     verdicts.exercised(law("nonmonotonic-send"));
-    if (next.identity < known->identity)
-        overtaken_.push_back({&leader, next, *known});
+    if (next.identity < latest->identity)
+        overtaken_.push_back({&leader, next, *latest});
     else
-        *known = next;
+        *latest = next;
 }
 
 void SendOrder::finish(Moment now, Names const& names, Verdicts& verdicts) const
 {
-    for (Overtaken const& one : overtaken_) {
-        TopicPartition const id = one.leader->partition;
-        one.leader->batches.let_go(2);
-        RecordBatch const& earlier = *one.leader->batches[one.earlier.place];
-        RecordBatch const& later = *one.leader->batches[one.later.place];
-        auto const sends = [&](RecordBatch const& what) {
-            return fmt::format("{} sends {} to {}", names.client(what.client),
-                               records_text(what, names), names.partition(id));
+    for (Overtaken const& inversion : overtaken_) {
+        TopicPartition const id = inversion.leader->partition;
+        inversion.leader->batches.let_go(2);
+        RecordBatch const& earlier = *inversion.leader->batches[inversion.earlier.index];
+        RecordBatch const& later = *inversion.leader->batches[inversion.later.index];
+        auto const send_text = [&](RecordBatch const& batch) {
+            return fmt::format("{} sends {} to {}", names.client(batch.client),
+                               records_text(batch, names), names.partition(id));
         };
         verdicts.violated(
             law("nonmonotonic-send"),
@@ -47,7 +47,8 @@ void SendOrder::finish(Moment now, Names const& names, Verdicts& verdicts) const
                             records_text(earlier, names), names.partition(id),
                             earlier.base_offset.value, records_text(later, names),
                             later.base_offset.value),
-                {{one.earlier.at, sends(earlier)}, {one.later.at, sends(later)}}),
+                {{inversion.earlier.at, send_text(earlier)},
+                 {inversion.later.at, send_text(later)}}),
             {first_record(earlier), first_record(later)});
     }
 }

@@ -14,16 +14,16 @@ namespace odradek::kafka::check {
 
 class SendOrder {
 public:
-    // Adds the first copy of an acknowledged batch, which is at index `place` in the leader's log.
+    // Adds the first copy of an acknowledged batch, which is at index `index` in the leader's log.
     // Pass one log at a time, in offset order. The logs must outlive this object.
-    void see(ReplicaEnd const& leader, std::size_t place, RecordBatch const& batch, Moment sent,
+    void see(ReplicaEnd const& leader, std::size_t index, RecordBatch const& batch, Moment sent,
              Verdicts& verdicts);
     void finish(Moment now, Names const& names, Verdicts& verdicts) const;
 
 private:
     struct Sent {
         BatchIdentity identity;
-        std::size_t place{0};
+        std::size_t index{0};
         Moment at;
     };
     struct Overtaken {

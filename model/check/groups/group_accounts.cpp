@@ -82,8 +82,8 @@ public:
             account_.processed += static_cast<std::uint64_t>(batch.record_count);
             return;
         }
-        for (std::int32_t place = 0; place < batch.record_count; ++place) {
-            std::int64_t const offset = base.value + batch.offset_delta(place);
+        for (std::int32_t record = 0; record < batch.record_count; ++record) {
+            std::int64_t const offset = base.value + batch.offset_delta(record);
             if (!replaced && is_processed(offset, 1))
                 ++account_.processed;
             else if (auto const reason = classify(offset, compacted && compacted->has(offset)))
@@ -100,10 +100,11 @@ public:
             skip.at = {end, 0};
             if (index < progress_->skips.size())
                 skip = progress_->skips[index];
-            std::string const where = names.partition(id_);
+            std::string const partition_name = names.partition(id_);
             std::vector<Proof> proofs;
             if (skip.last_commit)
-                proofs.push_back({*skip.last_commit, "the group commits an offset for " + where});
+                proofs.push_back(
+                    {*skip.last_commit, "the group commits an offset for " + partition_name});
             if (index < progress_->skips.size())
                 proofs.push_back({skip.at, fmt::format("the group moves from offset {} to {}",
                                                        skip.from, skip.to)});
@@ -114,7 +115,7 @@ public:
                     violation_of(
                         id_, skip.at, loss.records,
                         fmt::format("group {}: no member processed the records at {} of {}: {}",
-                                    name_, offsets_text(loss.first, loss.last + 1), where,
+                                    name_, offsets_text(loss.first, loss.last + 1), partition_name,
                                     skip_explanation(skip.reason)),
                         std::move(proofs)),
                     violation_reason(skip, group_->at_most_once)));
@@ -125,7 +126,7 @@ public:
     void report_aborted_reads(GroupProgress const& all, sim::Instant end, Names const& names,
                               Verdicts& verdicts) const
     {
-        if (!progress_->read_undecided || leader_ == nullptr)
+        if (!progress_->read_uncommitted || leader_ == nullptr)
             return;
         for (auto const& [batch, fate] : fates_of(*leader_)) {
             std::int64_t const from = batch->base_offset.value;
@@ -179,8 +180,9 @@ private:
     std::optional<SkipReason> classify(std::int64_t offset, bool compacted)
     {
         auto const& skips = progress_->skips;
-        auto skip = std::partition_point(skips.begin(), skips.end(),
-                                         [&](auto const& each) { return each.to <= offset; });
+        auto skip = std::partition_point(skips.begin(), skips.end(), [&](auto const& candidate) {
+            return candidate.to <= offset;
+        });
         if (skip != skips.end() && skip->from > offset)
             skip = skips.end();
         bool const has_skip = skip != skips.end();
@@ -237,8 +239,8 @@ void GroupAccounts::finish(ClusterEnd const& end, ClientHistory const& clients,
             for (GroupAudit& audit : audits[id])
                 audit.add(base, batch, compacted ? &removals.of(id) : nullptr);
         });
-    for (auto const& [id, of_partition] : audits)
-        for (GroupAudit const& audit : of_partition) {
+    for (auto const& [id, partition_audits] : audits)
+        for (GroupAudit const& audit : partition_audits) {
             audit.report_skips(end.time, names, verdicts);
             audit.report_aborted_reads(progress_, end.time, names, verdicts);
             accounts_[audit.name()][id] = audit.account();

@@ -24,11 +24,11 @@ std::string GroupLaws::committer_text(std::string const& group, Commit const& co
 
 void GroupLaws::acknowledged(Fact const& fact, OffsetsAcknowledged const& now)
 {
-    for (CommitOffset const& one : now.offsets) {
-        Progress& progress = progress_[now.group][one.partition];
-        if (one.offset.value <= progress.acknowledged)
+    for (CommitOffset const& entry : now.offsets) {
+        Progress& progress = progress_[now.group][entry.partition];
+        if (entry.offset.value <= progress.acknowledged)
             continue;
-        progress.acknowledged = one.offset.value;
+        progress.acknowledged = entry.offset.value;
         progress.acknowledged_at = {fact.time, fact.event};
     }
 }
@@ -83,10 +83,10 @@ std::vector<Proof> GroupLaws::against_what_it_knew(Fact const& fact, Progress co
 bool GroupLaws::is_former_owner(std::string const& group, Progress const& progress,
                                 std::uint32_t client) const
 {
-    auto const mine = progress.owners.find(client);
-    return mine == progress.owners.end() || is_gone(group, mine->second) ||
+    auto const own_entry = progress.owners.find(client);
+    return own_entry == progress.owners.end() || is_gone(group, own_entry->second) ||
            std::any_of(progress.owners.begin(), progress.owners.end(), [&](auto const& owner) {
-               return owner.second.generation > mine->second.generation;
+               return owner.second.generation > own_entry->second.generation;
            });
 }
 
@@ -113,8 +113,8 @@ void GroupLaws::went_on(Fact const& fact, PositionFromCommitted const& now, Name
     verdicts.exercised(law("committed-offset-monotonic"));
     bool const outdated = is_former_owner(now.group, progress, now.client);
     if (now.offset.value < progress.acknowledged && !outdated) {
-        std::string const who = names.client(now.client);
-        std::string const where = names.partition(now.partition);
+        std::string const client_name = names.client(now.client);
+        std::string const partition_name = names.partition(now.partition);
         verdicts.violated(
             law("committed-offset-monotonic"),
             concerning(
@@ -123,10 +123,11 @@ void GroupLaws::went_on(Fact const& fact, PositionFromCommitted const& now, Name
                     fact, now.partition,
                     fmt::format("group {}: {} resumed at offset {} of {}, although the commit of "
                                 "offset {} was acknowledged",
-                                now.group, who, now.offset.value, where, progress.acknowledged),
+                                now.group, client_name, now.offset.value, partition_name,
+                                progress.acknowledged),
                     against_what_it_knew(
-                        fact, progress, where,
-                        fmt::format("{} fetches the committed offset and receives {}", who,
+                        fact, progress, partition_name,
+                        fmt::format("{} fetches the committed offset and receives {}", client_name,
                                     now.offset.value)))));
     }
     begins_at(now.group, now.partition, now.offset.value, false);
@@ -158,8 +159,8 @@ void GroupLaws::forgotten(Fact const& fact, OffsetReset const& reset, Names cons
     verdicts.exercised(law("committed-offset-monotonic"));
     if (progress.acknowledged < 0)
         return;
-    std::string const who = names.client(reset.client);
-    std::string const where = names.partition(reset.partition);
+    std::string const client_name = names.client(reset.client);
+    std::string const partition_name = names.partition(reset.partition);
     verdicts.violated(
         law("committed-offset-monotonic"),
         concerning(
@@ -169,10 +170,11 @@ void GroupLaws::forgotten(Fact const& fact, OffsetReset const& reset, Names cons
                                      "offset {}, although "
                                      "the commit of offset {} was acknowledged and the group has "
                                      "not been empty since",
-                                     group, who, where, reset.to.value, progress.acknowledged),
-                         against_what_it_knew(
-                             fact, progress, where,
-                             fmt::format("{} finds no committed offset for {}", who, where)))));
+                                     group, client_name, partition_name, reset.to.value,
+                                     progress.acknowledged),
+                         against_what_it_knew(fact, progress, partition_name,
+                                              fmt::format("{} finds no committed offset for {}",
+                                                          client_name, partition_name)))));
 }
 
 // KIP-211, KAFKA-13636: an offset is kept while a member may need it, and for the retention period
@@ -194,15 +196,15 @@ void GroupLaws::expired(Fact const& fact, OffsetExpired const& now, Names const&
     if (!rebalancing && !early && (empty || progress.owners.empty()))
         return;
     constexpr std::int64_t minute = 60'000'000'000;
-    std::string const where = names.partition(now.partition);
-    std::string why = early ? fmt::format("after {}", to_ms(fact.time - since.time))
-                            : std::string("while a member owned the partition");
+    std::string const partition_name = names.partition(now.partition);
+    std::string circumstances = early ? fmt::format("after {}", to_ms(fact.time - since.time))
+                                      : std::string("while a member owned the partition");
     if (rebalancing)
-        why = "during a rebalance";
+        circumstances = "during a rebalance";
     std::vector<Proof> proofs{
         {progress.last_commit.at,
-         fmt::format("offset {} of {} is committed by {}", progress.last_commit.offset, where,
-                     committer_text(now.group, progress.last_commit, names))},
+         fmt::format("offset {} of {} is committed by {}", progress.last_commit.offset,
+                     partition_name, committer_text(now.group, progress.last_commit, names))},
         {{fact.time, fact.event},
          fmt::format("broker-{} expires the committed offset", now.broker.value)}};
     if (empty)
@@ -215,7 +217,8 @@ void GroupLaws::expired(Fact const& fact, OffsetExpired const& now, Names const&
                 fact, now.partition,
                 fmt::format("group {}: coordinator broker-{} expired the committed offset for "
                             "{} {}, with offsets.retention.minutes={}",
-                            now.group, now.broker.value, where, why, now.retention.ns / minute),
+                            now.group, now.broker.value, partition_name, circumstances,
+                            now.retention.ns / minute),
                 std::move(proofs))));
 }
 
@@ -237,22 +240,23 @@ void GroupLaws::processed(Fact const& fact, RecordsProcessed const& done, Names 
     if (!at_most_once_[done.group])
         return;
     verdicts.exercised(law("double-processing"));
-    std::int64_t again = 0;
+    std::int64_t repeated = 0;
     progress.polled_records.for_each(done.from.value, done.to.value, [&](auto from, auto to) {
-        again += progress.processed_records.add(from, to);
+        repeated += progress.processed_records.add(from, to);
     });
-    if (again == 0)
+    if (repeated == 0)
         return;
     verdicts.violated(
         law("double-processing"),
         concerning(
             {.group = done.group},
-            violation_of(done.partition, {fact.time, fact.event}, static_cast<std::uint64_t>(again),
+            violation_of(done.partition, {fact.time, fact.event},
+                         static_cast<std::uint64_t>(repeated),
                          fmt::format("group {} (at-most-once): {} processed {} of {}, although the "
                                      "group had already processed {} of these records",
                                      done.group, names.client(done.client),
                                      offsets_text(done.from.value, done.to.value),
-                                     names.partition(done.partition), again))));
+                                     names.partition(done.partition), repeated))));
 }
 
 void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names const& names,
@@ -268,13 +272,14 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
         progress.record = record;
     }
     std::int64_t const offset = now.offset.value;
-    std::string const where = names.partition(now.partition);
+    std::string const partition_name = names.partition(now.partition);
     Commit const before = std::exchange(
         progress.last_commit,
         {now.member, now.transactional, now.generation, offset, {fact.time, fact.event}});
-    auto const commits = [&](Commit const& commit) {
-        return Proof{commit.at, fmt::format("offset {} of {} is committed by {}", commit.offset,
-                                            where, committer_text(now.group, commit, names))};
+    auto const commit_proof = [&](Commit const& commit) {
+        return Proof{commit.at,
+                     fmt::format("offset {} of {} is committed by {}", commit.offset,
+                                 partition_name, committer_text(now.group, commit, names))};
     };
     if (now.member.empty() && now.generation < 0 && !now.transactional) {
         // An operator reset the offset of an empty group, so tracking restarts there.
@@ -291,26 +296,27 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
                            fact, now.partition,
                            fmt::format("group {}: the committed offset for {} decreased from {} to "
                                        "{} in a commit by {}",
-                                       now.group, where, progress.committed, offset,
+                                       now.group, partition_name, progress.committed, offset,
                                        committer_text(now.group, progress.last_commit, names)),
-                           {commits(before), commits(progress.last_commit)})));
+                           {commit_proof(before), commit_proof(progress.last_commit)})));
     progress.committed = offset;
     auto const pattern = at_most_once_.find(now.group);
     if (pattern == at_most_once_.end() || pattern->second || progress.start < 0)
         return;
     verdicts.exercised(law("early-commit"));
-    std::int64_t const done = progress.processed.end_from(progress.start);
-    if (offset > done) {
+    std::int64_t const processed_end = progress.processed.end_from(progress.start);
+    if (offset > processed_end) {
         verdicts.violated(
             law("early-commit"),
             concerning(
                 {.group = now.group},
                 violation_of(now.partition, {fact.time, fact.event},
-                             static_cast<std::uint64_t>(offset - done),
+                             static_cast<std::uint64_t>(offset - processed_end),
                              fmt::format("group {}: {} was committed up to offset {} before a "
                                          "member had processed {}",
-                                         now.group, where, offset, offsets_text(done, offset)),
-                             {commits(progress.last_commit)})));
+                                         now.group, partition_name, offset,
+                                         offsets_text(processed_end, offset)),
+                             {commit_proof(progress.last_commit)})));
     }
     // Report the gap only once, and check later commits independently.
     progress.processed.add(progress.start, offset);

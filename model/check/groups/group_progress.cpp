@@ -30,7 +30,8 @@ GroupProgress::LogStart GroupProgress::log_start(TopicPartition partition) const
     return known != logs_.end() ? known->second : LogStart{};
 }
 
-GroupProgress::Partition* GroupProgress::of_member(std::uint32_t client, TopicPartition partition)
+GroupProgress::Partition* GroupProgress::progress_of_member(std::uint32_t client,
+                                                            TopicPartition partition)
 {
     return groups_.is_member(client) ? &groups_.of_client(client).partitions[partition] : nullptr;
 }
@@ -40,12 +41,13 @@ void GroupProgress::see(Fact const& fact)
     now_ = {fact.time, fact.event};
     if (auto const* poll = get_if<RecordsConsumed>(&fact.is)) {
         on_poll(*poll);
-    } else if (auto const* done = get_if<RecordsProcessed>(&fact.is)) {
-        if (Partition* const partition = of_member(done->client, done->partition)) {
-            resume(done->partition, *partition, done->from.value);
-            partition->processed.add(done->from.value, done->to.value);
-            partition->position = done->to.value;
-            partition->passed_to = std::max(partition->passed_to, done->to.value);
+    } else if (auto const* processed = get_if<RecordsProcessed>(&fact.is)) {
+        if (Partition* const partition =
+                progress_of_member(processed->client, processed->partition)) {
+            resume(processed->partition, *partition, processed->from.value);
+            partition->processed.add(processed->from.value, processed->to.value);
+            partition->position = processed->to.value;
+            partition->passed_to = std::max(partition->passed_to, processed->to.value);
         }
     } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
         groups_.join(assigned->client, assigned->group);
@@ -56,7 +58,7 @@ void GroupProgress::see(Fact const& fact)
     } else if (auto const* reset = get_if<OffsetReset>(&fact.is)) {
         on_reset(*reset);
     } else if (auto const* moved = get_if<PositionMoved>(&fact.is)) {
-        Partition* const partition = of_member(moved->client, moved->partition);
+        Partition* const partition = progress_of_member(moved->client, moved->partition);
         if (partition == nullptr || moved->to < Offset{0})
             return;
         if (moved->truncated)
@@ -64,14 +66,14 @@ void GroupProgress::see(Fact const& fact)
         move(moved->partition, *partition, moved->to.value,
              moved->truncated ? SkipReason::log_diverged : SkipReason::seek);
     } else {
-        see_commits(fact.is);
-        see_log(fact.is);
+        observe_commits(fact.is);
+        observe_log(fact.is);
     }
 }
 
 void GroupProgress::on_poll(RecordsConsumed const& poll)
 {
-    Partition* const partition = of_member(poll.client, poll.partition);
+    Partition* const partition = progress_of_member(poll.client, poll.partition);
     if (partition == nullptr)
         return;
     if (partition->received.empty())
@@ -83,7 +85,7 @@ void GroupProgress::on_poll(RecordsConsumed const& poll)
         else if (auto& last = partition->last_batches[batch->client]; last < batch->first_number)
             last = batch->first_number;
         add_records(partition->received[batch->leader_epoch], *batch, poll.from, poll.to);
-        partition->read_undecided |= batch->transactional && !poll.read_committed;
+        partition->read_uncommitted |= batch->transactional && !poll.read_committed;
     }
     partition->received_to = std::max(partition->received_to, poll.to.value);
 }
@@ -91,7 +93,7 @@ void GroupProgress::on_poll(RecordsConsumed const& poll)
 void GroupProgress::on_reset(OffsetReset const& reset)
 {
     using words::ResetReason;
-    Partition* const partition = of_member(reset.client, reset.partition);
+    Partition* const partition = progress_of_member(reset.client, reset.partition);
     if (partition == nullptr)
         return;
     // A group that reads a topic is expected to read its new partitions from their beginning.
@@ -111,52 +113,52 @@ void GroupProgress::on_reset(OffsetReset const& reset)
     move(reset.partition, *partition, reset.to.value, reason);
 }
 
-void GroupProgress::see_commits(Observation const& fact)
+void GroupProgress::observe_commits(Observation const& observation)
 {
     auto const of_group = [&](auto const& event) -> Partition& {
         return groups_.of_group(event.group).partitions[event.partition];
     };
-    if (auto const* commit = get_if<OffsetCommitted>(&fact)) {
+    if (auto const* commit = get_if<OffsetCommitted>(&observation)) {
         Partition& partition = of_group(*commit);
         partition.committed = commit->offset.value;
         partition.last_commit = now_;
         partition.commit_deleted = partition.commit_expired = false;
         if (commit->member.empty() && commit->generation < 0 && !commit->transactional)
             skip(commit->partition, partition, commit->offset.value, SkipReason::seek);
-    } else if (auto const* resumed = get_if<PositionFromCommitted>(&fact)) {
+    } else if (auto const* resumed = get_if<PositionFromCommitted>(&observation)) {
         Partition& partition = of_group(*resumed);
         partition.last_commit = partition.last_commit.value_or(now_);
         resume(resumed->partition, partition, resumed->offset.value);
-    } else if (auto const* deleted = get_if<OffsetDeleted>(&fact)) {
+    } else if (auto const* deleted = get_if<OffsetDeleted>(&observation)) {
         of_group(*deleted).commit_deleted = true;
-    } else if (auto const* expired = get_if<OffsetExpired>(&fact)) {
+    } else if (auto const* expired = get_if<OffsetExpired>(&observation)) {
         of_group(*expired).commit_expired = true;
-    } else if (auto const* use = get_if<ExternalGroupUse>(&fact)) {
+    } else if (auto const* use = get_if<ExternalGroupUse>(&observation)) {
         groups_.of_group(use->group).external = true;
     }
 }
 
-void GroupProgress::see_log(Observation const& fact)
+void GroupProgress::observe_log(Observation const& observation)
 {
-    if (auto const* segment = get_if<SegmentDeleted>(&fact)) {
+    if (auto const* segment = get_if<SegmentDeleted>(&observation)) {
         LogStart& log = logs_[segment->partition];
         log.removed_to = std::max(log.removed_to, segment->to.value);
-    } else if (auto const* raise = get_if<LogStartRaised>(&fact)) {
+    } else if (auto const* raise = get_if<LogStartRaised>(&observation)) {
         LogStart& log = logs_[raise->partition];
         log.removed_to = std::max(log.removed_to, raise->to.value);
         if (raise->reason == LogStartReason::client_record_deletion ||
             raise->reason == LogStartReason::tiering_disabled)
             log.requested_to = log.deleted_to = std::max(log.deleted_to, raise->to.value);
-    } else if (auto const* request = get_if<DeletionAsked>(&fact)) {
+    } else if (auto const* request = get_if<DeletionAsked>(&observation)) {
         // A real consumer can notice a deletion before the operator gets the response.
         std::int64_t& to = logs_[request->partition].requested_to;
         to = request->offset < Offset{0} ? INT64_MAX : std::max(to, request->offset.value);
-    } else if (auto const* recovery = get_if<LogRecovered>(&fact)) {
+    } else if (auto const* recovery = get_if<LogRecovered>(&observation)) {
         logs_[recovery->partition].restarted.insert(recovery->broker);
-    } else if (auto const* change = get_if<PartitionChanged>(&fact)) {
+    } else if (auto const* change = get_if<PartitionChanged>(&observation)) {
         std::optional<sim::Instant>& created = logs_[change->partition].created;
         created = created.value_or(now_.time);
-    } else if (auto const* leader = get_if<BecameLeader>(&fact)) {
+    } else if (auto const* leader = get_if<BecameLeader>(&observation)) {
         LogStart& log = logs_[leader->partition];
         if (leader->leader_epoch < log.leader_epoch)
             return;

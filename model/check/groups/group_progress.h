@@ -45,7 +45,7 @@ public:
         bool started{false};
         bool commit_deleted{false};
         bool commit_expired{false};
-        bool read_undecided{false};  // It got transactional records with read_uncommitted.
+        bool read_uncommitted{false};  // Received transactional records with read_uncommitted.
     };
     struct Group {
         std::map<TopicPartition, Partition> partitions;
@@ -71,11 +71,11 @@ public:
     bool is_exactly_once(std::uint32_t client) const { return exactly_once_.contains(client); }
 
 private:
-    Partition* of_member(std::uint32_t client, TopicPartition partition);
+    Partition* progress_of_member(std::uint32_t client, TopicPartition partition);
     void on_poll(RecordsConsumed const& poll);
     void on_reset(OffsetReset const& reset);
-    void see_commits(Observation const& fact);
-    void see_log(Observation const& fact);
+    void observe_commits(Observation const& observation);
+    void observe_log(Observation const& observation);
     void resume(TopicPartition id, Partition& partition, std::int64_t offset);
     void move(TopicPartition id, Partition& partition, std::int64_t offset, SkipReason reason);
     void skip(TopicPartition id, Partition& partition, std::int64_t offset, SkipReason reason);

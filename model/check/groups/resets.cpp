@@ -13,13 +13,13 @@ namespace odradek::kafka::check {
 void ResetLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
 {
     Moment const now{fact.time, fact.event};
-    if (auto const* given = get_if<RecordsConsumed>(&fact.is)) {
+    if (auto const* consumed = get_if<RecordsConsumed>(&fact.is)) {
         verdicts.exercised(law("reset-skips-nothing"));
-        Progress& progress = readers_.of_client(given->client);
-        progress.begun = progress.begun.value_or(now);
-        std::optional<Position>& position = progress.positions[given->partition];
-        if (!position || given->to.value > position->next)
-            position = {given->to.value, now};
+        Progress& progress = readers_.of_client(consumed->client);
+        progress.first_poll = progress.first_poll.value_or(now);
+        std::optional<Position>& position = progress.positions[consumed->partition];
+        if (!position || consumed->to.value > position->next)
+            position = {consumed->to.value, now};
     } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
         readers_.join(assigned->client, assigned->group);
     } else if (auto const* change = get_if<PartitionChanged>(&fact.is)) {
@@ -32,43 +32,44 @@ void ResetLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
         auto& position = readers_.of_client(committed->client).positions[committed->partition];
         position = position.value_or(Position{});
         position->next = std::max(position->next, committed->offset.value);
-    } else if (auto const* at = get_if<OffsetReset>(&fact.is)) {
-        reset(fact, *at, names, verdicts);
+    } else if (auto const* offset_reset = get_if<OffsetReset>(&fact.is)) {
+        reset(fact, *offset_reset, names, verdicts);
     }
 }
 
-void ResetLaws::reset(Fact const& fact, OffsetReset const& now, Names const& names,
+void ResetLaws::reset(Fact const& fact, OffsetReset const& event, Names const& names,
                       Verdicts& verdicts)
 {
-    auto& [begun, positions] = readers_.of_client(now.client);
-    std::optional<Position> const known = positions[now.partition];
-    std::optional<Moment> const created = created_[now.partition];
-    bool const is_new = begun && created && created->time > begun->time;
-    if (!known && !is_new)
+    auto& [first_poll, positions] = readers_.of_client(event.client);
+    std::optional<Position> const position_before = positions[event.partition];
+    std::optional<Moment> const created = created_[event.partition];
+    bool const is_new = first_poll && created && created->time > first_poll->time;
+    if (!position_before && !is_new)
         return;  // The initial reset.
-    Position const before = known ? *known : Position{0, *created};
+    Position const before = position_before ? *position_before : Position{0, *created};
     verdicts.exercised(law("reset-skips-nothing"));
-    positions[now.partition] = {now.to.value, {fact.time, fact.event}};
-    if (now.to.value <= before.next)
+    positions[event.partition] = {event.to.value, {fact.time, fact.event}};
+    if (event.to.value <= before.next)
         return;
-    ReaderName const& reader = readers_.name_of(now.client);
-    std::string const who =
+    ReaderName const& reader = readers_.name_of(event.client);
+    std::string const reader_name =
         reader.group.empty() ? names.client(reader.client) : "group " + reader.group;
-    std::string const where = names.partition(now.partition);
+    std::string const partition_name = names.partition(event.partition);
     verdicts.violated(
         law("reset-skips-nothing"),
         violation_of(
-            now.partition, {fact.time, fact.event},
-            static_cast<std::uint64_t>(now.to.value - before.next),
+            event.partition, {fact.time, fact.event},
+            static_cast<std::uint64_t>(event.to.value - before.next),
             fmt::format(
                 "{} never received {} of {}: auto.offset.reset skipped ahead to offset {} ({})",
-                who, offsets_text(before.next, now.to.value), where, now.to.value,
-                to_string(now.reason)),
-            {{before.at,
-              !known ? fmt::format("{} is created", where)
-                     : fmt::format("{} has read {} up to offset {}", who, where, before.next)},
+                reader_name, offsets_text(before.next, event.to.value), partition_name,
+                event.to.value, to_string(event.reason)),
+            {{before.at, !position_before ? fmt::format("{} is created", partition_name)
+                                          : fmt::format("{} has read {} up to offset {}",
+                                                        reader_name, partition_name, before.next)},
              {{fact.time, fact.event},
-              fmt::format("{} resumes at offset {}", names.client(now.client), now.to.value)}}));
+              fmt::format("{} resumes at offset {}", names.client(event.client),
+                          event.to.value)}}));
 }
 
 }  // namespace odradek::kafka::check

@@ -24,11 +24,11 @@ private:
         Moment at;  // When the reader reached `next`.
     };
     struct Progress {
-        std::optional<Moment> begun;  // The first poll that returned records.
+        std::optional<Moment> first_poll;  // The first poll that returned records.
         ByPartition<std::optional<Position>> positions;
     };
 
-    void reset(Fact const& fact, OffsetReset const& now, Names const& names, Verdicts& verdicts);
+    void reset(Fact const& fact, OffsetReset const& event, Names const& names, Verdicts& verdicts);
 
     Readers<Progress> readers_;
     ByPartition<std::optional<Moment>> created_;

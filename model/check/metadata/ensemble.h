@@ -23,18 +23,18 @@ public:
     void see(Fact const& fact, Verdicts& verdicts);
 
 private:
-    using Step = zookeeper::TransactionRef;
+    using TransactionRef = zookeeper::TransactionRef;
 
     void on_committed(Fact const& fact, ZnodesCommitted const& committed, Verdicts& verdicts);
     void on_leader(Fact const& fact, EnsembleLeaderEstablished const& leader, Verdicts& verdicts);
     void on_read(Fact const& fact, ZnodesRead const& read, Verdicts& verdicts);
-    void take(Fact const& fact, Step const& step, Verdicts& verdicts);
+    void record_commit(Fact const& fact, TransactionRef const& transaction, Verdicts& verdicts);
     std::size_t index_after_zxid(std::int64_t zxid) const;
 
-    std::vector<Step> committed_;  // In zxid order.
+    std::vector<TransactionRef> committed_;  // In zxid order.
     // By session: its ephemeral znodes, and the last zxid that its client has seen.
     std::map<std::int64_t, std::set<std::string>> ephemerals_;
-    std::map<std::int64_t, std::int64_t> seen_;
+    std::map<std::int64_t, std::int64_t> last_seen_zxids_;
 };
 
 }  // namespace odradek::kafka::check

@@ -15,9 +15,9 @@ namespace odradek::kafka::check {
 namespace {
 
 // Without faults, a change is written and propagated well within this time.
-constexpr sim::Duration written_within{10'000'000'000};
+constexpr sim::Duration dual_write_timeout{10'000'000'000};
 
-std::string described(BrokerId leader, Epoch epoch, std::vector<BrokerId> const& isr)
+std::string partition_state_text(BrokerId leader, Epoch epoch, std::vector<BrokerId> const& isr)
 {
     std::string members;
     for (BrokerId const member : isr)
@@ -27,7 +27,7 @@ std::string described(BrokerId leader, Epoch epoch, std::vector<BrokerId> const&
 
 }  // namespace
 
-bool MigrationLaws::Committed::is(TopicPartitionStateZNode const& state) const
+bool MigrationLaws::Committed::matches(TopicPartitionStateZNode const& state) const
 {
     return state.leader == leader && state.leader_epoch == leader_epoch && state.isr == isr;
 }
@@ -37,15 +37,16 @@ void MigrationLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts
     if (auto const* const change = get_if<PartitionChanged>(&fact.is))
         return on_committed(fact, *change);
     auto const* const written = get_if<ZnodesCommitted>(&fact.is);
-    if (written == nullptr || written->zxid <= seen_)
+    if (written == nullptr || written->zxid <= last_zxid_)
         return;
-    seen_ = written->zxid;
+    last_zxid_ = written->zxid;
     auto const& transaction = static_cast<zookeeper::Transaction const&>(*written->transaction);
     for (zookeeper::ZnodeChange const& change : transaction->changes) {
         if (change.verb != zookeeper::OpCode::create && change.verb != zookeeper::OpCode::set_data)
             continue;
         if (change.path == ControllerZNode::path()) {
-            is_taken_over_ = read<ControllerZNode>(change.data).kraft_controller_epoch != no_epoch;
+            has_kraft_controller_ =
+                read<ControllerZNode>(change.data).kraft_controller_epoch != no_epoch;
         } else if (StatePath const state(change.path); state.partition >= 0) {
             auto const topic = topics_.find(state.topic);
             if (topic != topics_.end())
@@ -61,11 +62,11 @@ void MigrationLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts
 
 void MigrationLaws::on_committed(Fact const& fact, PartitionChanged const& change)
 {
-    if (!is_taken_over_)
+    if (!has_kraft_controller_)
         return;
-    changed_ = {fact.time, fact.event};
+    last_change_ = {fact.time, fact.event};
     committed_[change.partition].push_back(
-        {changed_, change.leader, change.leader_epoch, change.isr});
+        {last_change_, change.leader, change.leader_epoch, change.isr});
 }
 
 void MigrationLaws::on_state(Fact const& fact, TopicPartition partition,
@@ -73,13 +74,14 @@ void MigrationLaws::on_state(Fact const& fact, TopicPartition partition,
                              Verdicts& verdicts)
 {
     std::deque<Committed>& committed = committed_[partition];
-    if (!is_taken_over_) {  // The metadata log will start from this state.
+    if (!has_kraft_controller_) {  // The metadata log will start from this state.
         committed = {{{fact.time, fact.event}, state.leader, state.leader_epoch, state.isr}};
         return;
     }
     verdicts.exercised(law("log-before-zookeeper"));
-    auto const found = std::find_if(committed.begin(), committed.end(),
-                                    [&](Committed const& one) { return one.is(state); });
+    auto const found =
+        std::find_if(committed.begin(), committed.end(),
+                     [&](Committed const& candidate) { return candidate.matches(state); });
     if (found != committed.end()) {
         committed.erase(committed.begin(), found);
         return;
@@ -87,23 +89,24 @@ void MigrationLaws::on_state(Fact const& fact, TopicPartition partition,
     std::vector<Proof> proofs;
     if (!committed.empty())
         proofs.push_back(
-            {committed.back().at, "the metadata log has " + described(committed.back().leader,
-                                                                      committed.back().leader_epoch,
-                                                                      committed.back().isr)});
+            {committed.back().at,
+             "the metadata log has " + partition_state_text(committed.back().leader,
+                                                            committed.back().leader_epoch,
+                                                            committed.back().isr)});
     verdicts.violated(
         law("log-before-zookeeper"),
         violation_at(fact, partition,
                      fmt::format("{} was written to ZooKeeper with {}, but that state is outdated "
                                  "or not committed in the metadata log",
                                  names.partition(partition),
-                                 described(state.leader, state.leader_epoch, state.isr)),
+                                 partition_state_text(state.leader, state.leader_epoch, state.isr)),
                      std::move(proofs)));
 }
 
 void MigrationLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const
 {
-    if (!is_taken_over_ || end.znodes == nullptr || end.settled_for < written_within ||
-        end.time - changed_.time < written_within)
+    if (!has_kraft_controller_ || end.znodes == nullptr || end.settled_for < dual_write_timeout ||
+        end.time - last_change_.time < dual_write_timeout)
         return;
     MetadataImage image;
     for (NodeEnd const& node : end.nodes)
@@ -112,28 +115,30 @@ void MigrationLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& 
     if (image.zk_migration() != ZkMigrationState::migration)
         return;
     verdicts.exercised(law("zookeeper-agrees-with-log"));
-    auto const violated = [&](TopicPartition partition, std::string what) {
+    auto const violated = [&](TopicPartition partition, std::string message) {
         verdicts.violated(law("zookeeper-agrees-with-log"),
-                          violation_of(partition, {end.time, 0}, 1, std::move(what)));
+                          violation_of(partition, {end.time, 0}, 1, std::move(message)));
     };
     for (TopicView const& topic : image.topics()) {
         for (std::int32_t i = 0; i < topic.partition_count(); ++i) {
-            PartitionRegistration const& is = topic.partition(i);
+            PartitionRegistration const& registration = topic.partition(i);
             zookeeper::Znode const* const node =
                 end.znodes->find(TopicPartitionStateZNode::path(topic.name(), i));
             TopicPartition const partition{topic.id(), i};
-            std::string const says = described(is.leader, is.leader_epoch, is.isr);
+            std::string const in_log = partition_state_text(
+                registration.leader, registration.leader_epoch, registration.isr);
             if (node == nullptr) {
                 violated(partition,
                          fmt::format("ZooKeeper has no state for {}, but the metadata log has {}",
-                                     names.partition(partition), says));
+                                     names.partition(partition), in_log));
                 continue;
             }
             auto const& state = read<TopicPartitionStateZNode>(node->data);
-            if (std::string const has = described(state.leader, state.leader_epoch, state.isr);
-                has != says)
+            if (std::string const in_zookeeper =
+                    partition_state_text(state.leader, state.leader_epoch, state.isr);
+                in_zookeeper != in_log)
                 violated(partition, fmt::format("{}: ZooKeeper has {}, but the metadata log has {}",
-                                                names.partition(partition), has, says));
+                                                names.partition(partition), in_zookeeper, in_log));
         }
     }
     if (zookeeper::Znode const* const topics = end.znodes->find(TopicZNode::parent()))

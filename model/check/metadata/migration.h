@@ -27,15 +27,15 @@ private:
         BrokerId leader;
         Epoch leader_epoch;
         std::vector<BrokerId> isr;
-        bool is(TopicPartitionStateZNode const& state) const;
+        bool matches(TopicPartitionStateZNode const& state) const;
     };
     void on_committed(Fact const& fact, PartitionChanged const& change);
     void on_state(Fact const& fact, TopicPartition partition, TopicPartitionStateZNode const& state,
                   Names const& names, Verdicts& verdicts);
 
-    std::int64_t seen_{0};  // The last zxid. Every server reports each transaction.
-    bool is_taken_over_{false};
-    Moment changed_{};  // The last partition change in the metadata log.
+    std::int64_t last_zxid_{0};  // The last zxid. Every server reports each transaction.
+    bool has_kraft_controller_{false};
+    Moment last_change_{};  // The last partition change in the metadata log.
     std::map<std::string, TopicId, std::less<>> topics_;
     // The state in ZooKeeper, followed by the states that were committed after it.
     std::map<TopicPartition, std::deque<Committed>> committed_;

@@ -16,12 +16,12 @@ struct StatePath {
 
     explicit StatePath(std::string_view path)
     {
-        constexpr std::string_view last = "/state";
-        std::string const first = TopicZNode::parent() + "/";
-        if (!path.starts_with(first) || !path.ends_with(last))
+        constexpr std::string_view suffix = "/state";
+        std::string const prefix = TopicZNode::parent() + "/";
+        if (!path.starts_with(prefix) || !path.ends_with(suffix))
             return;
-        path.remove_prefix(first.size());
-        path.remove_suffix(last.size());
+        path.remove_prefix(prefix.size());
+        path.remove_suffix(suffix.size());
         topic = path.substr(0, path.find('/'));
         std::string_view const number = path.substr(path.rfind('/') + 1);
         std::from_chars(number.data(), number.data() + number.size(), partition);

@@ -20,9 +20,9 @@ constexpr sim::Duration metadata_propagation_limit{25'000'000'000};
 void ZooKeeperLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
 {
     auto const* const committed = get_if<ZnodesCommitted>(&fact.is);
-    if (committed == nullptr || committed->zxid <= seen_)
+    if (committed == nullptr || committed->zxid <= last_zxid_)
         return;
-    seen_ = committed->zxid;
+    last_zxid_ = committed->zxid;
     auto const& transaction = static_cast<zookeeper::Transaction const&>(*committed->transaction);
     BrokerId elected = no_broker;
     Epoch kraft_epoch = no_epoch;
@@ -59,23 +59,24 @@ void ZooKeeperLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts
 void ZooKeeperLaws::on_elected(Fact const& fact, BrokerId broker, Verdicts& verdicts)
 {
     verdicts.exercised(law("controller-epoch-once"));
-    auto const [known, is_new] = controllers_.emplace(epoch_, broker);
-    if (!is_new && known->second != broker)
+    auto const [entry, is_new] = controllers_.emplace(epoch_, broker);
+    if (!is_new && entry->second != broker)
         verdicts.violated(
             law("controller-epoch-once"),
             violation_at(fact, {metadata_topic, 0},
                          fmt::format("broker-{} was elected controller in epoch {}, but broker-{} "
                                      "had already been elected in that epoch",
-                                     broker.value, epoch_.value, known->second.value)));
-    elected_ = {fact.time, fact.event};
+                                     broker.value, epoch_.value, entry->second.value)));
+    last_election_ = {fact.time, fact.event};
 }
 
 void ZooKeeperLaws::on_state(Fact const& fact, std::string const& path,
                              TopicPartitionStateZNode const& state, Names const& names,
                              Verdicts& verdicts)
 {
-    StatePath const place(path);
-    TopicPartition const partition{names.topic_id(std::string{place.topic}), place.partition};
+    StatePath const state_path(path);
+    TopicPartition const partition{names.topic_id(std::string{state_path.topic}),
+                                   state_path.partition};
     std::string const name = names.partition(partition);
     verdicts.exercised(law("deposed-controller-fenced"));
     if (state.controller_epoch < states_epoch_)
@@ -85,17 +86,17 @@ void ZooKeeperLaws::on_state(Fact const& fact, std::string const& path,
                          fmt::format("the controller of epoch {} changed the state of {} after the "
                                      "controller of epoch {} was elected",
                                      state.controller_epoch.value, name, states_epoch_.value),
-                         {{elected_, fmt::format("the controller of epoch {} is elected",
-                                                 states_epoch_.value)}}));
+                         {{last_election_, fmt::format("the controller of epoch {} is elected",
+                                                       states_epoch_.value)}}));
     verdicts.exercised(law("partition-state-forward"));
-    auto const [known, is_new] = leader_epochs_.emplace(path, state.leader_epoch);
-    if (!is_new && state.leader_epoch < known->second)
+    auto const [entry, is_new] = leader_epochs_.emplace(path, state.leader_epoch);
+    if (!is_new && state.leader_epoch < entry->second)
         verdicts.violated(
             law("partition-state-forward"),
             violation_at(fact, partition,
                          fmt::format("the leader epoch of {} decreased from {} to {}", name,
-                                     known->second.value, state.leader_epoch.value)));
-    known->second = state.leader_epoch;
+                                     entry->second.value, state.leader_epoch.value)));
+    entry->second = state.leader_epoch;
 }
 
 void ZooKeeperLaws::check_topic_deletions(ClusterEnd const& end, Names const& names,
@@ -114,7 +115,7 @@ void ZooKeeperLaws::check_topic_deletions(ClusterEnd const& end, Names const& na
 
 void ZooKeeperLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const
 {
-    if (seen_ == 0 || end.settled_for < metadata_propagation_limit || end.controller.empty())
+    if (last_zxid_ == 0 || end.settled_for < metadata_propagation_limit || end.controller.empty())
         return;
     check_topic_deletions(end, names, verdicts);
     for (NodeEnd const& node : end.nodes) {
@@ -125,18 +126,18 @@ void ZooKeeperLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& 
             continue;
         verdicts.exercised(law("metadata-cache-agrees"));
         for (PartitionEnd const& partition : end.partitions) {
-            PartitionRegistration const* const known = node.image.partition(partition.partition);
-            if (known != nullptr && known->leader == partition.leader)
+            PartitionRegistration const* const cached = node.image.partition(partition.partition);
+            if (cached != nullptr && cached->leader == partition.leader)
                 continue;
             std::string const name = names.partition(partition.partition);
             verdicts.violated(
                 law("metadata-cache-agrees"),
                 violation_of(partition.partition, {end.time, 0}, 1,
-                             known == nullptr
+                             cached == nullptr
                                  ? fmt::format("{} has no metadata for {}", node.name, name)
                                  : fmt::format("{} lists broker {} as the leader of {}, but the "
                                                "controller lists broker {}",
-                                               node.name, known->leader.value, name,
+                                               node.name, cached->leader.value, name,
                                                partition.leader.value)));
             break;
         }

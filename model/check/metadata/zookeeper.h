@@ -24,13 +24,13 @@ private:
     void on_state(Fact const& fact, std::string const& path, TopicPartitionStateZNode const& state,
                   Names const& names, Verdicts& verdicts);
 
-    std::int64_t seen_{0};                        // The last zxid. Every server reports each one.
+    std::int64_t last_zxid_{0};                   // The last zxid. Every server reports each one.
     Epoch epoch_{0};                              // The controller epoch.
     Epoch states_epoch_{0};                       // The controller epoch expected in state znodes.
     std::map<Epoch, BrokerId> controllers_;       // By epoch.
     std::map<std::string, Epoch> leader_epochs_;  // By the path of a partition's state.
     std::set<TopicId> deleted_;                   // Includes topics marked for deletion.
-    Moment elected_{};
+    Moment last_election_{};
 };
 
 }  // namespace odradek::kafka::check

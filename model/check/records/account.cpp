@@ -47,7 +47,7 @@ Violation failure_of(Account const& account, OutcomeCounts const& counts, char c
 
 // A program may reject invalid inputs, which can be the majority of a sample by chance. The limit
 // is about 2.5 standard deviations for a program that rejects half of them.
-bool may_be_chance(Account const& account)
+bool is_statistically_insignificant(Account const& account)
 {
     constexpr std::uint64_t squared_deviations = 6;
     OutcomeCounts const& counts = account.without_faults;
@@ -93,7 +93,7 @@ void check_account(Account const& account, sim::Instant end, Verdicts& verdicts)
     OutcomeCounts const& healthy = account.without_faults;
     verdicts.exercised(law("work-mostly-fails"), healthy.total());
     if (healthy.failed() > healthy.succeeded() && healthy.failed() >= min_failures_without_faults &&
-        !may_be_chance(account))
+        !is_statistically_insignificant(account))
         verdicts.violated(law("work-mostly-fails"),
                           failure_of(account, healthy, "while no fault was active", end));
     OutcomeCounts const& healed = account.after_healing;

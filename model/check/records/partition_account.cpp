@@ -25,21 +25,21 @@ Obstacle obstacle_to_reading(RecordBatch const& batch, ReplicaEnd const* leader)
     if (leader == nullptr)
         return {"the partition has no leader"};
     RecordBatch const* damaged = nullptr;
-    for (auto const& [known, fate] : fates_of(*leader)) {
-        if (known->damaged && damaged == nullptr)
-            damaged = known.get();
-        if (BatchIdentity(*known) != BatchIdentity(batch))
+    for (auto const& [stored, fate] : fates_of(*leader)) {
+        if (stored->damaged && damaged == nullptr)
+            damaged = stored.get();
+        if (BatchIdentity(*stored) != BatchIdentity(batch))
             continue;
         if (fate == Fate::aborted)
             return {"its transaction is marked as aborted in the log"};
-        if (fate == Fate::open && known->end_offset() > leader->high_watermark)
+        if (fate == Fate::open && stored->end_offset() > leader->high_watermark)
             return {fmt::format("the high watermark is still below it, at {}",
                                 leader->high_watermark.value),
                     ViolationReason::above_high_watermark};
         if (fate == Fate::open)
             return {
                 "its transaction has no end marker, so read_committed consumers cannot read it"};
-        if (leader->unreachable.has(known->last_offset().value))
+        if (leader->unreachable.has(stored->last_offset().value))
             return {"the leader cannot find its segment in remote storage",
                     ViolationReason::remote_segment_not_found};
         if (damaged != nullptr)
@@ -49,23 +49,23 @@ Obstacle obstacle_to_reading(RecordBatch const& batch, ReplicaEnd const* leader)
     return {"is missing from the log"};
 }
 
-// The acknowledged records of one batch that the final read did not return, by their places.
+// The acknowledged records of one batch that the final read did not return, by their indexes.
 struct MissingRecords {
     std::uint64_t count{0};
     std::int32_t first{0};
     std::int32_t last{0};
     std::vector<std::pair<std::int32_t, std::int32_t>> ranges;  // Inclusive.
 
-    void add(std::int32_t place, std::int32_t records)
+    void add(std::int32_t index, std::int32_t records)
     {
-        first = count == 0 ? place : first;
-        last = place + records - 1;
+        first = count == 0 ? index : first;
+        last = index + records - 1;
         count += static_cast<std::uint64_t>(records);
-        ranges.emplace_back(place, last);
+        ranges.emplace_back(index, last);
     }
 };
 
-// The sentence of a violation names only its first batch.
+// The message of a violation names only its first batch.
 void list_missing_records(BatchSend const& send, MissingRecords const& missing, Names const& names,
                           Violation* violation)
 {
@@ -75,14 +75,14 @@ void list_missing_records(BatchSend const& send, MissingRecords const& missing, 
     if (violation == nullptr || !batch.external())
         return;
     for (auto const& [first, last] : missing.ranges)
-        for (auto place = first; place <= last && violation->missing.size() < max_records;
-             ++place) {
+        for (auto index = first; index <= last && violation->missing.size() < max_records;
+             ++index) {
             Violation::MissingRecord& record = violation->missing.emplace_back();
-            record.name = names.record(batch.record(place));
+            record.name = names.record(batch.record(index));
             record.offset =
-                send.offset == no_offset ? no_offset : send.offset + batch.offset_delta(place);
-            if (batch.key_bytes(place) != null_bytes)
-                record.key = sim::one_line(batch.key_text(place).substr(0, max_key_bytes));
+                send.offset == no_offset ? no_offset : send.offset + batch.offset_delta(index);
+            if (batch.key_bytes(index) != null_bytes)
+                record.key = sim::one_line(batch.key_text(index).substr(0, max_key_bytes));
         }
 }
 
@@ -93,16 +93,16 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
     Offset const offset = send.offset == no_offset
                               ? no_offset
                               : send.offset + send.batch->offset_delta(missing.first);
-    bool const below = offset != no_offset && offset <= end.highest_read;
-    LawId const invariant = below ? law("lost-write") : law("unseen");
-    verdicts.exercised(law("lost-write"), below ? 1 : 0);
+    bool const is_below_highest_read = offset != no_offset && offset <= end.highest_read;
+    LawId const invariant = is_below_highest_read ? law("lost-write") : law("unseen");
+    verdicts.exercised(law("lost-write"), is_below_highest_read ? 1 : 0);
     verdicts.exercised(law("unseen"));
     if (missing.count == 0)
         return;
     if (verdicts.violated_again(invariant, end.partition, missing.count))
         return list_missing_records(send, missing, names, verdicts.find(invariant, end.partition));
     Obstacle const obstacle = obstacle_to_reading(*send.batch, end.leader);
-    std::string const sentence =
+    std::string const message =
         fmt::format("{} was acknowledged (acks={}) at {} for {} {}, but {}",
                     records_text(*send.batch, missing.first, missing.last, names),
                     send.acks == -1 ? std::string("all") : std::to_string(send.acks),
@@ -114,7 +114,7 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
         invariant,
         concerning({.client = send.batch->client,
                     .offset = offset == no_offset ? std::nullopt : std::optional{offset}},
-                   violation_with_life(end.partition, send.settled, missing.count, sentence,
+                   violation_with_life(end.partition, send.settled, missing.count, message,
                                        ledger.life_of(*send.batch, end.partition, send.offset,
                                                       send.settled, send.acks, names)),
                    obstacle.reason),
@@ -145,9 +145,9 @@ void PartitionAccount::find_latest_offsets()
         Offset const base = std::max(send.place, send.offset);
         if (base == no_offset || (marked.common & (marks::aborted | marks::undecided)) != 0)
             return;
-        for (std::int32_t place = 0; place < send.batch->record_count; ++place)
-            if (auto const key = compaction_key(*send.batch, place)) {
-                Offset const offset = base + send.batch->offset_delta(place);
+        for (std::int32_t index = 0; index < send.batch->record_count; ++index)
+            if (auto const key = compaction_key(*send.batch, index)) {
+                Offset const offset = base + send.batch->offset_delta(index);
                 Offset& latest = latest_.try_emplace(*key, offset).first->second;
                 latest = std::max(latest, offset);
             }
@@ -155,29 +155,29 @@ void PartitionAccount::find_latest_offsets()
 }
 
 // The compaction checker verifies that a tombstone stayed for delete.retention.ms.
-bool PartitionAccount::is_obsolete(BatchSend const& send, std::int32_t place) const
+bool PartitionAccount::is_obsolete(BatchSend const& send, std::int32_t index) const
 {
     RecordBatch const& batch = *send.batch;
     if (!removals.compacted() || !batch.from_producer())
         return false;
-    std::optional<CompactionKey> const key = compaction_key(batch, place);
-    if (!key || batch.tombstone(place))
+    std::optional<CompactionKey> const key = compaction_key(batch, index);
+    if (!key || batch.tombstone(index))
         return true;
     auto const latest = latest_.find(*key);
     return latest != latest_.end() && send.base() != no_offset &&
-           latest->second > send.base() + batch.offset_delta(place);
+           latest->second > send.base() + batch.offset_delta(index);
 }
 
 PartitionAccount::State PartitionAccount::state_of(BatchSend const& send, Marks marked,
-                                                   std::int32_t place) const
+                                                   std::int32_t index) const
 {
-    auto const has = [marked](Marks any) { return (marked & any) != 0; };
+    auto const has = [marked](Marks mask) { return (marked & mask) != 0; };
     bool const acknowledged = send.outcome == BatchSend::Outcome::acknowledged;
     if (has(marks::readable | marks::stored) || (acknowledged && has(marks::undecided)))
         return &RecordAccount::in_log;
     if (has(marks::aborted))
         return acknowledged ? &RecordAccount::lost : &RecordAccount::aborted;
-    if (has(marks::cleaned) && is_obsolete(send, place))
+    if (has(marks::cleaned) && is_obsolete(send, index))
         return &RecordAccount::removed_by_compaction;
     if (has(marks::expired) && send.base() < removals.leader_start())
         return &RecordAccount::removed_by_retention;
@@ -189,9 +189,9 @@ PartitionAccount::State PartitionAccount::state_of(BatchSend const& send, Marks 
                                                       : &RecordAccount::unknown;
 }
 
-bool PartitionAccount::is_lost(BatchSend const& send, BatchMarks marked, std::int32_t place) const
+bool PartitionAccount::is_lost(BatchSend const& send, BatchMarks marked, std::int32_t index) const
 {
-    return state_of(send, marked.of(place), place) == &RecordAccount::lost;
+    return state_of(send, marked.of(index), index) == &RecordAccount::lost;
 }
 
 RecordAccount PartitionAccount::close(Ending const& end, SendOutcomes& outcomes, Ledger& ledger,
@@ -207,8 +207,8 @@ RecordAccount PartitionAccount::close(Ending const& end, SendOutcomes& outcomes,
         Account& producer = outcomes[send.identity.client];
         bool const is_undisturbed = ended_without_fault(send, end.cluster);
         MissingRecords missing;
-        for (std::int32_t place = 0; place < send.batch->record_count; place += step) {
-            State const state = state_of(send, marked.of(place), place);
+        for (std::int32_t index = 0; index < send.batch->record_count; index += step) {
+            State const state = state_of(send, marked.of(index), index);
             account.*state += static_cast<std::uint64_t>(step);
             InputOutcome const outcome =
                 std::ranges::find(record_states, state, &RecordState::count)->outcome;
@@ -216,11 +216,11 @@ RecordAccount PartitionAccount::close(Ending const& end, SendOutcomes& outcomes,
             if (is_undisturbed)
                 producer.without_faults[outcome] += static_cast<std::uint64_t>(step);
             bool const unreadable = acknowledged && state == &RecordAccount::in_log &&
-                                    (marked.of(place) & marks::readable) == 0;
+                                    (marked.of(index) & marks::readable) == 0;
             if (unreadable)
                 account.unreadable += static_cast<std::uint64_t>(step);
             if (unreadable || state == &RecordAccount::lost)
-                missing.add(place, step);
+                missing.add(index, step);
         }
         if (acknowledged)
             check_durability(send, missing, end, ledger, names, verdicts);

@@ -12,7 +12,7 @@ namespace odradek::kafka::check {
 namespace {
 
 // A search in a packed list opens about a dozen packs.
-constexpr std::size_t packs_of_a_search = 16;
+constexpr std::size_t packs_per_search = 16;
 
 LeaderEra const* newest_era(PartitionLedger const& ledger)
 {
@@ -35,7 +35,7 @@ bool is_overwritten(PartitionLedger const& ledger, BrokerId broker, Offset offse
 {
     for (Mirror const& log : ledger.mirrors)
         if (log.broker == broker) {
-            log.log.let_go(packs_of_a_search);
+            log.log.let_go(packs_per_search);
             Entry const* const entry = PartitionLedger::find(log, offset);
             return entry != nullptr &&
                    (!entry->batch->from_producer() || BatchIdentity(*entry->batch) != identity);
@@ -50,10 +50,10 @@ void for_each_surviving(Mirror const& log, Offset from, Offset to, PartitionLedg
                         Visit&& visit)
 {
     LeaderEra const* const era = newest_era(ledger);
-    std::size_t place = search_back(log.log, [&](Entry const& entry) { return entry.end <= from; });
+    std::size_t index = search_back(log.log, [&](Entry const& entry) { return entry.end <= from; });
     log.log.let_go(0);
-    for (auto entries = log.log.one_by_one(); place < entries.size(); ++place) {
-        Entry const& entry = entries[place];
+    for (auto entries = log.log.one_by_one(); index < entries.size(); ++index) {
+        Entry const& entry = entries[index];
         if (entry.base >= to)
             break;
         bool const stale =
@@ -68,7 +68,7 @@ void for_each_surviving(Mirror const& log, Offset from, Offset to, PartitionLedg
 
 void mark_removed(RecordBatch const& batch, Offset from, Offset to, Marks cause, SentBatches& sends)
 {
-    sends.let_go(packs_of_a_search);
+    sends.let_go(packs_per_search);
     sends.mark(batch, from, to, cause);
     // With acks=0 or without a response, only the log knew the offset.
     BatchIdentity const identity(batch);
@@ -91,12 +91,12 @@ void mark_cleaned(Mirror const& log, Offset from, Offset to, std::vector<BatchRe
         if (after.record_count >= before.record_count || !same_batch(before, after))
             return;
         std::vector<std::int32_t> kept;
-        for (std::int32_t place = 0, other = 0;
-             place < before.record_count && other < after.record_count; ++place) {
-            while (other + 1 < after.record_count && after.offset(other) < before.offset(place))
+        for (std::int32_t index = 0, other = 0;
+             index < before.record_count && other < after.record_count; ++index) {
+            while (other + 1 < after.record_count && after.offset(other) < before.offset(index))
                 ++other;
-            if (after.offset(other) == before.offset(place))
-                kept.push_back(place);
+            if (after.offset(other) == before.offset(index))
+                kept.push_back(index);
         }
         mark_removed(*before.without(kept), from, to, marks::cleaned, sends);
     });
@@ -111,58 +111,58 @@ void mark_sends(SentBatches& sends, Marks cause, Predicate&& applies)
             chosen.push_back(send.identity);
     });
     for (BatchIdentity const& identity : chosen) {
-        sends.let_go(packs_of_a_search);
+        sends.let_go(packs_per_search);
         sends.mark(identity, cause);
     }
 }
 
-template <class... Facts>
-std::optional<TopicPartition> partition_of_any(Observation const& fact)
+template <class... Observations>
+std::optional<TopicPartition> partition_of_any(Observation const& observation)
 {
     std::optional<TopicPartition> partition;
-    auto const take = [&](auto const* one) {
-        if (one != nullptr)
-            partition = one->partition;
+    auto const take_partition = [&](auto const* observed) {
+        if (observed != nullptr)
+            partition = observed->partition;
     };
-    (take(get_if<Facts>(&fact)), ...);
+    (take_partition(get_if<Observations>(&observation)), ...);
     return partition;
 }
 
 }  // namespace
 
-std::optional<TopicPartition> RemovalMarker::partition_of(Observation const& fact)
+std::optional<TopicPartition> RemovalMarker::partition_of(Observation const& observation)
 {
     return partition_of_any<LogCompacted, LogRecovered, SegmentDeleted, DeletionAsked,
-                            LogStartRaised, BecameLeader>(fact);
+                            LogStartRaised, BecameLeader>(observation);
 }
 
-void RemovalMarker::see(Observation const& fact, PartitionLedger& ledger, SentBatches& sends)
+void RemovalMarker::see(Observation const& observation, PartitionLedger& ledger, SentBatches& sends)
 {
-    if (auto const* cleaned = get_if<LogCompacted>(&fact)) {
+    if (auto const* cleaned = get_if<LogCompacted>(&observation)) {
         compacted_ = true;
         cleaner_unobserved_ |= cleaned->from == cleaned->to;
         mark_cleaned(ledger.mirror(cleaned->broker), cleaned->from, cleaned->to, cleaned->batches,
                      ledger, sends);
-    } else if (auto const* recovered = get_if<LogRecovered>(&fact)) {
+    } else if (auto const* recovered = get_if<LogRecovered>(&observation)) {
         // Recovery completes a segment swap that the crash had interrupted.
         mark_cleaned(ledger.mirror(recovered->broker), recovered->log_start, recovered->log_end,
                      recovered->batches, ledger, sends);
-    } else if (auto const* segment = get_if<SegmentDeleted>(&fact)) {
+    } else if (auto const* segment = get_if<SegmentDeleted>(&observation)) {
         // Retention may not delete above the high watermark (KAFKA-5634).
         bool const requested =
             segment->reason == DeletionReason::log_start && segment->to <= requested_to_;
         if (segment->to <= segment->high_watermark)
             delete_range(ledger.mirror(segment->broker), segment->from, segment->to,
                          requested ? marks::deleted : marks::expired, ledger, sends);
-    } else if (auto const* request = get_if<DeletionAsked>(&fact)) {
+    } else if (auto const* request = get_if<DeletionAsked>(&observation)) {
         requested_to_ = std::max(requested_to_, request->offset);
         requested_all_ |= request->offset < Offset{0};
-    } else if (auto const* raised = get_if<LogStartRaised>(&fact)) {
+    } else if (auto const* raised = get_if<LogStartRaised>(&observation)) {
         Offset const allowed = requested_all_ ? raised->high_watermark : requested_to_;
         if (raised->reason == LogStartReason::client_record_deletion)
             delete_range(ledger.mirror(raised->broker), raised->from, std::min(raised->to, allowed),
                          marks::deleted, ledger, sends);
-    } else if (auto const* leader = get_if<BecameLeader>(&fact)) {
+    } else if (auto const* leader = get_if<BecameLeader>(&observation)) {
         marked_to_ = std::min(marked_to_, leader->log_start);
         leader_start_ = std::max(leader_start_, leader->log_start);
     }
@@ -203,9 +203,9 @@ void RemovalMarker::delete_topic(Moment at, PartitionLedger& ledger, SentBatches
     std::set<BatchIdentity> dropped;
     std::set<BatchIdentity> kept;
     std::set<BatchIdentity> external_appends;
-    auto const note = [&](BrokerId broker, RecordBatch const& batch, Moment appended,
-                          bool held_to_the_end) {
-        auto const drops_it = [&](LeaderEra const& era) {
+    auto const classify = [&](BrokerId broker, RecordBatch const& batch, Moment appended,
+                              bool held_to_the_end) {
+        auto const drops_batch = [&](LeaderEra const& era) {
             return era.begun.time <= at.time && began_after(era, batch, appended) &&
                    era.log_end <= batch.base_offset;
         };
@@ -215,15 +215,15 @@ void RemovalMarker::delete_topic(Moment at, PartitionLedger& ledger, SentBatches
             external_appends.emplace(batch);
         if (held_to_the_end && last != nullptr && broker == last->broker)
             kept.emplace(batch);
-        else if (std::any_of(ledger.eras.begin(), ledger.eras.end(), drops_it))
+        else if (std::any_of(ledger.eras.begin(), ledger.eras.end(), drops_batch))
             dropped.emplace(batch);
     };
     for (Cut const& cut : ledger.cuts)
-        note(cut.broker, *cut.batch, cut.appended,
-             cut.how == Loss::deleted || cut.cut.time > at.time);
+        classify(cut.broker, *cut.batch, cut.appended,
+                 cut.how == Loss::deleted || cut.cut.time > at.time);
     for (Mirror const& log : ledger.mirrors)
         for (Entry const& entry : log.log.one_by_one())
-            note(log.broker, *entry.batch, entry.appended, true);
+            classify(log.broker, *entry.batch, entry.appended, true);
     mark_sends(sends, marks::deleted, [&](BatchSend const& send, BatchMarks marked) {
         if (lost_.has(send.base().value))
             return false;

@@ -13,9 +13,9 @@ namespace odradek::kafka::check {
 class RemovalMarker {
 public:
     // The partition of an observation that see() needs; nullopt for all others.
-    static std::optional<TopicPartition> partition_of(Observation const& fact);
+    static std::optional<TopicPartition> partition_of(Observation const& observation);
     // `ledger` must not have seen the observation yet.
-    void see(Observation const& fact, PartitionLedger& ledger, SentBatches& sends);
+    void see(Observation const& observation, PartitionLedger& ledger, SentBatches& sends);
     void delete_topic(Moment at, PartitionLedger& ledger, SentBatches& sends) const;
     // The ledger does not know the remote tier, so its checker reports intended removals itself,
     void remove_tiered(RecordBatch const& batch, Offset from, Offset to, Marks cause,

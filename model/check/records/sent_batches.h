@@ -19,7 +19,7 @@ struct BatchSend {
     Moment sent;
     Moment settled;            // Event 0: no result yet.
     Offset offset{no_offset};  // As acknowledged.
-    Offset place{no_offset};   // Where it was first seen.
+    Offset place{no_offset};   // The base offset at which a log first had it.
     std::int16_t acks{-1};
     Outcome outcome{Outcome::unknown};
 
@@ -44,10 +44,10 @@ struct BatchMarks {
     Marks common{0};
     std::vector<Marks> const* by_record{nullptr};  // Null: no record has more than `common`.
 
-    Marks of(std::int32_t place) const
+    Marks of(std::int32_t index) const
     {
         return by_record == nullptr ? common
-                                    : common | (*by_record)[static_cast<std::size_t>(place)];
+                                    : common | (*by_record)[static_cast<std::size_t>(index)];
     }
 };
 
@@ -60,8 +60,8 @@ public:
     BatchSend* change(BatchIdentity const& identity);
 
     // Marks the records that a batch of a log has in [from, to). Compaction may have thinned it.
-    void mark(RecordBatch const& copy, Offset from, Offset to, Marks with);
-    void mark(BatchIdentity const& identity, Marks with);
+    void mark(RecordBatch const& copy, Offset from, Offset to, Marks added);
+    void mark(BatchIdentity const& identity, Marks added);
 
     // Calls visit(BatchSend const&, BatchMarks), by client and then in the order sent.
     template <class Visit>
@@ -85,7 +85,7 @@ private:
     struct Client {
         std::uint32_t client{0};
         sim::LongList<BatchSend> sends;  // By identity.
-        std::vector<Marks> marks;        // Kept apart, so that marking repacks nothing.
+        std::vector<Marks> marks;        // Stored separately, so that marking repacks nothing.
         std::size_t cursor{0};           // The last match; the next one is usually near it.
     };
 

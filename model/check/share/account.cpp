@@ -92,11 +92,11 @@ void Account::on_client(Scope const& scope, ShareConsumerEvent const& event, sim
                    record.failed = true;
                } else if (event.type == Type::release) {
                    record.failed = true;
-                   if (!sees_leader() && event.kind == Kind::acknowledged)
+                   if (!observes_leader() && event.kind == Kind::acknowledged)
                        record.reason = Redelivery::released;
                } else if (event.kind == Kind::acknowledged) {
                    record.rejected = event.type == Type::reject;
-                   if (!sees_leader())
+                   if (!observes_leader())
                        record.requested = outcome;
                } else if (event.error == Error::none && !record.finalized &&
                           record.freed != Redelivery::reset &&
@@ -114,18 +114,18 @@ void Account::count_delivery(Record& record, std::int64_t size, Stamp now)
 {
     if (record.deliveries++ > 0)
         redeliveries_[static_cast<std::size_t>(record.reason)] += size;
-    if (!sees_leader())
+    if (!observes_leader())
         record.reason = Redelivery::unknown;
     record.delivered = now;
 }
 
 void Account::deliver(Scope const& scope, ShareConsumerEvent const& event, sim::Instant started)
 {
-    if (!sees_leader())
+    if (!observes_leader())
         expect_from(event.first, {});
     delivered_end_ = std::max(delivered_end_, event.last + 1);
     update(event.first, event.last + 1, [&](Offset begin, Offset end, Record& record) {
-        if (!sees_leader()) {
+        if (!observes_leader()) {
             if (record.batch_epoch != event.batch_epoch)
                 record = {};
             // Another running consumer may have buffered the record before it was acknowledged.
@@ -146,7 +146,7 @@ void Account::deliver(Scope const& scope, ShareConsumerEvent const& event, sim::
         record.client = event.client;
         if (!std::exchange(record.external, false))
             count_delivery(record, end - begin, scope.now);
-        if (sees_leader())
+        if (observes_leader())
             check_isolation(scope, begin, end, record);
     });
 }
@@ -159,18 +159,18 @@ void Account::check_isolation(Scope const& scope, Offset from, Offset to, Record
     scope.log.entries().for_each(from, to, [&](Offset begin, Offset end, LogEntry const& entry) {
         if (entry.epoch != record.batch_epoch || entry.kind == LogEntry::Kind::committed)
             return;
-        std::string const what = fmt::format(
+        std::string const message = fmt::format(
             "{} receives {} of an {} transaction, despite share.isolation.level=read_committed",
             scope.names.client(record.client), offsets(begin, end),
             entry.kind == LogEntry::Kind::open ? "open" : "aborted");
-        scope.violated(law("share-isolation"), end - begin, what, {{record.delivered, what}});
+        scope.violated(law("share-isolation"), end - begin, message, {{record.delivered, message}});
     });
 }
 
 void Account::on_leader(Scope const& scope, SharePartitionChanged const& event, bool external)
 {
     // A served cluster can begin with the state of an earlier run.
-    if (external && !sees_leader())
+    if (external && !observes_leader())
         for (ShareStateBatch const& range : event.ranges)
             if (range.state > RecordState::acquired)
                 update(range.first, range.last + 1, [&](Offset, Offset, Record& record) {
@@ -286,7 +286,7 @@ void Account::transition(Scope const& scope, SharePartitionChanged const& event,
 
 void Account::on_stored(Scope const& scope, ShareState const& state)
 {
-    if (sees_leader())
+    if (observes_leader())
         return;
     for (ShareStateBatch const& range : state.batches)
         if (range.state > RecordState::acquired)

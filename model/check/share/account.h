@@ -85,7 +85,7 @@ public:
     void finish(Scope const& scope, check::ReplicaEnd const* leader, bool members_are_idle);
 
     bool has_start() const { return first_offset_.has_value(); }
-    bool sees_leader() const { return leader_epoch_ != no_epoch; }
+    bool observes_leader() const { return leader_epoch_ != no_epoch; }
     // Until finish(), only the outcomes of acknowledgements and of the delivery limit are counted.
     std::int64_t count(Fate fate) const { return fates_[static_cast<std::size_t>(fate)]; }
     auto const& redeliveries() const { return redeliveries_; }

@@ -25,7 +25,7 @@ void Account::finish(Scope const& scope, check::ReplicaEnd const* leader, bool m
         in_log.assign(Offset{scope.removed.end_from(0)}, limit, true);
     }
     // A leader delivers new records in order, and idle consumers have nothing buffered.
-    if (sees_leader() || !members_are_idle)
+    if (observes_leader() || !members_are_idle)
         delivered_end_ = no_offset;
     std::array bounds{first_offset_.value_or(no_offset), start_, delivered_end_, max_offset};
     std::sort(bounds.begin(), bounds.end());
@@ -36,7 +36,7 @@ void Account::finish(Scope const& scope, check::ReplicaEnd const* leader, bool m
         records_.for_each(from, to, [&](Offset first, Offset last, Record record) {
             if (record.batch_epoch != no_epoch && record.batch_epoch != entry.epoch)
                 record = {};
-            if (!sees_leader())
+            if (!observes_leader())
                 check_isolation(scope, first, last, record);
             if (entry.kind != LogEntry::Kind::committed &&
                 (record.read_committed || scope.config.read_committed))

@@ -45,7 +45,7 @@ Scope Checker::scope_of(Reporter const& reporter)
             removals_.expired(id)};
 }
 
-void Checker::see(check::Fact const& fact, Names const& names, check::Verdicts& verdicts)
+void Checker::observe(check::Fact const& fact, Names const& names, check::Verdicts& verdicts)
 {
     Stamp const now{{fact.time, fact.event}};
     if (!members_.empty() || !partitions_.empty())
@@ -68,11 +68,11 @@ void Checker::see(check::Fact const& fact, Names const& names, check::Verdicts& 
         on_config(*change);
     } else {
         removals_.see(fact);
-        see_log(fact.is, now);
+        observe_log(fact.is, now);
     }
 }
 
-void Checker::see_log(Observation const& observation, Stamp now)
+void Checker::observe_log(Observation const& observation, Stamp now)
 {
     if (auto const* append = get_if<RecordsAppended>(&observation)) {
         // The records that a served cluster restores precede the first leader.
@@ -139,7 +139,7 @@ void Checker::on_client(Reporter const& reporter, ShareConsumerEvent const& even
 {
     using Kind = ShareConsumerEvent::Kind;
     Member& member = members_[event.client];
-    last_commit_time_ = member.see(event, reporter.now);
+    last_commit_time_ = member.observe(event, reporter.now);
     if (event.kind == Kind::started || event.kind == Kind::closed)
         return;
     PartitionChecks& checks = partitions_[reporter.key];
@@ -178,7 +178,7 @@ void Checker::on_leader(Reporter const& reporter, SharePartitionChanged const& e
         if (auto const deadlock = leader->second.checker.deadlock();
             deadlock && deadlock->at.time + deadlock_timeout <= reporter.now.time)
             checks.deadlock_at_exit = deadlock;
-    leader->second.checker.see(scope, event);
+    leader->second.checker.observe(scope, event);
     if (leader->second.checker.is_loaded())
         return checks.account.on_leader(scope, event, has_external_clients_);
     if (leader->second.predates_reset)
@@ -194,7 +194,7 @@ void Checker::on_stored(Reporter const& reporter, ShareStateStored const& event)
 {
     PartitionChecks& checks = partitions_[reporter.key];
     Scope const scope = scope_of(reporter);
-    StateChecker::Result const result = checks.stored.see(scope, event);
+    StateChecker::Result const result = checks.stored.observe(scope, event);
     if (result == StateChecker::Result::ignored)
         return;
     ShareState const& state = *checks.stored.state();
@@ -225,7 +225,8 @@ void Checker::on_client_stopped(std::uint32_t client)
 void Checker::on_broker_stopped(BrokerId broker)
 {
     for (auto& [key, checks] : partitions_)
-        std::erase_if(checks.leaders, [&](auto const& each) { return each.first.first == broker; });
+        std::erase_if(checks.leaders,
+                      [&](auto const& entry) { return entry.first.first == broker; });
 }
 
 Offset Checker::high_watermark(TopicPartition id) const

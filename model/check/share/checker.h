@@ -49,7 +49,7 @@ public:
 
     Checker(Scenario const& scenario, View view);
 
-    void see(check::Fact const& fact, Names const& names, check::Verdicts& verdicts);
+    void observe(check::Fact const& fact, Names const& names, check::Verdicts& verdicts);
     void on_client_stopped(std::uint32_t client);
     void on_broker_stopped(BrokerId broker);
     void finish(check::ClusterEnd const& end, Names const& names, check::Verdicts& verdicts);
@@ -70,7 +70,7 @@ private:
 
     Group& group(std::string const& name);
     Scope scope_of(Reporter const& reporter);
-    void see_log(Observation const& observation, Stamp now);
+    void observe_log(Observation const& observation, Stamp now);
     void on_election(BecameLeader const& leader, Stamp now);
     void on_partition(TopicPartition id, Stamp now);
     void on_config(ConfigChanged const& change);

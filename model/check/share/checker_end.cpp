@@ -115,8 +115,8 @@ void Checker::finish_partition(Reporter const& reporter, check::ClusterEnd const
         if (partition.partition == id)
             leader = end.replica(id, partition.leader);
     checks.account.finish(scope, leader, polling && !working);
-    for (auto const& [instance, each] : checks.leaders)
-        each.checker.finish(scope, healed);
+    for (auto const& [instance, entry] : checks.leaders)
+        entry.checker.finish(scope, healed);
     if (!subscribers.empty())
         reporter.verdicts.exercised(law("share-group-drains"));
     if (checks.account.count(Fate::unfinished) == 0) {

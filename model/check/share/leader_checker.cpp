@@ -9,17 +9,17 @@
 namespace odradek::kafka::share_check {
 
 void LeaderChecker::Transition::violates(LawId invariant, std::string_view verb,
-                                         std::string const& rest) const
+                                         std::string const& details) const
 {
     std::string const records = offsets(range.first, range.last + 1);
     scope.contradicts(
         invariant, range.last - range.first + 1,
-        fmt::format("broker-{} {} {} {}", event.broker.value, verb, records, rest),
+        fmt::format("broker-{} {} {} {}", event.broker.value, verb, records, details),
         {before.changed, fmt::format("the state of {} becomes {}, with delivery count {}", records,
                                      to_string(before.state), before.count)});
 }
 
-void LeaderChecker::see(Scope const& scope, SharePartitionChanged const& event)
+void LeaderChecker::observe(Scope const& scope, SharePartitionChanged const& event)
 {
     highest_limit_ = std::max(highest_limit_, event.delivery_limit);
     for (ShareStateBatch const& range : event.ranges)
@@ -67,14 +67,14 @@ void LeaderChecker::apply(Scope const& scope, SharePartitionChanged const& event
                           ShareStateBatch range)
 {
     locks_.update(range.first, range.last + 1, [&](Offset begin, Offset end, Lock& lock) {
-        Transition const step{
+        Transition const transition{
             scope, event, {begin, end - 1, range.state, range.delivery_count}, lock};
         if (event.change == ShareChange::acquired) {
-            check_acquisition(step);
+            check_acquisition(transition);
             lock.member = event.member;
         } else if (begin >= start_) {
-            check_release(step);
-            check_dead_letter(step);
+            check_release(transition);
+            check_dead_letter(transition);
         }
         lock.session_ended = {};
         lock.writing = event.change == ShareChange::writing;
@@ -88,62 +88,65 @@ void LeaderChecker::apply(Scope const& scope, SharePartitionChanged const& event
     });
 }
 
-void LeaderChecker::check_acquisition(Transition const& step) const
+void LeaderChecker::check_acquisition(Transition const& transition) const
 {
     for (LawId const invariant : {law("share-single-holder"), law("share-delivery-count"),
                                   law("share-isolation"), law("share-lock-released")})
-        step.scope.verdicts.exercised(invariant);
-    std::int16_t const count = step.range.delivery_count;
-    if (step.range.first < start_)
-        step.violates(law("share-start-offset"), "delivers",
-                      fmt::format("below its start offset {}", start_.value));
-    else if (step.before.state != RecordState::available)
-        step.violates(law("share-single-holder"), "delivers",
-                      fmt::format("in the state {}", to_string(step.before.state)));
-    else if (count != step.before.count + 1 || count > highest_limit_)
-        step.violates(law("share-delivery-count"), "delivers",
-                      fmt::format("with delivery count {} after {}; the limit is {}", count,
-                                  step.before.count, highest_limit_));
-    if (step.range.last >= step.scope.log.highest_committed())
-        step.violates(law("share-isolation"), "delivers",
-                      fmt::format("although the high watermark is {}",
-                                  step.scope.log.highest_committed().value));
+        transition.scope.verdicts.exercised(invariant);
+    std::int16_t const count = transition.range.delivery_count;
+    if (transition.range.first < start_)
+        transition.violates(law("share-start-offset"), "delivers",
+                            fmt::format("below its start offset {}", start_.value));
+    else if (transition.before.state != RecordState::available)
+        transition.violates(law("share-single-holder"), "delivers",
+                            fmt::format("in the state {}", to_string(transition.before.state)));
+    else if (count != transition.before.count + 1 || count > highest_limit_)
+        transition.violates(law("share-delivery-count"), "delivers",
+                            fmt::format("with delivery count {} after {}; the limit is {}", count,
+                                        transition.before.count, highest_limit_));
+    if (transition.range.last >= transition.scope.log.highest_committed())
+        transition.violates(law("share-isolation"), "delivers",
+                            fmt::format("although the high watermark is {}",
+                                        transition.scope.log.highest_committed().value));
 }
 
-void LeaderChecker::check_release(Transition const& step)
+void LeaderChecker::check_release(Transition const& transition)
 {
-    ShareChange const change = step.event.change;
-    Lock const& lock = step.before;
+    ShareChange const change = transition.event.change;
+    Lock const& lock = transition.before;
     bool const is_acknowledgement =
         change >= ShareChange::renewed && change <= ShareChange::released;
     if (is_acknowledgement &&
-        (lock.state != RecordState::acquired || lock.member != step.event.member))
-        step.violates(law("share-single-holder"), "applies an acknowledgement of",
-                      "from a member that has no lock");
+        (lock.state != RecordState::acquired || lock.member != transition.event.member))
+        transition.violates(law("share-single-holder"), "applies an acknowledgement of",
+                            "from a member that has no lock");
     if (change == ShareChange::lock_expired && lock.session_ended)
-        step.scope.contradicts(law("share-lock-released"), step.range.last - step.range.first + 1,
-                               fmt::format("broker-{} kept the lock on {} until it expired, "
-                                           "although the holder's session had ended",
-                                           step.event.broker.value,
-                                           offsets(step.range.first, step.range.last + 1)),
-                               {lock.session_ended, "the holder's share session ends"});
+        transition.scope.contradicts(
+            law("share-lock-released"), transition.range.last - transition.range.first + 1,
+            fmt::format("broker-{} kept the lock on {} until it expired, "
+                        "although the holder's session had ended",
+                        transition.event.broker.value,
+                        offsets(transition.range.first, transition.range.last + 1)),
+            {lock.session_ended, "the holder's share session ends"});
 }
 
-void LeaderChecker::check_dead_letter(Transition const& step)
+void LeaderChecker::check_dead_letter(Transition const& transition)
 {
-    ShareChange const change = step.event.change;
+    ShareChange const change = transition.event.change;
     if (change == ShareChange::dead_lettered) {
-        step.scope.verdicts.exercised(law("share-dead-letter-written"));
-        if (step.event.error != Error::none)
-            step.violates(law("share-dead-letter-written"), "archives",
-                          fmt::format("although the write to the dead-letter topic failed with {}",
-                                      to_string(step.event.error)));
-    } else if (step.event.has_dead_letter_topic && step.range.state == RecordState::archived &&
-               step.before.state == RecordState::acquired &&
+        transition.scope.verdicts.exercised(law("share-dead-letter-written"));
+        if (transition.event.error != Error::none)
+            transition.violates(
+                law("share-dead-letter-written"), "archives",
+                fmt::format("although the write to the dead-letter topic failed with {}",
+                            to_string(transition.event.error)));
+    } else if (transition.event.has_dead_letter_topic &&
+               transition.range.state == RecordState::archived &&
+               transition.before.state == RecordState::acquired &&
                (change == ShareChange::rejected || change == ShareChange::rolled_back ||
                 (change >= ShareChange::released && change <= ShareChange::lock_expired))) {
-        step.violates(law("share-dead-letter-written"), "archives",
-                      "without a write to the dead-letter topic");
+        transition.violates(law("share-dead-letter-written"), "archives",
+                            "without a write to the dead-letter topic");
     }
 }
 

@@ -17,7 +17,7 @@ public:
 
     explicit LeaderChecker(Window window) : window_(window) {}
 
-    void see(Scope const& scope, SharePartitionChanged const& event);
+    void observe(Scope const& scope, SharePartitionChanged const& event);
     void finish(Scope const& scope, sim::Instant healed) const;
     void unload() { loaded_ = false; }
 
@@ -43,12 +43,12 @@ private:
         ShareStateBatch range;
         Lock const& before;
 
-        void violates(LawId invariant, std::string_view verb, std::string const& rest) const;
+        void violates(LawId invariant, std::string_view verb, std::string const& details) const;
     };
 
-    void check_acquisition(Transition const& step) const;
-    static void check_release(Transition const& step);
-    static void check_dead_letter(Transition const& step);
+    void check_acquisition(Transition const& transition) const;
+    static void check_release(Transition const& transition);
+    static void check_dead_letter(Transition const& transition);
     void check_window(Scope const& scope, SharePartitionChanged const& event) const;
     void move_start(Scope const& scope, SharePartitionChanged const& event);
     void apply(Scope const& scope, SharePartitionChanged const& event, ShareStateBatch range);

@@ -8,7 +8,7 @@
 
 namespace odradek::kafka::share_check {
 
-sim::Duration Member::see(ShareConsumerEvent const& event, Stamp now)
+sim::Duration Member::observe(ShareConsumerEvent const& event, Stamp now)
 {
     using Kind = ShareConsumerEvent::Kind;
     std::int64_t const size = event.last - event.first + 1;

@@ -29,7 +29,7 @@ struct Member {
     std::map<TopicPartition, RangeMap<Stamp>> pending{};  // Acknowledgements without an outcome.
 
     // Returns the time that a completed acknowledgement took.
-    sim::Duration see(ShareConsumerEvent const& event, Stamp now);
+    sim::Duration observe(ShareConsumerEvent const& event, Stamp now);
     void check_outcomes(Reporter const& reporter, std::uint32_t client, sim::Instant healed) const;
 };
 

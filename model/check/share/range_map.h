@@ -41,7 +41,7 @@ public:
 
     void assign(Offset from, Offset to, Value const& value)
     {
-        update(from, to, [&](Offset, Offset, Value& each) { each = value; });
+        update(from, to, [&](Offset, Offset, Value& entry) { entry = value; });
     }
 
 private:

@@ -28,21 +28,22 @@ struct Reporter {
     Names const& names;
     check::Verdicts& verdicts;
 
-    void violated(LawId invariant, std::int64_t count, std::string const& what,
+    void violated(LawId invariant, std::int64_t count, std::string const& message,
                   std::vector<check::Proof> proofs = {}, check::ViolationReason reason = {}) const
     {
         verdicts.violated(
-            invariant, concerning({.group = key.group},
-                                  check::violation_with_life(
-                                      key.partition, now, static_cast<std::uint64_t>(count),
-                                      "share group " + key.group + ": " + what, std::move(proofs)),
-                                  reason));
+            invariant,
+            concerning({.group = key.group},
+                       check::violation_with_life(
+                           key.partition, now, static_cast<std::uint64_t>(count),
+                           "share group " + key.group + ": " + message, std::move(proofs)),
+                       reason));
     }
     // The current event contradicts an earlier one.
-    void contradicts(LawId invariant, std::int64_t count, std::string const& what,
+    void contradicts(LawId invariant, std::int64_t count, std::string const& message,
                      check::Proof earlier = {}) const
     {
-        violated(invariant, count, what, {std::move(earlier), {now, what}});
+        violated(invariant, count, message, {std::move(earlier), {now, message}});
     }
 };
 

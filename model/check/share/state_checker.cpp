@@ -40,7 +40,7 @@ std::string stored_text(ShareState const& state)
 
 }  // namespace
 
-StateChecker::Result StateChecker::see(Scope const& scope, ShareStateStored const& event)
+StateChecker::Result StateChecker::observe(Scope const& scope, ShareStateStored const& event)
 {
     using Kind = ShareStateStored::Kind;
     if (last_ && event.coordinator_epoch < last_->coordinator_epoch)

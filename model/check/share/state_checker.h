@@ -14,7 +14,7 @@ class StateChecker {
 public:
     enum class Result : std::uint8_t { ignored, stored, reset };
 
-    Result see(Scope const& scope, ShareStateStored const& event);
+    Result observe(Scope const& scope, ShareStateStored const& event);
     void on_operator_request() { reset_requested_ = true; }
     void on_leader_loaded() { unread_reset_ = {}; }
     // No leader has loaded the state since this reset, so any write predates the reset.

@@ -21,8 +21,8 @@ void add_gaps(OffsetRanges& gaps, std::vector<BatchRef> const& kept, Offset from
         if (!batch->kept)
             keep(batch->base_offset, batch->end_offset());
         else
-            for (std::int32_t place = 0; place < batch->record_count; ++place)
-                keep(batch->offset(place), batch->offset(place) + 1);
+            for (std::int32_t index = 0; index < batch->record_count; ++index)
+                keep(batch->offset(index), batch->offset(index) + 1);
     keep(to, to);
 }
 
@@ -36,9 +36,9 @@ void Removals::see(Fact const& fact)
         add_gaps(partition.removed, compacted->batches, compacted->from, compacted->to);
     } else if (auto const* recovered = get_if<LogRecovered>(&fact.is)) {
         // Recovery completes a cleaning that a crash interrupted; no LogCompacted reports that.
-        auto const known = partitions_.find(recovered->partition);
-        if (known != partitions_.end() && known->second.compacted)
-            add_gaps(known->second.removed, recovered->batches, recovered->log_start,
+        auto const entry = partitions_.find(recovered->partition);
+        if (entry != partitions_.end() && entry->second.compacted)
+            add_gaps(entry->second.removed, recovered->batches, recovered->log_start,
                      recovered->log_end);
     } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
         partitions_[segment->partition].removed.add(0, segment->to.value);
@@ -56,17 +56,17 @@ void Removals::see(Fact const& fact)
 
 std::pair<Offset, Offset> Removals::expired(TopicPartition partition) const
 {
-    auto const known = partitions_.find(partition);
-    if (known == partitions_.end() || known->second.compacted)
+    auto const entry = partitions_.find(partition);
+    if (entry == partitions_.end() || entry->second.compacted)
         return {};
-    return {known->second.deleted_to, Offset{known->second.removed.end_from(0)}};
+    return {entry->second.deleted_to, Offset{entry->second.removed.end_from(0)}};
 }
 
 OffsetRanges const& Removals::of(TopicPartition partition) const
 {
     static OffsetRanges const none;
-    auto const known = partitions_.find(partition);
-    return known != partitions_.end() ? known->second.removed : none;
+    auto const entry = partitions_.find(partition);
+    return entry != partitions_.end() ? entry->second.removed : none;
 }
 
 }  // namespace odradek::kafka::check

@@ -91,7 +91,7 @@ void TierChecker::check_log_start(BrokerId broker, OffsetSpan span, std::string 
            {.offset = span.to});
 }
 
-void TierChecker::see(LogStartRaised const& raise)
+void TierChecker::observe(LogStartRaised const& raise)
 {
     // The invariant log-start-asked covers DeleteRecords and followers.
     if (raise.reason == LogStartReason::client_record_deletion ||
@@ -102,7 +102,7 @@ void TierChecker::see(LogStartRaised const& raise)
 }
 
 // Without uploads, local retention moves the log start offset past all older remote records too.
-void TierChecker::see(SegmentDeleted const& deletion)
+void TierChecker::observe(SegmentDeleted const& deletion)
 {
     if (deletion.reason == DeletionReason::log_start || deletion.to > deletion.high_watermark)
         return;

@@ -44,12 +44,13 @@ void TierChecker::check_lookup(RemoteRead const& read)
     exercised(law("tiered-offset-lookup"));
     OffsetSpan span{std::max(tiers.released, replica->log.start()),
                     std::min(read.high_watermark, replica->log.last_stable_offset())};
-    std::int64_t wanted = std::max<std::int64_t>(read.timestamp, 0);
+    std::int64_t target_timestamp = std::max<std::int64_t>(read.timestamp, 0);
     if (read.timestamp < 0) {
         // Only a remote record that is newer than all local ones proves a wrong result.
         span.to = std::min(span.to, first_on_disk(replica->log));
         for (LogSegment const& segment : replica->log.segments())
-            wanted = std::max(wanted, std::min(segment.max_record_ms(), INT64_MAX - 1) + 1);
+            target_timestamp =
+                std::max(target_timestamp, std::min(segment.max_record_ms(), INT64_MAX - 1) + 1);
         if (read.offset != no_offset && read.offset < span.to)
             return;
     } else if (read.offset != no_offset) {
@@ -57,12 +58,12 @@ void TierChecker::check_lookup(RemoteRead const& read)
     }
     auto const& local = replica->log.segments();
     bool const shadowed = std::any_of(local.begin(), local.end(), [&](LogSegment const& segment) {
-        return segment.max_record_ms() >= wanted &&
-               !segment.find_by_time(wanted, replica->log.start());
+        return segment.max_record_ms() >= target_timestamp &&
+               !segment.find_by_time(target_timestamp, replica->log.start());
     });
     tiers.scan(read.broker, replica->log, span, [&](BatchRef const& batch) {
         if (batch->base_offset < span.from || batch->end_offset() > span.to || batch->control ||
-            batch->record_count == 0 || batch->max_timestamp_ms() < wanted)
+            batch->record_count == 0 || batch->max_timestamp_ms() < target_timestamp)
             return true;
         report(law("tiered-offset-lookup"),
                fmt::format("broker-{} answered ListOffsets for {} with offset {}, but the batch at "
@@ -81,7 +82,7 @@ void TierChecker::check_lookup(RemoteRead const& read)
     });
 }
 
-void TierChecker::see(RemoteRead const& read)
+void TierChecker::observe(RemoteRead const& read)
 {
     if (tiers.deleted)
         return;

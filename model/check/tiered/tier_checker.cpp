@@ -40,7 +40,7 @@ void TierChecker::record_loss(OffsetSpan span, std::vector<check::Proof> const& 
     checkers.ledger().of(id).tiered_losses.push_back({span.from, span.to, proofs});
 }
 
-void TierChecker::see(RecordsAppended const& append)
+void TierChecker::observe(RecordsAppended const& append)
 {
     PartitionTiers::Replica& replica = tiers.replicas[append.broker];
     replica.history.append(*append.batch);
@@ -49,7 +49,7 @@ void TierChecker::see(RecordsAppended const& append)
         tiers.newest.append(*append.batch);
 }
 
-void TierChecker::see(HighWatermarkAdvanced const& /*advance*/) { tiers.changed_at = now.time; }
+void TierChecker::observe(HighWatermarkAdvanced const& /*advance*/) { tiers.changed_at = now.time; }
 
 // A follower that skips ahead continues its leader's log.
 void TierChecker::adopt_leader_history(BrokerId broker, Offset end)
@@ -60,7 +60,7 @@ void TierChecker::adopt_leader_history(BrokerId broker, Offset end)
     replica.history.end_at(end);
 }
 
-void TierChecker::see(LogTruncated const& truncation)
+void TierChecker::observe(LogTruncated const& truncation)
 {
     if (truncation.to > truncation.from)
         return adopt_leader_history(truncation.broker, truncation.to);
@@ -73,7 +73,7 @@ void TierChecker::see(LogTruncated const& truncation)
                                               truncation.to.value)};
 }
 
-void TierChecker::see(LogRecovered const& recovery)
+void TierChecker::observe(LogRecovered const& recovery)
 {
     EpochHistory& history = tiers.replicas[recovery.broker].history;
     // A recovered log can have gaps, whose epochs stay as they were.
@@ -83,14 +83,14 @@ void TierChecker::see(LogRecovered const& recovery)
     history.end_at(recovery.log_end);
 }
 
-void TierChecker::see(BecameFollower const& follower)
+void TierChecker::observe(BecameFollower const& follower)
 {
     PartitionTiers::Replica& replica = tiers.replicas[follower.broker];
     replica.history.end_at(follower.log_end);
     replica.leader = follower.leader;
 }
 
-void TierChecker::see(BecameLeader const& leader)
+void TierChecker::observe(BecameLeader const& leader)
 {
     EpochHistory& history = tiers.replicas[leader.broker].history;
     history.end_at(leader.log_end);
@@ -107,7 +107,7 @@ void TierChecker::see(BecameLeader const& leader)
     check_in_sync_replica(leader.broker);
 }
 
-void TierChecker::see(PartitionChanged const& change)
+void TierChecker::observe(PartitionChanged const& change)
 {
     std::vector<BrokerId> const before = std::exchange(tiers.isr, change.isr);
     for (BrokerId const member : change.isr) {
@@ -124,7 +124,7 @@ void TierChecker::see(PartitionChanged const& change)
     }
 }
 
-void TierChecker::see(TieredLogChanged const& change)
+void TierChecker::observe(TieredLogChanged const& change)
 {
     using Kind = TieredLogChanged::Kind;
     tiers.ever_tiered = true;
@@ -191,7 +191,7 @@ void TierChecker::on_applied(RemoteSegmentChanged const& change, TrackedSegment&
                            span_text({change.segment->from, change.segment->to})));
 }
 
-void TierChecker::see(RemoteSegmentChanged const& change)
+void TierChecker::observe(RemoteSegmentChanged const& change)
 {
     using Step = RemoteSegmentChanged::Step;
     TrackedSegment& segment = tiers.track(change.segment);

@@ -30,21 +30,21 @@ struct TierChecker {
     check::Judges& checkers;
 
     // -- tier_checker.cpp
-    void see(RecordsAppended const& append);
-    void see(HighWatermarkAdvanced const& advance);
-    void see(LogTruncated const& truncation);
-    void see(LogRecovered const& recovery);
-    void see(BecameFollower const& follower);
-    void see(BecameLeader const& leader);
-    void see(PartitionChanged const& change);
-    void see(TieredLogChanged const& change);
-    void see(RemoteSegmentChanged const& change);
+    void observe(RecordsAppended const& append);
+    void observe(HighWatermarkAdvanced const& advance);
+    void observe(LogTruncated const& truncation);
+    void observe(LogRecovered const& recovery);
+    void observe(BecameFollower const& follower);
+    void observe(BecameLeader const& leader);
+    void observe(PartitionChanged const& change);
+    void observe(TieredLogChanged const& change);
+    void observe(RemoteSegmentChanged const& change);
     // -- log_start_checks.cpp
-    void see(LogStartRaised const& raise);
-    void see(SegmentDeleted const& deletion);
+    void observe(LogStartRaised const& raise);
+    void observe(SegmentDeleted const& deletion);
     void release_remote_tier();  // Tiered storage is disabled for the topic.
     // -- read_checks.cpp
-    void see(RemoteRead const& read);
+    void observe(RemoteRead const& read);
     // -- final_checks.cpp; `partition` is null if the topic was deleted.
     void finish(check::PartitionEnd const* partition, QuietPeriod const& quiet);
 

@@ -9,7 +9,7 @@ namespace odradek::kafka::share {
 void GroupMonitor::see(check::Fact const& fact, Names const& names, check::Verdicts& verdicts)
 {
     now_ = fact.time;
-    checker_.see(fact, names, verdicts);
+    checker_.observe(fact, names, verdicts);
     if (auto const* client = get_if<ShareConsumerEvent>(&fact.is))
         count(*client);
     else if (auto const* leader = get_if<SharePartitionChanged>(&fact.is))

@@ -124,7 +124,7 @@ void GroupMonitor::Report::add_partition(SharePartitionKey const& key,
                                 cell(monitor_.partition_metric("share.start-offset", key)),
                                 cell(lag),
                                 lag ? cell(std::max(*lag, statistics.highest_lag)) : ResultCell{},
-                                checks.account.sees_leader() ? ResultCell{full} : ResultCell{},
+                                checks.account.observes_leader() ? ResultCell{full} : ResultCell{},
                                 statistics.longest_pause, checks.account.count(Fate::unfinished)});
     totals.window_full = std::max(totals.window_full, full);
     if (checks.backlog > totals.backlog) {
@@ -162,14 +162,15 @@ void GroupMonitor::Report::add_records(SharePartitionKey const& key,
              std::int64_t{range.deliveries}});
         totals.fates[range.fate] += range.records;
         totals.repeated += range.deliveries > 1 ? range.records : 0;
-        Why const why = range.fate == Fate::before_start ? Why::reset
-                        : range.fate == Fate::deleted    ? Why::deleted
-                        : range.fate == Fate::unfinished ? Why::not_yet
-                                                         : Why::skipped;
+        Why const missed_reason = range.fate == Fate::before_start ? Why::reset
+                                  : range.fate == Fate::deleted    ? Why::deleted
+                                  : range.fate == Fate::unfinished ? Why::not_yet
+                                                                   : Why::skipped;
         auto const size = static_cast<std::uint64_t>(range.records);
         totals.receipt.acknowledged += size;
         totals.outcomes[outcome_of(range)] += size;
-        (range.deliveries > 0 ? totals.receipt.received : totals.receipt.missed[why]) += size;
+        (range.deliveries > 0 ? totals.receipt.received : totals.receipt.missed[missed_reason]) +=
+            size;
     }
 }
 

@@ -189,9 +189,9 @@ private:
         ReplicaLookup const lookup = lookup_in(cluster);
         TierChecker{observed->partition, partition.tiers, {fact.time, fact.event}, lookup,
                     cluster.names,       checkers}
-            .see(*observed);
-        if constexpr (requires { partition.statistics.see(*observed, fact.time); })
-            partition.statistics.see(*observed, fact.time);
+            .observe(*observed);
+        if constexpr (requires { partition.statistics.observe(*observed, fact.time); })
+            partition.statistics.observe(*observed, fact.time);
         return true;
     }
     template <class... Kinds>

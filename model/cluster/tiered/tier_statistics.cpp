@@ -7,7 +7,7 @@
 
 namespace odradek::kafka::tiered {
 
-void TierStatistics::see(RecordsAppended const& append, sim::Instant now)
+void TierStatistics::observe(RecordsAppended const& append, sim::Instant now)
 {
     if (append.as_leader) {
         first_append_ = written_ == 0 ? now : first_append_;
@@ -19,13 +19,13 @@ void TierStatistics::see(RecordsAppended const& append, sim::Instant now)
     }
 }
 
-void TierStatistics::see(BecameFollower const& follower, sim::Instant now)
+void TierStatistics::observe(BecameFollower const& follower, sim::Instant now)
 {
     if (!contains(isr_, follower.broker))
         joining_.try_emplace(follower.broker, ReplicaCatchUp{follower.broker, now});
 }
 
-void TierStatistics::see(PartitionChanged const& change, sim::Instant now)
+void TierStatistics::observe(PartitionChanged const& change, sim::Instant now)
 {
     isr_ = change.isr;
     for (auto& [broker, replica] : joining_)
@@ -38,7 +38,7 @@ void TierStatistics::see(PartitionChanged const& change, sim::Instant now)
     });
 }
 
-void TierStatistics::see(TieredLogChanged const& change, sim::Instant now)
+void TierStatistics::observe(TieredLogChanged const& change, sim::Instant now)
 {
     bool const failed = change.kind == TieredLogChanged::Kind::rebuild_failed;
     if (!failed && change.kind != TieredLogChanged::Kind::rebuild_started)
@@ -52,7 +52,7 @@ void TierStatistics::see(TieredLogChanged const& change, sim::Instant now)
         replica.skipped = change.log_end - change.log_start;
 }
 
-void TierStatistics::see(RemoteSegmentChanged const& change, sim::Instant now)
+void TierStatistics::observe(RemoteSegmentChanged const& change, sim::Instant now)
 {
     using Step = RemoteSegmentChanged::Step;
     if (change.step == Step::copy_started) {
@@ -72,7 +72,7 @@ void TierStatistics::see(RemoteSegmentChanged const& change, sim::Instant now)
     }
 }
 
-void TierStatistics::see(RemoteRead const& read, sim::Instant /*now*/)
+void TierStatistics::observe(RemoteRead const& read, sim::Instant /*now*/)
 {
     using Kind = RemoteRead::Kind;
     if (read.kind == Kind::offset_lookup ||

@@ -37,12 +37,12 @@ struct RemoteTraffic {
 
 class TierStatistics {
 public:
-    void see(RecordsAppended const& append, sim::Instant now);
-    void see(BecameFollower const& follower, sim::Instant now);
-    void see(PartitionChanged const& change, sim::Instant now);
-    void see(TieredLogChanged const& change, sim::Instant now);
-    void see(RemoteSegmentChanged const& change, sim::Instant now);
-    void see(RemoteRead const& read, sim::Instant now);
+    void observe(RecordsAppended const& append, sim::Instant now);
+    void observe(BecameFollower const& follower, sim::Instant now);
+    void observe(PartitionChanged const& change, sim::Instant now);
+    void observe(TieredLogChanged const& change, sim::Instant now);
+    void observe(RemoteSegmentChanged const& change, sim::Instant now);
+    void observe(RemoteRead const& read, sim::Instant now);
     void sample_backlog(ReplicaView const& leader, sim::Instant now);
 
     // The mean between the first and the last append.

@@ -54,7 +54,7 @@ struct Group {
     void see(Observation const& observation)
     {
         now = now + 1_ms;
-        checker.see({now, 1, nullptr, observation}, names, verdicts);
+        checker.observe({now, 1, nullptr, observation}, names, verdicts);
     }
     void client(ClientKind kind, std::int64_t first, std::int64_t last)
     {
