@@ -31,6 +31,7 @@ struct OfOne {
 };
 
 // -- Requests to brokers (admin_brokers.h). `keys` selects the call's partitions or brokers.
+// Looks up the leaders of the call's partitions.
 struct WhoLeads {
     using Request = MetadataRequest;
     std::uint32_t call{0};
@@ -40,6 +41,7 @@ struct DeleteRecords {
     std::uint32_t call{0};
     std::vector<std::size_t> keys;
 };
+// Looks up offsets by timestamp.
 struct OffsetsOfTimes {
     using Request = ListOffsetsRequest;
     std::uint32_t call{0};
@@ -62,10 +64,12 @@ struct ListGroups {
 };
 
 // -- Requests to a group coordinator (admin_groups.h)
+// Looks up the group's coordinator.
 struct WhoCoordinates {
     using Request = FindCoordinatorRequest;
     std::uint32_t call{0};
 };
+// The call's own request, sent to that coordinator.
 struct OfCoordinator {
     using Request = Message;
     std::uint32_t call{0};

@@ -41,7 +41,7 @@ public:
     // they arrive. Also sends the next fetch, so that it overlaps with processing. Unless null,
     // `given` receives each partition's range, including its batches if `with_batches` is set.
     Polled poll(ReaderTurn const& at, std::vector<GivenOut>* given, bool with_batches);
-    void send_fetches(ReaderTurn const& at);
+    void send_fetches(ReaderTurn const& context);
     bool has_buffered() const { return !buffer_.empty(); }
     bool is_stuck() const { return stuck_at_ && has_buffered(); }    // At a corrupt batch.
     bool is_requested(NodeId node, TopicPartition partition) const;  // By the last fetch.
@@ -52,9 +52,9 @@ public:
     void forget_corrupt() { stuck_at_ = {}; }  // seek() skips the corrupt batch.
 
     // Closes the fetch sessions. Returns false while a closing request is unsent or in flight.
-    bool end_sessions(ReaderTurn const& at);
+    bool end_sessions(ReaderTurn const& context);
 
-    void on_response(ReaderTurn const& at, NodeId node, FetchResponse const& response);
+    void on_response(ReaderTurn const& context, NodeId node, FetchResponse const& response);
     void on_lost(NodeId node) { session_of(node).on_lost(); }
 
 private:
@@ -81,16 +81,19 @@ private:
         std::vector<TopicPartition> wanted;
     };
     // -- fetch_request_manager.cpp
-    void find_buffered(ReaderTurn const& at);
+    void find_buffered(ReaderTurn const& context);
     bool is_buffered(Positions::Place place) const;
-    void find_targets(ReaderTurn const& at, Positions::Place first);
-    void send_fetch(ReaderTurn const& at, ReadReplicas::Replica& replica, Positions::Place first);
+    void find_targets(ReaderTurn const& context, Positions::Place first);
+    void send_fetch(ReaderTurn const& context, ReadReplicas::Replica& replica,
+                    Positions::Place first);
     FetchSessionHandler& session_of(NodeId node);
     // -- fetch_collector.cpp
+    // What poll() does with the response at the front of the buffer.
     enum class Next : std::uint8_t { gives, dropped, throws };
+    // `mine` is null if the partition is no longer assigned.
     Next look_at(ReaderTurn const& at, AssignedPartition const* mine, Fetched& fetched);
     Next on_fetch_error(ReaderTurn const& at, AssignedPartition& mine, Fetched const& fetched);
-    // Returns the number of records.
+    // Passes up to `room` records to the application, and returns their number.
     std::int64_t give_out(ReaderTurn const& at, AssignedPartition const& mine, Fetched& fetched,
                           std::int64_t room, std::vector<GivenOut>* given, bool with_batches);
 

@@ -12,14 +12,14 @@ static Offset offset_after_next_record(std::vector<BatchRef> const& batches, Off
 {
     for (BatchRef const& batch : batches) {
         // In a batch without gaps, the index follows from the offset.
-        std::int32_t at =
+        std::int32_t index =
             batch->kept
                 ? 0
                 : static_cast<std::int32_t>(std::max<std::int64_t>(from - batch->base_offset, 0));
-        while (at < batch->record_count && batch->offset(at) < from)
-            ++at;
-        if (at < batch->record_count)
-            return batch->offset(at) + 1;
+        while (index < batch->record_count && batch->offset(index) < from)
+            ++index;
+        if (index < batch->record_count)
+            return batch->offset(index) + 1;
     }
     return no_offset;
 }
@@ -43,35 +43,36 @@ Duration PolledWork::takes(Env const& env) const
 
 void PolledWork::forget()
 {
-    given_.clear();
-    handed_.clear();
+    polled_.clear();
+    worker_queue_.clear();
 }
 
-void PolledWork::tell_done(std::vector<GivenOut> const& given, Out& out) const
+void PolledWork::tell_done(std::vector<GivenOut> const& ranges, Out& out) const
 {
-    for (GivenOut const& one : given)
-        out.observe(RecordsProcessed{client_, group_, one.partition, one.from, one.to});
+    for (GivenOut const& range : ranges)
+        out.observe(RecordsProcessed{client_, group_, range.partition, range.from, range.to});
 }
 
 // Completes one record. Returns true if it was the last.
-bool PolledWork::record_done(std::vector<GivenOut> const& given, Place& place, Out& out) const
+bool PolledWork::complete_record(std::vector<GivenOut> const& ranges, Progress& progress,
+                                 Out& out) const
 {
-    while (place.given < given.size()) {
-        GivenOut const& one = given[place.given];
-        Offset const from = place.next == no_offset ? one.from : place.next;
-        Offset to = offset_after_next_record(one.batches, from);
+    while (progress.range < ranges.size()) {
+        GivenOut const& range = ranges[progress.range];
+        Offset const from = progress.next == no_offset ? range.from : progress.next;
+        Offset to = offset_after_next_record(range.batches, from);
         // Skipped offsets after the last record complete together with it.
-        bool const last_of_it = to == no_offset || to >= one.behind_record;
-        if (last_of_it)
-            to = one.to;
-        out.observe(RecordsProcessed{client_, group_, one.partition, from, to});
-        place.next = to;
-        if (!last_of_it)
+        bool const ends_range = to == no_offset || to >= range.behind_record;
+        if (ends_range)
+            to = range.to;
+        out.observe(RecordsProcessed{client_, group_, range.partition, from, to});
+        progress.next = to;
+        if (!ends_range)
             return false;
-        place = {place.given + 1, no_offset};
-        if (one.behind_record == no_offset)
+        progress = {progress.range + 1, no_offset};
+        if (range.behind_record == no_offset)
             continue;  // The range had no records.
-        if (std::any_of(given.begin() + static_cast<std::ptrdiff_t>(place.given), given.end(),
+        if (std::any_of(ranges.begin() + static_cast<std::ptrdiff_t>(progress.range), ranges.end(),
                         [](GivenOut const& later) { return later.behind_record != no_offset; }))
             return false;
     }
@@ -80,25 +81,25 @@ bool PolledWork::record_done(std::vector<GivenOut> const& given, Place& place, O
 
 bool PolledWork::step(Out& out)
 {
-    if (per_record_ && !given_.empty())
-        return record_done(given_, place_, out);
-    tell_done(given_, out);
-    place_ = {given_.size(), no_offset};
+    if (per_record_ && !polled_.empty())
+        return complete_record(polled_, progress_, out);
+    tell_done(polled_, out);
+    progress_ = {polled_.size(), no_offset};
     return true;
 }
 
 std::vector<GivenOut> PolledWork::take_processed()
 {
     std::vector<GivenOut> ranges;
-    while (taken_.given < place_.given || taken_.next != place_.next) {
-        GivenOut& range = ranges.emplace_back(given_[taken_.given]);
+    while (taken_.range < progress_.range || taken_.next != progress_.next) {
+        GivenOut& range = ranges.emplace_back(polled_[taken_.range]);
         if (taken_.next != no_offset)
             range.from = taken_.next;
-        if (taken_.given < place_.given) {
-            taken_ = {taken_.given + 1, no_offset};
+        if (taken_.range < progress_.range) {
+            taken_ = {taken_.range + 1, no_offset};
         } else {
-            range.to = range.behind_record = place_.next;
-            taken_ = place_;
+            range.to = range.behind_record = progress_.next;
+            taken_ = progress_;
         }
     }
     return ranges;
@@ -107,42 +108,43 @@ std::vector<GivenOut> PolledWork::take_processed()
 // -- Worker thread ------------------------------------------------------------------------------
 void PolledWork::hand_over(Env const& env, Duration takes)
 {
-    Instant const done = handed_.empty() ? env.now + takes
-                         : per_record_   ? Instant::never()
-                                         : handed_.back().done + takes;
-    handed_.push_back({std::exchange(given_, {}), done});
+    Instant const done = worker_queue_.empty() ? env.now + takes
+                         : per_record_         ? Instant::never()
+                                               : worker_queue_.back().done + takes;
+    worker_queue_.push_back({std::exchange(polled_, {}), done});
 }
 
 std::optional<std::vector<GivenOut>> PolledWork::take_done(Env const& env, Out& out)
 {
-    while (!handed_.empty() && handed_.front().done <= env.now) {
-        Handed& front = handed_.front();
-        if (per_record_ && !front.given.empty() && !record_done(front.given, front.place, out)) {
+    while (!worker_queue_.empty() && worker_queue_.front().done <= env.now) {
+        WorkerPoll& front = worker_queue_.front();
+        if (per_record_ && !front.ranges.empty() &&
+            !complete_record(front.ranges, front.progress, out)) {
             front.done = env.now + takes(env);
             continue;
         }
-        std::vector<GivenOut> given = std::move(front.given);
-        handed_.pop_front();
-        if (per_record_ && !handed_.empty())
-            handed_.front().done = env.now + takes(env);
+        std::vector<GivenOut> ranges = std::move(front.ranges);
+        worker_queue_.pop_front();
+        if (per_record_ && !worker_queue_.empty())
+            worker_queue_.front().done = env.now + takes(env);
         if (!per_record_)
-            tell_done(given, out);
-        return given;
+            tell_done(ranges, out);
+        return ranges;
     }
     return std::nullopt;
 }
 
 void PolledWork::keep_only(Positions const& positions)
 {
-    for (Handed& handed : handed_)
-        for (std::size_t i = handed.given.size(); i-- > 0;) {
-            if (positions.find(handed.given[i].partition) != nullptr)
+    for (WorkerPoll& queued : worker_queue_)
+        for (std::size_t i = queued.ranges.size(); i-- > 0;) {
+            if (positions.find(queued.ranges[i].partition) != nullptr)
                 continue;
-            handed.given.erase(handed.given.begin() + static_cast<std::ptrdiff_t>(i));
-            if (i < handed.place.given)
-                --handed.place.given;
-            else if (i == handed.place.given)
-                handed.place.next = no_offset;
+            queued.ranges.erase(queued.ranges.begin() + static_cast<std::ptrdiff_t>(i));
+            if (i < queued.progress.range)
+                --queued.progress.range;
+            else if (i == queued.progress.range)
+                queued.progress.next = no_offset;
         }
 }
 

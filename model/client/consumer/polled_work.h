@@ -22,12 +22,14 @@ public:
     // Sets the processing time of future polls or records.
     void set_processing(std::optional<DurationSpec> const& processing, bool per_record);
     bool per_record() const { return per_record_; }
+    // Draws the processing time of one poll or record.
     Duration takes(Env const& env) const;
 
     // -- Processing the last poll's records in the polling thread
-    std::vector<GivenOut>& given() { return given_; }
-    std::vector<GivenOut> const& given() const { return given_; }
-    void begin() { place_ = taken_ = {}; }
+    // The ranges that the last poll() returned.
+    std::vector<GivenOut>& given() { return polled_; }
+    std::vector<GivenOut> const& given() const { return polled_; }
+    void begin() { progress_ = taken_ = {}; }
     // Completes the poll, or its next record. Returns false if records remain.
     bool step(Out& out);
     // The ranges that step() has completed since the last call.
@@ -35,38 +37,42 @@ public:
 
     // -- Processing in a worker thread, in order
     void hand_over(Env const& env, Duration takes);
-    bool handed_over() const { return !handed_.empty(); }
-    Instant next_done() const { return handed_.empty() ? Instant::never() : handed_.front().done; }
+    bool handed_over() const { return !worker_queue_.empty(); }
+    Instant next_done() const
+    {
+        return worker_queue_.empty() ? Instant::never() : worker_queue_.front().done;
+    }
     // Removes and returns the oldest poll if the worker has completed it.
     std::optional<std::vector<GivenOut>> take_done(Env const& env, Out& out);
     // Drops the work for partitions that are no longer assigned.
     void keep_only(Positions const& positions);
 
-    void tell_done(std::vector<GivenOut> const& given, Out& out) const;
+    // Emits RecordsProcessed for each range.
+    void tell_done(std::vector<GivenOut> const& ranges, Out& out) const;
     void forget();
 
 private:
     static constexpr sim::Site processing_site{"reader.processing"};
     // The progress of per-record processing.
-    struct Place {
-        std::size_t given{0};  // Index of the first incomplete range.
+    struct Progress {
+        std::size_t range{0};  // Index of the first incomplete range.
         Offset next{no_offset};
     };
-    struct Handed {
-        std::vector<GivenOut> given;
+    struct WorkerPoll {
+        std::vector<GivenOut> ranges;
         Instant done;  // When the poll, or its next record, completes; never() while queued.
-        Place place{};
+        Progress progress{};
     };
-    bool record_done(std::vector<GivenOut> const& given, Place& place, Out& out) const;
+    bool complete_record(std::vector<GivenOut> const& ranges, Progress& progress, Out& out) const;
 
     std::uint32_t client_;
     std::string group_;
     sim::Distribution processing_;
     bool per_record_{false};
-    std::vector<GivenOut> given_;
-    Place place_;                // The progress in `given_`.
-    Place taken_;                // The end of the ranges that take_processed() has returned.
-    std::deque<Handed> handed_;  // In processing order.
+    std::vector<GivenOut> polled_;
+    Progress progress_;  // The progress in `polled_`.
+    Progress taken_;     // The end of the ranges that take_processed() has returned.
+    std::deque<WorkerPoll> worker_queue_;  // In processing order.
 };
 
 }  // namespace odradek::kafka

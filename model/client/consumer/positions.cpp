@@ -12,13 +12,14 @@ namespace {
 
 // AutoOffsetResetStrategy.timestamp. `by_duration` uses the consumer's own clock (KIP-1106). The
 // result is clamped to 0: no record is older, and negative timestamps have special meanings.
-std::int64_t reset_timestamp(ReaderTurn const& at)
+std::int64_t reset_timestamp(ReaderTurn const& context)
 {
-    switch (at.config.auto_offset_reset) {
+    switch (context.config.auto_offset_reset) {
     case AutoOffsetReset::earliest:
         return earliest_timestamp;
     case AutoOffsetReset::by_duration:
-        return std::max<std::int64_t>((at.env.wall - at.config.auto_offset_reset_duration).ms(), 0);
+        return std::max<std::int64_t>(
+            (context.env.wall - context.config.auto_offset_reset_duration).ms(), 0);
     default:
         return latest_timestamp;
     }
@@ -27,23 +28,24 @@ std::int64_t reset_timestamp(ReaderTurn const& at)
 bool has_lower_id(AssignedPartition const& known, TopicPartition id) { return known.id < id; }
 
 // One request to each node, for all partitions that it leads.
-template <class Asked>
-struct ToNode {
+template <class Request>
+struct NodeRequest {
     NodeId node;
-    Asked asked{};
+    Request request{};
 };
 // Finds or adds the leader's request. Returns null if the leader is unknown.
-template <class Asked>
-Asked* one_to(ReaderTurn const& at, std::vector<ToNode<Asked>>& requests, NodeId const* leader)
+template <class Request>
+Request* request_to_leader(ReaderTurn const& context, std::vector<NodeRequest<Request>>& requests,
+                           NodeId const* leader)
 {
     if (leader == nullptr) {
-        at.metadata.request_update();
+        context.metadata.request_update();
         return nullptr;
     }
-    for (ToNode<Asked>& known : requests)
-        if (known.node == *leader)
-            return &known.asked;
-    return &requests.emplace_back(ToNode<Asked>{*leader}).asked;
+    for (NodeRequest<Request>& entry : requests)
+        if (entry.node == *leader)
+            return &entry.request;
+    return &requests.emplace_back(NodeRequest<Request>{*leader}).request;
 }
 
 }  // namespace
@@ -55,16 +57,17 @@ AssignedPartition const* Positions::find(TopicPartition partition) const
         partitions_.begin(), partitions_.end(), [&](AssignedPartition const& known) {
             return in_one_word(known.id) < in_one_word(partition);
         });
-    auto const at = static_cast<std::size_t>(found - partitions_.begin());
-    return at != partitions_.size() && partitions_[at].id == partition ? &partitions_[at] : nullptr;
+    auto const index = static_cast<std::size_t>(found - partitions_.begin());
+    return index != partitions_.size() && partitions_[index].id == partition ? &partitions_[index]
+                                                                             : nullptr;
 }
 
 bool Positions::all_known() const
 {
     if (std::exchange(all_known_.changes, changes_) != changes_)
-        all_known_.value =
-            std::all_of(partitions_.begin(), partitions_.end(), [](AssignedPartition const& one) {
-                return one.state == AssignedPartition::State::fetching;
+        all_known_.value = std::all_of(
+            partitions_.begin(), partitions_.end(), [](AssignedPartition const& partition) {
+                return partition.state == AssignedPartition::State::fetching;
             });
     return all_known_.value;
 }
@@ -92,24 +95,24 @@ Instant Positions::next_retry(Instant now) const
 
 AssignedPartition* Positions::change(TopicPartition partition)
 {
-    AssignedPartition const* const mine = find(partition);
-    return mine != nullptr ? &change(*mine) : nullptr;
+    AssignedPartition const* const assigned = find(partition);
+    return assigned != nullptr ? &change(*assigned) : nullptr;
 }
 
 void Positions::advance(Place place, Offset to, Epoch epoch, Offset behind_record)
 {
-    AssignedPartition& mine = partitions_[place];
-    mine.position.offset = to;
-    mine.position.epoch = epoch;
+    AssignedPartition& assigned = partitions_[place];
+    assigned.position.offset = to;
+    assigned.position.epoch = epoch;
     if (behind_record != no_offset)
-        mine.behind_record = behind_record;
+        assigned.behind_record = behind_record;
 }
 
 AssignedPartition& Positions::add(TopicPartition partition)
 {
-    auto const at =
+    auto const position =
         std::lower_bound(partitions_.begin(), partitions_.end(), partition, has_lower_id);
-    AssignedPartition& added = *change_all().insert(at, AssignedPartition{});
+    AssignedPartition& added = *change_all().insert(position, AssignedPartition{});
     added.id = partition;
     added.paused = paused_;
     return added;
@@ -139,19 +142,20 @@ void Positions::set_paused(bool paused)
         partition.paused = paused;
 }
 
-void Positions::follow_topics(ReaderTurn const& at)
+void Positions::follow_topics(ReaderTurn const& context)
 {
     bool moved = false;
-    for (AssignedPartition& mine : change_all()) {
-        ClusterView::Topic const* const now = at.metadata.view().successor(mine.id.topic);
-        if (now == nullptr)
+    for (AssignedPartition& assigned : change_all()) {
+        ClusterView::Topic const* const successor =
+            context.metadata.view().successor(assigned.id.topic);
+        if (successor == nullptr)
             continue;
         moved = true;
-        mine.id.topic = now->id;
-        at.out.note(words::TopicReplaced{{now->name, mine.id.partition}});
-        if (mine.has_position())
-            at.out.observe(
-                PositionMoved{at.client, mine.id, no_offset, mine.position.offset, false});
+        assigned.id.topic = successor->id;
+        context.out.note(words::TopicReplaced{{successor->name, assigned.id.partition}});
+        if (assigned.has_position())
+            context.out.observe(PositionMoved{context.client, assigned.id, no_offset,
+                                              assigned.position.offset, false});
     }
     if (moved)
         std::sort(
@@ -160,16 +164,16 @@ void Positions::follow_topics(ReaderTurn const& at)
 }
 
 // validatePositionsOnMetadataChange
-void Positions::look_at_leaders(ReaderTurn const& at)
+void Positions::look_at_leaders(ReaderTurn const& context)
 {
     for (AssignedPartition& partition : change_all())
-        partition.meet(at.leader_of(partition.id), validates_);
+        partition.meet(context.leader_of(partition.id), validates_);
 }
 
-void Positions::meet_leader(ReaderTurn const& at, TopicPartition partition)
+void Positions::apply_leader(ReaderTurn const& context, TopicPartition partition)
 {
-    if (AssignedPartition* const mine = change(partition))
-        mine->meet(at.leader_of(partition), validates_);
+    if (AssignedPartition* const assigned = change(partition))
+        assigned->meet(context.leader_of(partition), validates_);
 }
 
 void Positions::forget_replica(BrokerId replica)
@@ -179,201 +183,214 @@ void Positions::forget_replica(BrokerId replica)
             change(partition).preferred = no_broker;
 }
 
-void Positions::seek(ReaderTurn const& at, AssignedPartition& mine, std::int64_t to)
+void Positions::seek(ReaderTurn const& context, AssignedPartition& assigned, std::int64_t to)
 {
-    Offset const from = mine.has_position() ? mine.position.offset : no_offset;
-    at.out.note(words::Seeks{at.named(mine.id), to});
-    mine.behind_record = no_offset;
+    Offset const from = assigned.has_position() ? assigned.position.offset : no_offset;
+    context.out.note(words::Seeks{context.named(assigned.id), to});
+    assigned.behind_record = no_offset;
     if (to >= 0)
-        mine.seek_validated({Offset{to}, no_epoch, at.leader_of(mine.id)});
+        assigned.seek_validated({Offset{to}, no_epoch, context.leader_of(assigned.id)});
     else
-        mine.await_reset(to, words::ResetReason::seeks_there);
-    at.out.observe(PositionMoved{at.client, mine.id, from, Offset{to}, false});
+        assigned.await_reset(to, words::ResetReason::seeks_there);
+    context.out.observe(PositionMoved{context.client, assigned.id, from, Offset{to}, false});
 }
 
-void Positions::go_on_at(ReaderTurn const& at, AssignedPartition& mine, Offset offset, Epoch epoch)
+void Positions::go_on_at(ReaderTurn const& context, AssignedPartition& assigned, Offset offset,
+                         Epoch epoch)
 {
     // Reject older metadata: the leader of an earlier epoch may not know that it was replaced.
-    at.metadata.see_epoch(mine.id, epoch);
-    mine.seek({offset, epoch, at.leader_of(mine.id)}, validates_);
+    context.metadata.see_epoch(assigned.id, epoch);
+    assigned.seek({offset, epoch, context.leader_of(assigned.id)}, validates_);
 }
 
 // -- Offset reset -------------------------------------------------------------------------------
-bool Positions::await_reset(ReaderTurn const& at, AssignedPartition& partition,
+bool Positions::await_reset(ReaderTurn const& context, AssignedPartition& partition,
                             words::ResetReason reason)
 {
-    if (at.config.auto_offset_reset == AutoOffsetReset::none) {
-        ++at.statistics.errors;
-        at.out.note(words::ResetForbidden{at.named(partition.id), reason});
+    if (context.config.auto_offset_reset == AutoOffsetReset::none) {
+        ++context.statistics.errors;
+        context.out.note(words::ResetForbidden{context.named(partition.id), reason});
         using words::ResetReason;
-        at.out.observe(ClientError{at.client, "poll",
-                                   reason == ResetReason::out_of_range ? "OffsetOutOfRangeException"
-                                   : reason == ResetReason::log_truncated
-                                       ? "LogTruncationException"
-                                       : "NoOffsetForPartitionException",
-                                   true});
+        context.out.observe(
+            ClientError{context.client, "poll",
+                        reason == ResetReason::out_of_range    ? "OffsetOutOfRangeException"
+                        : reason == ResetReason::log_truncated ? "LogTruncationException"
+                                                               : "NoOffsetForPartitionException",
+                        true});
         return false;
     }
-    partition.await_reset(reset_timestamp(at), reason);
+    partition.await_reset(reset_timestamp(context), reason);
     return true;
 }
 
-bool Positions::reset_missing(ReaderTurn const& at)
+bool Positions::reset_missing(ReaderTurn const& context)
 {
     for (AssignedPartition const& partition : partitions_)
         if (partition.state == AssignedPartition::State::initializing &&
-            !await_reset(at, change(partition), words::ResetReason::no_position))
+            !await_reset(context, change(partition), words::ResetReason::no_position))
             return false;
     return true;
 }
 
-void Positions::send_list_offsets(ReaderTurn const& at)
+void Positions::send_list_offsets(ReaderTurn const& context)
 {
-    std::vector<ToNode<asked::ListOffsets>> requests;
+    std::vector<NodeRequest<asked::ListOffsets>> requests;
     for (AssignedPartition const& partition : partitions_)
         if (partition.state == AssignedPartition::State::awaits_reset &&
-            at.env.now >= partition.retry_at)
-            if (auto* const request =
-                    one_to(at, requests, at.metadata.view().leader_node(partition.id)))
+            context.env.now >= partition.retry_at)
+            if (auto* const request = request_to_leader(
+                    context, requests, context.metadata.view().leader_node(partition.id)))
                 request->partitions.push_back(partition.id);
-    for (auto& [node, asked] : requests) {
-        if (at.metadata.update_due(at.env.now) || !at.network.make_ready(at.env, node, at.out))
+    for (auto& [node, pending] : requests) {
+        if (context.metadata.update_due(context.env.now) ||
+            !context.network.make_ready(context.env, node, context.out))
             continue;
         ListOffsetsRequest message;
-        message.read_committed = at.config.isolation_level == IsolationLevel::read_committed;
-        for (TopicPartition const id : asked.partitions) {
-            AssignedPartition& mine = *change(id);
-            mine.retry_at = at.env.now + at.config.request_timeout;
-            if (mine.reset_to >= 0)  // Recompute `by_duration` from the current time (KIP-1106).
-                mine.reset_to = reset_timestamp(at);
+        message.read_committed = context.config.isolation_level == IsolationLevel::read_committed;
+        for (TopicPartition const id : pending.partitions) {
+            AssignedPartition& assigned = *change(id);
+            assigned.retry_at = context.env.now + context.config.request_timeout;
+            if (assigned.reset_to >=
+                0)  // Recompute `by_duration` from the current time (KIP-1106).
+                assigned.reset_to = reset_timestamp(context);
             message.partitions.push_back(
-                {id, at.metadata.view().partition(id).leader_epoch, mine.reset_to});
+                {id, context.metadata.view().partition(id).leader_epoch, assigned.reset_to});
         }
-        at.send(node, std::move(message), std::move(asked));
+        context.send(node, std::move(message), std::move(pending));
     }
 }
 
-void Positions::on_list_offsets(ReaderTurn const& at, asked::ListOffsets const& asked,
+void Positions::on_list_offsets(ReaderTurn const& context, asked::ListOffsets const& pending,
                                 ListOffsetsResponse const& response)
 {
-    for (TopicPartition const id : asked.partitions) {
-        AssignedPartition* const mine = change(id);
-        if (mine == nullptr || mine->state != AssignedPartition::State::awaits_reset)
+    for (TopicPartition const id : pending.partitions) {
+        AssignedPartition* const assigned = change(id);
+        if (assigned == nullptr || assigned->state != AssignedPartition::State::awaits_reset)
             continue;
-        auto const answer =
+        auto const result =
             std::find_if(response.partitions.begin(), response.partitions.end(),
                          [&](ListOffsetsPartitionResponse const& a) { return a.partition == id; });
         Error const error =
-            answer == response.partitions.end() ? Error::unknown_server_error : answer->error;
-        if (error == Error::none && answer->offset == no_offset) {
+            result == response.partitions.end() ? Error::unknown_server_error : result->error;
+        if (error == Error::none && result->offset == no_offset) {
             // No record is recent enough for `by_duration`. Kafka ignores such a response, and
             // retries when the request would have timed out (setNextAllowedRetry).
-            at.out.note(words::ResetFindsNothing{at.named(id), at.config.auto_offset_reset_duration,
-                                                 mine->retry_at - at.env.now});
+            context.out.note(words::ResetFindsNothing{context.named(id),
+                                                      context.config.auto_offset_reset_duration,
+                                                      assigned->retry_at - context.env.now});
             continue;
         }
         if (error == Error::none) {
             // The position has no epoch, so it needs no validation.
-            mine->seek_validated({answer->offset, no_epoch, at.leader_of(id)});
-            ++at.statistics.resets;
-            at.out.note(words::PositionReset{at.named(id), answer->offset, mine->reset_reason});
-            at.out.observe(OffsetReset{at.client, id, answer->offset, mine->reset_reason});
+            assigned->seek_validated({result->offset, no_epoch, context.leader_of(id)});
+            ++context.statistics.resets;
+            context.out.note(
+                words::PositionReset{context.named(id), result->offset, assigned->reset_reason});
+            context.out.observe(
+                OffsetReset{context.client, id, result->offset, assigned->reset_reason});
             continue;
         }
         // OFFSET_NOT_AVAILABLE: a new leader does not know its high watermark yet (KIP-207).
-        at.out.note(
-            words::PartitionError{words::PartitionError::Kind::list_offsets, at.named(id), error});
-        ++at.statistics.errors;
-        at.metadata.request_update();
-        wait_before_retry(at, *mine);
+        context.out.note(words::PartitionError{words::PartitionError::Kind::list_offsets,
+                                               context.named(id), error});
+        ++context.statistics.errors;
+        context.metadata.request_update();
+        wait_before_retry(context, *assigned);
     }
 }
 
 // -- Position validation ------------------------------------------------------------------------
-void Positions::send_epochs(ReaderTurn const& at)
+void Positions::send_epochs(ReaderTurn const& context)
 {
-    std::vector<ToNode<asked::EpochEnds>> requests;
+    std::vector<NodeRequest<asked::EpochEnds>> requests;
     for (AssignedPartition const& partition : partitions_)
         if (partition.state == AssignedPartition::State::awaits_validation &&
-            at.env.now >= partition.retry_at)
-            if (auto* const request = one_to(
-                    at, requests, at.metadata.view().node_of(partition.position.leader.leader))) {
+            context.env.now >= partition.retry_at)
+            if (auto* const request = request_to_leader(
+                    context, requests,
+                    context.metadata.view().node_of(partition.position.leader.leader))) {
                 request->partitions.push_back(partition.id);
                 request->positions.push_back(partition.position);
             }
-    for (auto& [node, asked] : requests) {
-        if (at.metadata.update_due(at.env.now) || !at.network.make_ready(at.env, node, at.out))
+    for (auto& [node, pending] : requests) {
+        if (context.metadata.update_due(context.env.now) ||
+            !context.network.make_ready(context.env, node, context.out))
             continue;
         OffsetsForLeaderEpochRequest message;
-        for (std::size_t i = 0; i < asked.partitions.size(); ++i) {
-            change(asked.partitions[i])->retry_at = at.env.now + at.config.request_timeout;
-            message.partitions.push_back(
-                {asked.partitions[i], asked.positions[i].leader.epoch, asked.positions[i].epoch});
+        for (std::size_t i = 0; i < pending.partitions.size(); ++i) {
+            change(pending.partitions[i])->retry_at =
+                context.env.now + context.config.request_timeout;
+            message.partitions.push_back({pending.partitions[i], pending.positions[i].leader.epoch,
+                                          pending.positions[i].epoch});
         }
-        at.send(node, std::move(message), std::move(asked));
+        context.send(node, std::move(message), std::move(pending));
     }
 }
 
-bool Positions::on_epochs(ReaderTurn const& at, asked::EpochEnds const& asked,
+bool Positions::on_epochs(ReaderTurn const& context, asked::EpochEnds const& pending,
                           OffsetsForLeaderEpochResponse const& response)
 {
-    for (EpochEndOffset const& answer : response.partitions) {
-        auto const place =
-            std::find(asked.partitions.begin(), asked.partitions.end(), answer.partition);
-        AssignedPartition* const mine = change(answer.partition);
-        if (place == asked.partitions.end() || mine == nullptr ||
-            mine->state != AssignedPartition::State::awaits_validation)
+    for (EpochEndOffset const& result : response.partitions) {
+        auto const requested =
+            std::find(pending.partitions.begin(), pending.partitions.end(), result.partition);
+        AssignedPartition* const assigned = change(result.partition);
+        if (requested == pending.partitions.end() || assigned == nullptr ||
+            assigned->state != AssignedPartition::State::awaits_validation)
             continue;
-        if (answer.error != Error::none) {
-            at.out.detail(words::PartitionError{words::PartitionError::Kind::validation,
-                                                at.named(answer.partition), answer.error});
-            ++at.statistics.errors;
-            at.metadata.request_update();
-            wait_before_retry(at, *mine);
+        if (result.error != Error::none) {
+            context.out.detail(words::PartitionError{words::PartitionError::Kind::validation,
+                                                     context.named(result.partition),
+                                                     result.error});
+            ++context.statistics.errors;
+            context.metadata.request_update();
+            wait_before_retry(context, *assigned);
             continue;
         }
         // A seek or a leader change has made the response stale.
-        if (mine->position !=
-            asked.positions[static_cast<std::size_t>(place - asked.partitions.begin())])
+        if (assigned->position !=
+            pending.positions[static_cast<std::size_t>(requested - pending.partitions.begin())])
             continue;
-        if (!on_epoch_end(at, *mine, answer))
+        if (!on_epoch_end(context, *assigned, result))
             return false;
     }
     return true;
 }
 
 // SubscriptionState.maybeCompleteValidation
-bool Positions::on_epoch_end(ReaderTurn const& at, AssignedPartition& mine,
-                             EpochEndOffset const& answer)
+bool Positions::on_epoch_end(ReaderTurn const& context, AssignedPartition& assigned,
+                             EpochEndOffset const& result)
 {
-    FetchPosition const was = mine.position;
-    bool const unknown = answer.end_offset == no_offset || answer.leader_epoch == no_epoch;
-    if (!unknown && answer.end_offset >= was.offset) {
-        mine.validated();
+    FetchPosition const previous = assigned.position;
+    bool const unknown = result.end_offset == no_offset || result.leader_epoch == no_epoch;
+    if (!unknown && result.end_offset >= previous.offset) {
+        assigned.validated();
         return true;
     }
-    ++at.statistics.truncations;
-    at.out.note(words::LogParts{at.named(mine.id), was.offset, was.epoch, was.leader.leader,
-                                unknown ? no_epoch : answer.leader_epoch, answer.end_offset});
-    if (unknown || at.config.auto_offset_reset == AutoOffsetReset::none)
-        return await_reset(at, mine, words::ResetReason::log_truncated);
-    mine.seek_validated({answer.end_offset, answer.leader_epoch, was.leader});
-    at.out.observe(PositionMoved{at.client, mine.id, was.offset, answer.end_offset, true});
+    ++context.statistics.truncations;
+    context.out.note(words::LogParts{context.named(assigned.id), previous.offset, previous.epoch,
+                                     previous.leader.leader,
+                                     unknown ? no_epoch : result.leader_epoch, result.end_offset});
+    if (unknown || context.config.auto_offset_reset == AutoOffsetReset::none)
+        return await_reset(context, assigned, words::ResetReason::log_truncated);
+    assigned.seek_validated({result.end_offset, result.leader_epoch, previous.leader});
+    context.out.observe(
+        PositionMoved{context.client, assigned.id, previous.offset, result.end_offset, true});
     return true;
 }
 
 // -- Retries ------------------------------------------------------------------------------------
-void Positions::retry_later(ReaderTurn const& at, std::vector<TopicPartition> const& partitions)
+void Positions::retry_later(ReaderTurn const& context,
+                            std::vector<TopicPartition> const& partitions)
 {
     for (TopicPartition const partition : partitions)
         if (AssignedPartition* const known = change(partition))
-            wait_before_retry(at, *known);
+            wait_before_retry(context, *known);
 }
 
 // The backoff is constant (SubscriptionState.requestFailed), unlike that of other requests.
-void Positions::wait_before_retry(ReaderTurn const& at, AssignedPartition& partition)
+void Positions::wait_before_retry(ReaderTurn const& context, AssignedPartition& partition)
 {
-    partition.retry_at = at.env.now + at.config.retry_backoff;
+    partition.retry_at = context.env.now + context.config.retry_backoff;
 }
 
 }  // namespace odradek::kafka

@@ -23,9 +23,9 @@ public:
     std::vector<AssignedPartition> const& all() const { return partitions_; }
     AssignedPartition const* find(TopicPartition partition) const;
     using Place = std::uint32_t;  // An index into all().
-    Place place_of(AssignedPartition const& mine) const
+    Place place_of(AssignedPartition const& assigned) const
     {
-        return static_cast<Place>(&mine - partitions_.data());
+        return static_cast<Place>(&assigned - partitions_.data());
     }
     // Whether every partition has a valid position.
     bool all_known() const;
@@ -37,9 +37,9 @@ public:
     // A version for caches, incremented by every mutable access except advance(). After change(),
     // modify the partition before calling any other method.
     std::uint64_t changes() const { return changes_; }
-    AssignedPartition& change(AssignedPartition const& mine)
+    AssignedPartition& change(AssignedPartition const& assigned)
     {
-        return change_all()[place_of(mine)];
+        return change_all()[place_of(assigned)];
     }
     // Null if the partition is not assigned.
     AssignedPartition* change(TopicPartition partition);
@@ -60,35 +60,37 @@ public:
 
     // These apply metadata changes: new leaders, and topics recreated under the same name. A
     // recreated topic is read from the old offset.
-    void follow_topics(ReaderTurn const& at);
-    void look_at_leaders(ReaderTurn const& at);
-    void meet_leader(ReaderTurn const& at, TopicPartition partition);
+    void follow_topics(ReaderTurn const& context);
+    void look_at_leaders(ReaderTurn const& context);
+    void apply_leader(ReaderTurn const& context, TopicPartition partition);
     // Stops reading from a preferred replica until a leader suggests it again.
     void forget_replica(BrokerId replica);
-    void seek(ReaderTurn const& at, AssignedPartition& mine, std::int64_t to);
+    void seek(ReaderTurn const& context, AssignedPartition& assigned, std::int64_t to);
     // Resumes at the group's committed offset.
-    void go_on_at(ReaderTurn const& at, AssignedPartition& mine, Offset offset, Epoch epoch);
+    void go_on_at(ReaderTurn const& context, AssignedPartition& assigned, Offset offset,
+                  Epoch epoch);
 
     // Starts a reset by auto.offset.reset. Returns false if that is `none`, so poll() throws.
-    [[nodiscard]] bool await_reset(ReaderTurn const& at, AssignedPartition& partition,
+    [[nodiscard]] bool await_reset(ReaderTurn const& context, AssignedPartition& partition,
                                    words::ResetReason reason);
     // Resets the partitions that still have no position.
-    [[nodiscard]] bool reset_missing(ReaderTurn const& at);
+    [[nodiscard]] bool reset_missing(ReaderTurn const& context);
 
     // These send the leaders the requests that reset and validate positions.
-    void send_list_offsets(ReaderTurn const& at);
-    void send_epochs(ReaderTurn const& at);
-    void on_list_offsets(ReaderTurn const& at, asked::ListOffsets const& asked,
+    void send_list_offsets(ReaderTurn const& context);
+    void send_epochs(ReaderTurn const& context);
+    void on_list_offsets(ReaderTurn const& context, asked::ListOffsets const& pending,
                          ListOffsetsResponse const& response);
     // Returns false if poll() must throw.
-    [[nodiscard]] bool on_epochs(ReaderTurn const& at, asked::EpochEnds const& asked,
+    [[nodiscard]] bool on_epochs(ReaderTurn const& context, asked::EpochEnds const& pending,
                                  OffsetsForLeaderEpochResponse const& response);
     // Backs off after a lost request.
-    void retry_later(ReaderTurn const& at, std::vector<TopicPartition> const& partitions);
-    static void wait_before_retry(ReaderTurn const& at, AssignedPartition& partition);
+    void retry_later(ReaderTurn const& context, std::vector<TopicPartition> const& partitions);
+    static void wait_before_retry(ReaderTurn const& context, AssignedPartition& partition);
 
 private:
-    bool on_epoch_end(ReaderTurn const& at, AssignedPartition& mine, EpochEndOffset const& answer);
+    bool on_epoch_end(ReaderTurn const& context, AssignedPartition& assigned,
+                      EpochEndOffset const& result);
 
     bool validates_;
     bool paused_{false};
@@ -96,12 +98,12 @@ private:
     std::uint64_t changes_{1};
     // A value that every poll() needs, cached until changes() increases.
     template <class Value>
-    struct Remembered {
+    struct Cached {
         std::uint64_t changes{0};
         Value value{};
     };
-    mutable Remembered<bool> all_known_;
-    mutable Remembered<Instant> next_retry_;
+    mutable Cached<bool> all_known_;
+    mutable Cached<Instant> next_retry_;
 };
 
 }  // namespace odradek::kafka

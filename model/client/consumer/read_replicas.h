@@ -23,17 +23,17 @@ public:
         NodeId node;
         std::vector<Place> places;  // Ascending.
         // The fetch session has exactly `places`, with current offsets except for `moved`.
-        bool knows_all{false};
+        bool session_is_complete{false};
         std::vector<Place> moved;
     };
 
     // The preferred replica if it is unexpired and known, otherwise the leader. Null if the leader
     // is unknown.
-    static NodeId const* select(ReaderTurn const& at, AssignedPartition const& partition);
+    static NodeId const* select(ReaderTurn const& context, AssignedPartition const& partition);
 
     // Selects replicas for the fetchable partitions, starting at `first` and wrapping around.
     // Defers the choice for `buffered` partitions. Requests metadata while any other has no leader.
-    void update(ReaderTurn const& at, Place first, Places buffered);
+    void update(ReaderTurn const& context, Place first, Places buffered);
     // As of the last update.
     std::vector<Replica>& all() { return replicas_; }
     // Call after Positions::advance().
@@ -42,16 +42,16 @@ public:
 private:
     static constexpr std::uint32_t none = UINT32_MAX;
 
-    void find_all(ReaderTurn const& at, Place first, Places buffered);
+    void rebuild(ReaderTurn const& context, Place first, Places buffered);
     void add(NodeId node, Place place);
 
     std::vector<Replica> replicas_;          // May include replicas without partitions.
     std::vector<std::uint32_t> replica_of_;  // By place.
     std::vector<Place> leaderless_;
-    // The cache is valid while both counters are unchanged, and until `until_`.
+    // The cache is valid while both counters are unchanged, and until `valid_until_`.
     std::uint64_t positions_changes_{0};
     std::uint32_t view_changes_{0};
-    Instant until_{INT64_MIN};
+    Instant valid_until_{INT64_MIN};
 };
 
 }  // namespace odradek::kafka

@@ -17,33 +17,34 @@ namespace {
 constexpr sim::Site heartbeat_site("consumer.heartbeat-backoff");
 }
 
-void AbstractCoordinator::start(GroupTurn const& at)
+void AbstractCoordinator::start(GroupTurn const& context)
 {
-    GroupMembership::start(at);
-    joined_as_ = {at.plan.group, no_generation, {}, at.config.group_instance_id};
+    GroupMembership::start(context);
+    joined_as_ = {context.plan.group, no_generation, {}, context.config.group_instance_id};
 }
 
 // -- The application's poll() -------------------------------------------------------------------
-void AbstractCoordinator::on_poll(GroupTurn const& at)
+void AbstractCoordinator::on_poll(GroupTurn const& context)
 {
-    at.coordinator.look_up(at);
-    if (joined_)
-        complete_join(at);
+    context.coordinator.look_up(context);
+    if (pending_assignment_)
+        complete_join(context);
     // The leader starts a rebalance when partition metadata changes.
-    if (leads_ && stable() && leader_.partitions_have_changed(at))
-        request_rejoin(at, Why::metadata_changed);
-    if (rejoin_needed_ && !is_joining() && at.env.now >= not_before_ && at.coordinator.known()) {
-        if (!has_fresh_metadata(at) || (!prepared_ && !prepare_join(at)))
+    if (is_leader_ && stable() && leader_.partitions_have_changed(context))
+        request_rejoin(context, Reason::metadata_changed);
+    if (rejoin_needed_ && !is_joining() && context.env.now >= not_before_ &&
+        context.coordinator.known()) {
+        if (!has_fresh_metadata(context) || (!prepared_ && !prepare_join(context)))
             return;
         prepared_ = true;
-        send_join(at);
+        send_join(context);
     }
-    at.commits.maybe_auto_commit(at);
+    context.commits.maybe_auto_commit(context);
 }
 
-bool AbstractCoordinator::holds_poll(GroupTurn const& at, bool lacks_positions) const
+bool AbstractCoordinator::holds_poll(GroupTurn const& context, bool lacks_positions) const
 {
-    return !at.coordinator.known() || metadata_awaited_ || (lacks_positions && stable());
+    return !context.coordinator.known() || metadata_awaited_ || (lacks_positions && stable());
 }
 
 void AbstractCoordinator::consider(NextOf& next) const
@@ -53,163 +54,168 @@ void AbstractCoordinator::consider(NextOf& next) const
 }
 
 // "Subscription has changed" of rejoinNeededOrPending.
-void AbstractCoordinator::on_other_topics(GroupTurn const& at)
+void AbstractCoordinator::on_subscription_change(GroupTurn const& context)
 {
     if (state_ != State::unjoined && topics_ != joined_topics_ && !rejoin_needed_)
-        request_rejoin(at, Why::other_topics_match);
+        request_rejoin(context, Reason::other_topics_match);
 }
 
-void AbstractCoordinator::follow_topics(GroupTurn const& at)
+void AbstractCoordinator::follow_topics(GroupTurn const& context)
 {
     std::vector<TopicPartition> added;
     auto const follow = [&](std::vector<TopicPartition>& partitions, bool owned) {
-        for (TopicPartition& one : partitions)
-            if (ClusterView::Topic const* const now = at.metadata.view().successor(one.topic)) {
-                one.topic = now->id;
+        for (TopicPartition& partition : partitions)
+            if (ClusterView::Topic const* const successor =
+                    context.metadata.view().successor(partition.topic)) {
+                partition.topic = successor->id;
                 if (owned)
-                    added.push_back(one);
+                    added.push_back(partition);
             }
         std::sort(partitions.begin(), partitions.end());
     };
     follow(assigned_, true);
-    follow(remembered_, false);
-    if (joined_)
-        follow(*joined_, false);
+    follow(sticky_assignment_, false);
+    if (pending_assignment_)
+        follow(*pending_assignment_, false);
     if (!added.empty())
-        at.out.observe(PartitionsAssigned{at.plan.client, at.plan.group, identity_.generation,
-                                          identity_.member, std::move(added), assigned_,
-                                          at.plan.at_most_once});
+        context.out.observe(PartitionsAssigned{
+            context.plan.client, context.plan.group, identity_.generation, identity_.member,
+            std::move(added), assigned_, context.plan.at_most_once});
 }
 
 // -- The heartbeat thread -----------------------------------------------------------------------
-void AbstractCoordinator::on_beat(GroupTurn const& at, NextOf& next)
+void AbstractCoordinator::on_heartbeat_step(GroupTurn const& context, NextOf& next)
 {
-    if (std::optional<JoinGroupResponse> const awaited = leader_.take_awaited(at.metadata))
-        if (state_ == State::completing_rebalance && awaited->generation == identity_.generation)
-            send_sync(at, *awaited);
+    if (std::optional<JoinGroupResponse> const deferred =
+            leader_.take_deferred_join(context.metadata))
+        if (state_ == State::completing_rebalance && deferred->generation == identity_.generation)
+            send_sync(context, *deferred);
     bool const member = closing_ != Closing::leaving &&
                         (state_ == State::stable || state_ == State::completing_rebalance);
     if (!member) {
-        if (at.commits.sync() == CommitRequestManager::Sync::under_way)
-            at.coordinator.look_up(at);
+        if (context.commits.sync() == CommitRequestManager::Sync::under_way)
+            context.coordinator.look_up(context);
         return;
     }
-    if (!at.coordinator.known())
-        at.coordinator.look_up(at);
-    else if (at.env.now - at.coordinator.heard() >= at.config.session_timeout)
-        at.coordinator.mark_unknown(at, CoordinatorNews::Kind::silent);
-    else if (idle(at))
-        leave_group(at, Why::not_polled);
-    else if (!heartbeat_under_way_ && at.env.now >= heartbeat_at_)
-        send_heartbeat(at);
-    if (!at.coordinator.known() || state_ == State::unjoined)
+    if (!context.coordinator.known())
+        context.coordinator.look_up(context);
+    else if (context.env.now - context.coordinator.heard() >= context.config.session_timeout)
+        context.coordinator.mark_unknown(context, CoordinatorNews::Kind::silent);
+    else if (poll_timer_expired(context))
+        leave_group(context, Reason::not_polled);
+    else if (!heartbeat_in_flight_ && context.env.now >= heartbeat_at_)
+        send_heartbeat(context);
+    if (!context.coordinator.known() || state_ == State::unjoined)
         return;
-    if (!heartbeat_under_way_)
+    if (!heartbeat_in_flight_)
         next.consider(heartbeat_at_);
-    next.consider(at.coordinator.heard() + at.config.session_timeout);
+    next.consider(context.coordinator.heard() + context.config.session_timeout);
     if (!polling_)
-        next.consider(last_poll_ + at.config.max_poll_interval);
+        next.consider(last_poll_ + context.config.max_poll_interval);
 }
 
-void AbstractCoordinator::send_heartbeat(GroupTurn const& at)
+void AbstractCoordinator::send_heartbeat(GroupTurn const& context)
 {
-    if (!at.coordinator.ready(at))
+    if (!context.coordinator.ready(context))
         return;
-    heartbeat_under_way_ = true;
-    heartbeat_at_ = at.env.now + at.config.heartbeat_interval;
-    ++at.statistics.heartbeats;
-    at.coordinator.send(at,
-                        HeartbeatRequest{at.plan.group, identity_.generation, identity_.member,
-                                         at.config.group_instance_id},
-                        asked::Heartbeat{identity_});
+    heartbeat_in_flight_ = true;
+    heartbeat_at_ = context.env.now + context.config.heartbeat_interval;
+    ++context.statistics.heartbeats;
+    context.coordinator.send(context,
+                             HeartbeatRequest{context.plan.group, identity_.generation,
+                                              identity_.member, context.config.group_instance_id},
+                             asked::Heartbeat{identity_});
 }
 
 // Heartbeat.failHeartbeat: the retry does not wait for heartbeat.interval.ms.
-void AbstractCoordinator::fail_heartbeat(GroupTurn const& at)
+void AbstractCoordinator::fail_heartbeat(GroupTurn const& context)
 {
-    heartbeat_under_way_ = false;
-    heartbeat_at_ =
-        at.env.now + exponential_backoff(at.env, heartbeat_site, at.config.retry_backoff,
-                                         at.config.retry_backoff_max, heartbeat_failures_++);
+    heartbeat_in_flight_ = false;
+    heartbeat_at_ = context.env.now +
+                    exponential_backoff(context.env, heartbeat_site, context.config.retry_backoff,
+                                        context.config.retry_backoff_max, heartbeat_failures_++);
 }
 
-void AbstractCoordinator::on_heartbeat(GroupTurn const& at, MemberIdentity const& sent, Error error)
+void AbstractCoordinator::on_heartbeat(GroupTurn const& context, MemberIdentity const& sent,
+                                       Error error)
 {
-    heartbeat_under_way_ = false;
+    heartbeat_in_flight_ = false;
     switch (error) {
     case Error::none:
     case Error::rebalance_in_progress:
-        at.coordinator.hear(at.env.now);
+        context.coordinator.record_response(context.env.now);
         heartbeat_failures_ = 0;
         if (error == Error::rebalance_in_progress && stable())
-            request_rejoin(at, Why::group_rebalances);
+            request_rejoin(context, Reason::group_rebalances);
         return;
     case Error::coordinator_not_available:
     case Error::not_coordinator:
-        fail_heartbeat(at);
-        return at.coordinator.mark_unknown(at, CoordinatorNews::Kind::refuses_heartbeat);
+        fail_heartbeat(context);
+        return context.coordinator.mark_unknown(context, CoordinatorNews::Kind::refuses_heartbeat);
     case Error::illegal_generation:
     case Error::unknown_member_id:
     case Error::fenced_instance_id:
         // KAFKA-9823: ignore an error that concerns an earlier generation.
         if (sent != identity_)
-            return at.out.detail(MembershipError{MembershipError::Kind::of_the_past,
-                                                 at.plan.client_id, at.plan.group, sent.generation,
-                                                 error});
+            return context.out.detail(MembershipError{MembershipError::Kind::of_the_past,
+                                                      context.plan.client_id, context.plan.group,
+                                                      sent.generation, error});
         if (error == Error::fenced_instance_id) {
-            say(at, MembershipError::Kind::instance_taken, error);
+            trace(context, MembershipError::Kind::instance_taken, error);
             return fail(error);
         }
-        return reset_generation(at, Why::fenced, error == Error::illegal_generation);
+        return reset_generation(context, Reason::fenced, error == Error::illegal_generation);
     default:
-        return fail_heartbeat(at);
+        return fail_heartbeat(context);
     }
 }
 
 // -- Rejoining and leaving ----------------------------------------------------------------------
-void AbstractCoordinator::request_rejoin(GroupTurn const& at, Why why)
+void AbstractCoordinator::request_rejoin(GroupTurn const& context, Reason reason)
 {
     if (!rejoin_needed_)
-        say(at, MembershipStep::Kind::must_join_again, why);
+        trace(context, MembershipStep::Kind::must_join_again, reason);
     rejoin_needed_ = true;
-    rejoin_why_ = why;
-    not_before_ = std::max(not_before_, at.env.now);
+    rejoin_reason_ = reason;
+    not_before_ = std::max(not_before_, context.env.now);
 }
 
-void AbstractCoordinator::reset_generation(GroupTurn const& at, Why why, bool keep_member)
+void AbstractCoordinator::reset_generation(GroupTurn const& context, Reason reason,
+                                           bool keep_member)
 {
     state_ = State::unjoined;
     identity_ = {no_generation, keep_member ? identity_.member : std::string{}};
-    joined_.reset();
+    pending_assignment_.reset();
     rejoin_needed_ = false;
-    request_rejoin(at, why);
+    request_rejoin(context, reason);
     prepared_ = false;
 }
 
 // AbstractCoordinator.maybeLeaveGroup: static members do not leave.
-void AbstractCoordinator::leave_group(GroupTurn const& at, Why why)
+void AbstractCoordinator::leave_group(GroupTurn const& context, Reason reason)
 {
-    bool const enabled =
-        why == Why::closed ? at.config.leave_group_on_close : at.config.leave_group_on_poll_timeout;
-    if (enabled && at.config.group_instance_id.empty() && !identity_.member.empty() &&
-        at.coordinator.ready(at)) {
-        say(at, MembershipStep::Kind::leaves, why);
-        leave_under_way_ = true;
-        at.coordinator.send(
-            at, LeaveGroupRequest{at.plan.group, identity_.member, at.config.group_instance_id},
-            asked::LeaveGroup{});
+    bool const enabled = reason == Reason::closed ? context.config.leave_group_on_close
+                                                  : context.config.leave_group_on_poll_timeout;
+    if (enabled && context.config.group_instance_id.empty() && !identity_.member.empty() &&
+        context.coordinator.ready(context)) {
+        trace(context, MembershipStep::Kind::leaves, reason);
+        leave_in_flight_ = true;
+        context.coordinator.send(context,
+                                 LeaveGroupRequest{context.plan.group, identity_.member,
+                                                   context.config.group_instance_id},
+                                 asked::LeaveGroup{});
     }
-    reset_generation(at, why, false);
+    reset_generation(context, reason, false);
 }
 
-void AbstractCoordinator::leave(GroupTurn const& at)
+void AbstractCoordinator::leave(GroupTurn const& context)
 {
     bool const member = in_group();
     if (!assigned_.empty())
-        give_up(at, assigned_, member && !is_joining() && !rejoin_needed_);
-    set_assigned(at, {});
+        revoke_or_lose(context, assigned_, member && !is_joining() && !rejoin_needed_);
+    set_assigned(context, {});
     if (member)
-        leave_group(at, Why::closed);
+        leave_group(context, Reason::closed);
     rejoin_needed_ = false;
 }
 
@@ -221,24 +227,24 @@ Error AbstractCoordinator::may_commit() const
                                        : Error::rebalance_in_progress;
 }
 
-void AbstractCoordinator::on_commit_refused(GroupTurn const& at, MemberIdentity const& sent,
+void AbstractCoordinator::on_commit_refused(GroupTurn const& context, MemberIdentity const& sent,
                                             Error error)
 {
     bool const current = sent == identity_;
     switch (error) {
     case Error::rebalance_in_progress:
-        request_rejoin(at, Why::commit_in_rebalance);
+        request_rejoin(context, Reason::commit_in_rebalance);
         break;
     case Error::unknown_member_id:
     case Error::illegal_generation:
         // Ignore an error for an earlier generation while joining the next one.
         if (current || state_ != State::preparing_rebalance)
-            reset_generation(at, Why::commit_refused, error == Error::illegal_generation);
+            reset_generation(context, Reason::commit_refused, error == Error::illegal_generation);
         break;
     case Error::fenced_instance_id:
         if (!current)
             break;
-        say(at, MembershipError::Kind::instance_taken, error);
+        trace(context, MembershipError::Kind::instance_taken, error);
         fail(error);
         break;
     default:

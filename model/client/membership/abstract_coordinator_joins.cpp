@@ -42,59 +42,59 @@ bool all_cooperative(ConsumerConfig const& config)
 // -- Preparing to join --------------------------------------------------------------------------
 // ConsumerCoordinator.poll: each member that discovers a matching topic triggers a rebalance. If
 // all refresh their metadata before joining, one rebalance is enough.
-bool AbstractCoordinator::has_fresh_metadata(GroupTurn const& at)
+bool AbstractCoordinator::has_fresh_metadata(GroupTurn const& context)
 {
-    if (at.plan.pattern.empty())
+    if (context.plan.pattern.empty())
         return true;
-    if (!metadata_asked_) {
-        metadata_asked_ = true;
-        if (at.metadata.may_update(at.env.now))
-            at.metadata.request_update();
-        if (at.metadata.update_wanted())
-            metadata_awaited_ = at.metadata.updates();
+    if (!metadata_requested_) {
+        metadata_requested_ = true;
+        if (context.metadata.may_update(context.env.now))
+            context.metadata.request_update();
+        if (context.metadata.update_wanted())
+            metadata_awaited_ = context.metadata.updates();
     }
-    if (metadata_awaited_ == at.metadata.updates())
+    if (metadata_awaited_ == context.metadata.updates())
         return false;
     metadata_awaited_.reset();
     return true;
 }
 
 // onJoinPrepare: commits, then revokes partitions. Returns false while the commit is pending.
-bool AbstractCoordinator::prepare_join(GroupTurn const& at)
+bool AbstractCoordinator::prepare_join(GroupTurn const& context)
 {
-    bool const cooperative = all_cooperative(at.config);
-    if (at.config.enable_auto_commit && in_group()) {
-        if (!cooperative && at.plan.switches.revoked_not_fetched)
-            at.consumer.stop_fetching(assigned_);
-        if (!at.commits.commit_before_join(at))
+    bool const cooperative = all_cooperative(context.config);
+    if (context.config.enable_auto_commit && in_group()) {
+        if (!cooperative && context.plan.switches.revoked_not_fetched)
+            context.consumer.stop_fetching(assigned_);
+        if (!context.commits.commit_before_join(context))
             return false;
     }
     if (in_group() && cooperative) {
-        give_back_unsubscribed(at);
-    } else if (bool const has_any = !assigned_.empty(); has_any || in_group()) {
-        if (has_any)
-            give_up(at, assigned_, in_group());
-        set_assigned(at, {});
+        revoke_unsubscribed(context);
+    } else if (bool const has_partitions = !assigned_.empty(); has_partitions || in_group()) {
+        if (has_partitions)
+            revoke_or_lose(context, assigned_, in_group());
+        set_assigned(context, {});
     }
-    leads_ = false;
+    is_leader_ = false;
     return true;
 }
 
 // A cooperative member revokes only the partitions of topics that it no longer subscribes to.
-void AbstractCoordinator::give_back_unsubscribed(GroupTurn const& at)
+void AbstractCoordinator::revoke_unsubscribed(GroupTurn const& context)
 {
-    std::vector<TopicPartition> gone;
-    std::vector<TopicPartition> stays;
+    std::vector<TopicPartition> unsubscribed;
+    std::vector<TopicPartition> retained;
     for (TopicPartition const partition : assigned_) {
-        ClusterView::Topic const* const topic = at.metadata.view().topic(partition.topic);
+        ClusterView::Topic const* const topic = context.metadata.view().topic(partition.topic);
         bool const wanted =
             topic != nullptr && std::binary_search(topics_.begin(), topics_.end(), topic->name);
-        (wanted ? stays : gone).push_back(partition);
+        (wanted ? retained : unsubscribed).push_back(partition);
     }
-    if (gone.empty())
+    if (unsubscribed.empty())
         return;
-    give_up(at, gone, true);
-    set_assigned(at, std::move(stays));
+    revoke_or_lose(context, unsubscribed, true);
+    set_assigned(context, std::move(retained));
 }
 
 std::vector<GroupProtocol> AbstractCoordinator::protocols(ConsumerConfig const& config) const
@@ -108,32 +108,32 @@ std::vector<GroupProtocol> AbstractCoordinator::protocols(ConsumerConfig const& 
         // The eager sticky assignor has revoked everything, so it sends its previous assignment as
         // user data.
         bool const sticky = assignor == AssignorName::sticky;
-        protocol.metadata.owned = sticky ? remembered_ : assigned_;
-        protocol.metadata.generation = sticky ? remembered_generation_ : identity_.generation;
+        protocol.metadata.owned = sticky ? sticky_assignment_ : assigned_;
+        protocol.metadata.generation = sticky ? sticky_generation_ : identity_.generation;
         protocols.push_back(std::move(protocol));
     }
     return protocols;
 }
 
 // -- JoinGroup ----------------------------------------------------------------------------------
-void AbstractCoordinator::send_join(GroupTurn const& at)
+void AbstractCoordinator::send_join(GroupTurn const& context)
 {
-    if (!at.coordinator.ready(at))
+    if (!context.coordinator.ready(context))
         return;
     JoinGroupRequest request;
-    request.group = at.plan.group;
-    request.session_timeout = at.config.session_timeout;
-    request.rebalance_timeout = at.config.max_poll_interval;
+    request.group = context.plan.group;
+    request.session_timeout = context.config.session_timeout;
+    request.rebalance_timeout = context.config.max_poll_interval;
     request.member_id = identity_.member;
-    request.instance_id = at.config.group_instance_id;
-    request.client_id = at.plan.client_id;
-    request.protocols = protocols(at.config);
+    request.instance_id = context.config.group_instance_id;
+    request.client_id = context.plan.client_id;
+    request.protocols = protocols(context.config);
     joined_topics_ = topics_;
-    metadata_asked_ = false;
-    say(at, MembershipStep::Kind::joins, rejoin_why_);
+    metadata_requested_ = false;
+    trace(context, MembershipStep::Kind::joins, rejoin_reason_);
     state_ = State::preparing_rebalance;
-    at.coordinator.send(at, std::move(request), asked::JoinGroup{identity_},
-                        join_request_timeout(at.config));
+    context.coordinator.send(context, std::move(request), asked::JoinGroup{identity_},
+                             join_request_timeout(context.config));
 }
 
 std::optional<Duration>
@@ -144,7 +144,7 @@ AbstractCoordinator::pending_join_timeout(ConsumerConfig const& config) const
     return join_request_timeout(config);
 }
 
-void AbstractCoordinator::on_join(GroupTurn const& at, MemberIdentity const& sent,
+void AbstractCoordinator::on_join(GroupTurn const& context, MemberIdentity const& sent,
                                   JoinGroupResponse const& response)
 {
     if (state_ != State::preparing_rebalance)
@@ -152,15 +152,15 @@ void AbstractCoordinator::on_join(GroupTurn const& at, MemberIdentity const& sen
     if (response.error == Error::none) {
         state_ = State::completing_rebalance;
         identity_ = {response.generation, response.member_id, response.protocol};
-        at.coordinator.hear(at.env.now);
-        heartbeat_at_ = at.env.now + at.config.heartbeat_interval;
-        leads_ = response.leader == response.member_id;
-        at.out.note(words::InGeneration{.client = at.plan.client_id,
-                                        .group = at.plan.group,
-                                        .generation = {identity_.generation},
-                                        .leads = leads_});
-        if (!leads_ || leader_.knows_topics(at, topics_, response))
-            send_sync(at, response);
+        context.coordinator.record_response(context.env.now);
+        heartbeat_at_ = context.env.now + context.config.heartbeat_interval;
+        is_leader_ = response.leader == response.member_id;
+        context.out.note(words::InGeneration{.client = context.plan.client_id,
+                                             .group = context.plan.group,
+                                             .generation = {identity_.generation},
+                                             .leads = is_leader_});
+        if (!is_leader_ || leader_.ensure_topic_metadata(context, topics_, response))
+            send_sync(context, response);
         return;
     }
     state_ = State::unjoined;
@@ -168,125 +168,126 @@ void AbstractCoordinator::on_join(GroupTurn const& at, MemberIdentity const& sen
     case Error::member_id_required:
         identity_ = {no_generation, response.member_id};
         rejoin_needed_ = true;
-        return wait_until(at.env.now);
+        return wait_until(context.env.now);
     case Error::unknown_member_id:
         if (sent == identity_)
-            reset_generation(at, Why::unknown, false);
-        return wait_until(at.env.now);
+            reset_generation(context, Reason::unknown, false);
+        return wait_until(context.env.now);
     case Error::coordinator_not_available:
     case Error::not_coordinator:
-        at.coordinator.mark_unknown(at, CoordinatorNews::Kind::refuses_join);
+        context.coordinator.mark_unknown(context, CoordinatorNews::Kind::refuses_join);
         break;
     case Error::fenced_instance_id:
     case Error::inconsistent_group_protocol:
     case Error::invalid_session_timeout:
     case Error::invalid_group_id:
     case Error::group_max_size_reached:
-        say(at, MembershipError::Kind::refused, response.error);
+        trace(context, MembershipError::Kind::refused, response.error);
         return fail(response.error);
     case Error::rebalance_in_progress:
-        return wait_until(at.env.now);
+        return wait_until(context.env.now);
     default:
         break;
     }
-    wait_until(at.env.now + at.config.retry_backoff);
+    wait_until(context.env.now + context.config.retry_backoff);
 }
 
 // -- SyncGroup ----------------------------------------------------------------------------------
-void AbstractCoordinator::send_sync(GroupTurn const& at, JoinGroupResponse const& response)
+void AbstractCoordinator::send_sync(GroupTurn const& context, JoinGroupResponse const& response)
 {
     SyncGroupRequest sync;
-    sync.group = at.plan.group;
+    sync.group = context.plan.group;
     sync.generation = identity_.generation;
     sync.member_id = identity_.member;
-    sync.instance_id = at.config.group_instance_id;
+    sync.instance_id = context.config.group_instance_id;
     sync.protocol = identity_.protocol;
-    if (leads_)
-        sync.assignments = leader_.assign(at, response);
-    if (at.coordinator.ready(at))
-        at.coordinator.send(at, std::move(sync), asked::SyncGroup{identity_});
+    if (is_leader_)
+        sync.assignments = leader_.assign(context, response);
+    if (context.coordinator.ready(context))
+        context.coordinator.send(context, std::move(sync), asked::SyncGroup{identity_});
     else
-        on_sync(at, identity_, SyncGroupResponse{Error::network_exception, {}});
+        on_sync(context, identity_, SyncGroupResponse{Error::network_exception, {}});
 }
 
-void AbstractCoordinator::on_sync(GroupTurn const& at, MemberIdentity const& sent,
+void AbstractCoordinator::on_sync(GroupTurn const& context, MemberIdentity const& sent,
                                   SyncGroupResponse const& response)
 {
     if (state_ != State::completing_rebalance || sent != identity_)
         return;
-    wait_until(at.env.now);
+    wait_until(context.env.now);
     if (response.error == Error::none) {
         state_ = State::stable;
         rejoin_needed_ = false;
-        at.coordinator.hear(at.env.now);
-        joined_ = response.assignment;
+        context.coordinator.record_response(context.env.now);
+        pending_assignment_ = response.assignment;
         return;
     }
-    say(at, MembershipError::Kind::unassigned, response.error);
+    trace(context, MembershipError::Kind::unassigned, response.error);
     state_ = State::unjoined;
     rejoin_needed_ = true;
     switch (response.error) {
     case Error::fenced_instance_id:
         return fail(response.error);
     case Error::rebalance_in_progress:
-        rejoin_why_ = Why::group_rebalances;
+        rejoin_reason_ = Reason::group_rebalances;
         return;
     case Error::unknown_member_id:
-        return reset_generation(at, Why::unknown, false);
+        return reset_generation(context, Reason::unknown, false);
     case Error::illegal_generation:
-        return reset_generation(at, Why::generation_over, true);
+        return reset_generation(context, Reason::generation_over, true);
     case Error::coordinator_not_available:
     case Error::not_coordinator:
-        at.coordinator.mark_unknown(at, CoordinatorNews::Kind::refuses_sync);
+        context.coordinator.mark_unknown(context, CoordinatorNews::Kind::refuses_sync);
         break;
     case Error::network_exception:
         break;
     default:
         // Kafka does not expect other errors, such as COORDINATOR_LOAD_IN_PROGRESS. The member
         // rejoins if the application keeps polling.
-        at.out.note(words::ConsumerRemark::unexpected_sync_error);
+        context.out.note(words::ConsumerRemark::unexpected_sync_error);
         break;
     }
-    wait_until(at.env.now + at.config.retry_backoff);
+    wait_until(context.env.now + context.config.retry_backoff);
 }
 
 // onJoinComplete, in poll().
-void AbstractCoordinator::complete_join(GroupTurn const& at)
+void AbstractCoordinator::complete_join(GroupTurn const& context)
 {
-    follow_topics(at);  // The leader may have used a recreated topic's old ID.
+    follow_topics(context);  // The leader may have used a recreated topic's old ID.
     // A proposed fix that Kafka does not have: also commit the records that were consumed since the
     // commit before the join.
-    std::vector<TopicPartition> const moves = without(assigned_, *joined_);
-    if (at.config.enable_auto_commit && !moves.empty() &&
-        fixed_or_hit(proposed_fix(at.plan.switches.revoked_is_committed), "revoked-is-committed",
-                     {.group = at.plan.group})) {
-        at.consumer.stop_fetching(moves);
-        if (!at.commits.commit_before_join(at))
+    std::vector<TopicPartition> const revoked = without(assigned_, *pending_assignment_);
+    if (context.config.enable_auto_commit && !revoked.empty() &&
+        fixed_or_hit(proposed_fix(context.plan.switches.revoked_is_committed),
+                     "revoked-is-committed", {.group = context.plan.group})) {
+        context.consumer.stop_fetching(revoked);
+        if (!context.commits.commit_before_join(context))
             return;
     }
-    std::vector<TopicPartition> const assignment = std::move(*joined_);
-    joined_.reset();
-    joined_as_ = {at.plan.group, identity_.generation, identity_.member,
-                  at.config.group_instance_id};
+    std::vector<TopicPartition> const assignment = std::move(*pending_assignment_);
+    pending_assignment_.reset();
+    joined_as_ = {context.plan.group, identity_.generation, identity_.member,
+                  context.config.group_instance_id};
     prepared_ = false;
-    ++at.statistics.rebalances;
+    ++context.statistics.rebalances;
     std::vector<TopicPartition> const added = without(assignment, assigned_);
     std::optional<AssignorName> const assignor = assignor_of(identity_.protocol);
-    remembered_ = assignment;
-    remembered_generation_ = identity_.generation;
-    if (assignor && is_cooperative(*assignor) && !moves.empty()) {
-        give_up(at, moves, true);
-        request_rejoin(at, Why::gave_back);
+    sticky_assignment_ = assignment;
+    sticky_generation_ = identity_.generation;
+    if (assignor && is_cooperative(*assignor) && !revoked.empty()) {
+        revoke_or_lose(context, revoked, true);
+        request_rejoin(context, Reason::gave_back);
     }
-    at.commits.begin_interval(at);
-    set_assigned(at, assignment);
-    at.out.note(words::AssignmentTaken{.client = at.plan.client_id,
-                                       .group = at.plan.group,
-                                       .generation = {identity_.generation},
-                                       .owned = {assigned_, at.metadata.view()},
-                                       .added = added});
-    at.out.observe(PartitionsAssigned{at.plan.client, at.plan.group, identity_.generation,
-                                      identity_.member, added, assigned_, at.plan.at_most_once});
+    context.commits.begin_interval(context);
+    set_assigned(context, assignment);
+    context.out.note(words::AssignmentTaken{.client = context.plan.client_id,
+                                            .group = context.plan.group,
+                                            .generation = {identity_.generation},
+                                            .owned = {assigned_, context.metadata.view()},
+                                            .added = added});
+    context.out.observe(PartitionsAssigned{context.plan.client, context.plan.group,
+                                           identity_.generation, identity_.member, added, assigned_,
+                                           context.plan.at_most_once});
 }
 
 }  // namespace odradek::kafka

@@ -36,131 +36,132 @@ bool is_retriable_commit(Error error)
 }  // namespace
 
 // -- Auto-commit --------------------------------------------------------------------------------
-bool CommitRequestManager::maybe_auto_commit(GroupTurn const& at)
+bool CommitRequestManager::maybe_auto_commit(GroupTurn const& context)
 {
-    if (!at.config.enable_auto_commit || at.env.now < auto_commit_at_)
+    if (!context.config.enable_auto_commit || context.env.now < auto_commit_at_)
         return false;
     // KIP-848 allows one auto-commit in flight (CommitRequestManager.maybeAutoCommitAsync).
-    if (at.config.consumer_protocol && at.coordinator.commits_by_itself())
+    if (context.config.consumer_protocol && context.coordinator.has_auto_commit_in_flight())
         return false;
-    begin_interval(at);
-    std::vector<OffsetCommitPartition> offsets = at.consumer.consumed();
+    begin_interval(context);
+    std::vector<OffsetCommitPartition> offsets = context.consumer.consumed();
     if (offsets.empty())
         return false;
-    if (!send(at, {.offsets = std::move(offsets), .automatic = true}))
-        auto_commit_at_ = at.env.now + at.config.retry_backoff;
+    if (!send(context, {.offsets = std::move(offsets), .automatic = true}))
+        auto_commit_at_ = context.env.now + context.config.retry_backoff;
     return true;
 }
 
-void CommitRequestManager::begin_interval(GroupTurn const& at)
+void CommitRequestManager::begin_interval(GroupTurn const& context)
 {
-    if (at.config.enable_auto_commit)
-        auto_commit_at_ = at.env.now + at.config.auto_commit_interval;
+    if (context.config.enable_auto_commit)
+        auto_commit_at_ = context.env.now + context.config.auto_commit_interval;
 }
 
 // -- Commits by the application -----------------------------------------------------------------
-void CommitRequestManager::commit_sync(GroupTurn const& at,
+void CommitRequestManager::commit_sync(GroupTurn const& context,
                                        std::vector<OffsetCommitPartition> offsets)
 {
     if (offsets.empty()) {
         sync_.state = Sync::done;
         return;
     }
-    sync_ = {Sync::under_way, std::move(offsets), at.env.now + at.config.default_api_timeout,
-             at.env.now, 0};
-    go_on_with_sync(at);
+    sync_ = {Sync::under_way, std::move(offsets),
+             context.env.now + context.config.default_api_timeout, context.env.now, 0};
+    go_on_with_sync(context);
 }
 
-void CommitRequestManager::go_on_with_sync(GroupTurn const& at)
+void CommitRequestManager::go_on_with_sync(GroupTurn const& context)
 {
-    if (sync_at() > at.env.now)
+    if (sync_at() > context.env.now)
         return;
-    if (at.env.now >= sync_.deadline) {
-        at.out.note(words::ConsumerRemark::commit_timed_out);
-        at.out.observe(ClientError{at.plan.client, "commit", "TimeoutException"});
-        ++at.statistics.commits_failed;
+    if (context.env.now >= sync_.deadline) {
+        context.out.note(words::ConsumerRemark::commit_timed_out);
+        context.out.observe(ClientError{context.plan.client, "commit", "TimeoutException"});
+        ++context.statistics.commits_failed;
         sync_.state = Sync::failed;
         return;
     }
-    if (!at.coordinator.known())
-        at.coordinator.look_up(at);
-    if (!at.coordinator.ready(at)) {
-        sync_.at = std::min(at.env.now + at.config.retry_backoff, sync_.deadline);
+    if (!context.coordinator.known())
+        context.coordinator.look_up(context);
+    if (!context.coordinator.ready(context)) {
+        sync_.at = std::min(context.env.now + context.config.retry_backoff, sync_.deadline);
         return;
     }
     sync_.at = sync_.deadline;
-    send(at, {.offsets = sync_.offsets, .synchronous = true});
+    send(context, {.offsets = sync_.offsets, .synchronous = true});
 }
 
-void CommitRequestManager::commit_async(GroupTurn const& at,
+void CommitRequestManager::commit_async(GroupTurn const& context,
                                         std::vector<OffsetCommitPartition> offsets)
 {
     if (offsets.empty())
         return;
     Commit commit{.offsets = std::move(offsets)};
-    if (at.coordinator.known() || at.member.closing()) {
-        if (!send(at, commit))
-            commit_failed(at, commit, Error::network_exception);
+    if (context.coordinator.known() || context.member.closing()) {
+        if (!send(context, commit))
+            commit_failed(context, commit, Error::network_exception);
         return;
     }
     // Sent when the coordinator is found, and never retried, so that commits stay in order.
-    kept_.push_back(std::move(commit));
-    at.coordinator.look_up(at);
+    queued_commits_.push_back(std::move(commit));
+    context.coordinator.look_up(context);
 }
 
-void CommitRequestManager::send_kept(GroupTurn const& at)
+void CommitRequestManager::send_queued_commits(GroupTurn const& context)
 {
-    for (Commit const& commit : std::exchange(kept_, {}))
-        if (!send(at, commit))
-            commit_failed(at, commit, Error::network_exception);
+    for (Commit const& commit : std::exchange(queued_commits_, {}))
+        if (!send(context, commit))
+            commit_failed(context, commit, Error::network_exception);
 }
 
-void CommitRequestManager::fail_kept(GroupTurn const& at)
+void CommitRequestManager::fail_queued_commits(GroupTurn const& context)
 {
-    for (Commit const& commit : std::exchange(kept_, {}))
-        commit_failed(at, commit, Error::coordinator_not_available);
+    for (Commit const& commit : std::exchange(queued_commits_, {}))
+        commit_failed(context, commit, Error::coordinator_not_available);
 }
 
 // -- Commits before revocation ------------------------------------------------------------------
-bool CommitRequestManager::commit_before_join(GroupTurn const& at)
+bool CommitRequestManager::commit_before_join(GroupTurn const& context)
 {
     if (before_join_.deadline == Instant::never())
-        before_join_.deadline = at.env.now + at.config.max_poll_interval;
-    if (!before_join_.done && !before_join_.under_way) {
-        std::vector<OffsetCommitPartition> offsets = at.consumer.consumed();
+        before_join_.deadline = context.env.now + context.config.max_poll_interval;
+    if (!before_join_.done && !before_join_.in_flight) {
+        std::vector<OffsetCommitPartition> offsets = context.consumer.consumed();
         if (!offsets.empty() &&
-            send(at, {.offsets = std::move(offsets), .automatic = true, .before_join = true}))
-            before_join_.under_way = !before_join_.done;
-        else if (at.coordinator.known() && !at.coordinator.connected())
+            send(context, {.offsets = std::move(offsets), .automatic = true, .before_join = true}))
+            before_join_.in_flight = !before_join_.done;
+        else if (context.coordinator.known() && !context.coordinator.connected())
             return false;
     }
-    if (before_join_.under_way && at.env.now < before_join_.deadline)
+    if (before_join_.in_flight && context.env.now < before_join_.deadline)
         return false;
     before_join_ = {};
     return true;
 }
 
-void CommitRequestManager::look_at_consumed(GroupTurn const& at)
+void CommitRequestManager::capture_consumed_offsets(GroupTurn const& context)
 {
-    before_join_.offsets = at.consumer.consumed();
+    before_join_.offsets = context.consumer.consumed();
 }
 
 // CommitRequestManager.maybeAutoCommitSyncBeforeRebalance
-bool CommitRequestManager::commit_before_moving(GroupTurn const& at)
+bool CommitRequestManager::commit_before_reconciliation(GroupTurn const& context)
 {
     bool const is_first = before_join_.deadline == Instant::never();
     if (is_first)
-        before_join_.deadline = at.env.now + at.config.max_poll_interval;
-    if (!before_join_.done && !before_join_.under_way) {
-        if (is_first || !fixed_or_hit(proposed_fix(at.plan.switches.retried_commit_is_worked_on),
-                                      "retried-commit-is-worked-on", {.group = at.plan.group}))
-            look_at_consumed(at);
+        before_join_.deadline = context.env.now + context.config.max_poll_interval;
+    if (!before_join_.done && !before_join_.in_flight) {
+        if (is_first ||
+            !fixed_or_hit(proposed_fix(context.plan.switches.retried_commit_is_worked_on),
+                          "retried-commit-is-worked-on", {.group = context.plan.group}))
+            capture_consumed_offsets(context);
         before_join_.done = before_join_.offsets.empty();
         if (!before_join_.done)
-            before_join_.under_way =
-                send(at, {.offsets = before_join_.offsets, .automatic = true, .before_join = true});
+            before_join_.in_flight = send(
+                context, {.offsets = before_join_.offsets, .automatic = true, .before_join = true});
     }
-    if (!before_join_.done && at.env.now < before_join_.deadline)
+    if (!before_join_.done && context.env.now < before_join_.deadline)
         return false;
     before_join_ = {};
     return true;
@@ -168,181 +169,185 @@ bool CommitRequestManager::commit_before_moving(GroupTurn const& at)
 
 // -- Sending ------------------------------------------------------------------------------------
 // Returns false if the coordinator is not ready.
-bool CommitRequestManager::send(GroupTurn const& at, Commit commit)
+bool CommitRequestManager::send(GroupTurn const& context, Commit commit)
 {
-    if (!at.coordinator.ready(at))
+    if (!context.coordinator.ready(context))
         return false;
-    if (Error const error = at.member.may_commit(); error != Error::none) {
-        commit_failed(at, commit, error);
+    if (Error const error = context.member.may_commit(); error != Error::none) {
+        commit_failed(context, commit, error);
         return true;
     }
     OffsetCommitRequest message;
-    message.group = at.plan.group;
-    message.generation = at.member.identity().generation;
-    message.member_id = at.member.identity().member;
-    message.instance_id = at.config.group_instance_id;
+    message.group = context.plan.group;
+    message.generation = context.member.identity().generation;
+    message.member_id = context.member.identity().member;
+    message.instance_id = context.config.group_instance_id;
     message.partitions = commit.offsets;
-    if (proposed_fix(at.plan.switches.commits_in_order))
+    if (proposed_fix(context.plan.switches.commits_in_order))
         message.number.value = ++last_number_;
-    commit.sent = at.member.identity();
-    at.coordinator.send(at, std::move(message), std::move(commit));
+    commit.sent = context.member.identity();
+    context.coordinator.send(context, std::move(message), std::move(commit));
     return true;
 }
 
-void CommitRequestManager::on_commit(GroupTurn const& at, Commit const& commit,
+void CommitRequestManager::on_commit(GroupTurn const& context, Commit const& commit,
                                      OffsetCommitResponse const& response)
 {
     // The first partition error determines the result.
     for (CommittedPartition const& partition : response.partitions)
         if (partition.error != Error::none)
-            return refused(at, commit, partition.error);
-    ++at.statistics.commits;
+            return on_commit_error(context, commit, partition.error);
+    ++context.statistics.commits;
     if (commit.before_join) {
         before_join_.done = true;
-        before_join_.under_way = false;
+        before_join_.in_flight = false;
     }
     if (commit.synchronous)
         sync_.state = Sync::done;
-    OffsetsAcknowledged told{
-        at.plan.client, at.plan.group, commit.sent.generation, {}, commit.automatic};
-    for (OffsetCommitPartition const& one : commit.offsets)
-        told.offsets.push_back({one.partition, one.offset});
-    at.out.observe(std::move(told));
+    OffsetsAcknowledged acknowledged{
+        context.plan.client, context.plan.group, commit.sent.generation, {}, commit.automatic};
+    for (OffsetCommitPartition const& entry : commit.offsets)
+        acknowledged.offsets.push_back({entry.partition, entry.offset});
+    context.out.observe(std::move(acknowledged));
 }
 
-void CommitRequestManager::refused(GroupTurn const& at, Commit const& commit, Error error)
+void CommitRequestManager::on_commit_error(GroupTurn const& context, Commit const& commit,
+                                           Error error)
 {
     switch (error) {
     case Error::coordinator_not_available:
     case Error::not_coordinator:
     case Error::request_timed_out:
-        at.coordinator.mark_unknown(at, words::CoordinatorNews::Kind::refuses_commit);
+        context.coordinator.mark_unknown(context, words::CoordinatorNews::Kind::refuses_commit);
         break;
     default:
-        at.member.on_commit_refused(at, commit.sent, error);
+        context.member.on_commit_refused(context, commit.sent, error);
         break;
     }
-    commit_failed(at, commit, error);
+    commit_failed(context, commit, error);
 }
 
-void CommitRequestManager::commit_failed(GroupTurn const& at, Commit const& commit, Error error)
+void CommitRequestManager::commit_failed(GroupTurn const& context, Commit const& commit,
+                                         Error error)
 {
-    bool const reconciles = at.config.consumer_protocol && commit.before_join;
+    bool const reconciles = context.config.consumer_protocol && commit.before_join;
     // The member may have moved to the next epoch since it sent the commit.
     bool const next_epoch =
-        error == Error::stale_member_epoch && reconciles && at.member.in_group();
+        error == Error::stale_member_epoch && reconciles && context.member.in_group();
     // A deleted topic does not delay revocation under KIP-848
     // (autoCommitSyncBeforeRebalanceWithRetries). A classic member retries until its deadline, and
     // so may join late.
-    bool const gone = error == Error::unknown_topic_or_partition && reconciles;
-    bool const again = (is_retriable_commit(error) && !gone) || next_epoch;
+    bool const topic_deleted = error == Error::unknown_topic_or_partition && reconciles;
+    bool const should_retry = (is_retriable_commit(error) && !topic_deleted) || next_epoch;
     if (error == Error::unknown_topic_or_partition)
         record_hit("auto-commit-retries-deleted-topic", {.is_provisional = true});
-    at.out.note(
-        words::CommitFailed{at.plan.client_id, at.plan.group, commit.offsets.size(), error});
+    context.out.note(words::CommitFailed{context.plan.client_id, context.plan.group,
+                                         commit.offsets.size(), error});
     if (commit.synchronous && sync_.state == Sync::under_way) {
-        if (again) {
-            sync_.at =
-                at.env.now + exponential_backoff(at.env, commit_site, at.config.retry_backoff,
-                                                 at.config.retry_backoff_max, sync_.failures++);
+        if (should_retry) {
+            sync_.at = context.env.now +
+                       exponential_backoff(context.env, commit_site, context.config.retry_backoff,
+                                           context.config.retry_backoff_max, sync_.failures++);
             return;
         }
         sync_.state = Sync::failed;
     }
-    ++at.statistics.commits_failed;
-    at.out.observe(ClientError{at.plan.client, "commit", to_string(error)});
+    ++context.statistics.commits_failed;
+    context.out.observe(ClientError{context.plan.client, "commit", to_string(error)});
     if (commit.before_join) {
-        before_join_.under_way = false;
-        if (again)
-            at.member.wait_until(at.env.now + at.config.retry_backoff);
+        before_join_.in_flight = false;
+        if (should_retry)
+            context.member.wait_until(context.env.now + context.config.retry_backoff);
         else
             before_join_.done = true;
         return;
     }
     // Under KIP-848, a failed auto-commit waits for the full interval. maybeResetTimerWithBackoff
     // handles only RetriableCommitFailedException, and the commit fails with another exception.
-    if (commit.automatic && again && at.config.enable_auto_commit && !at.config.consumer_protocol)
-        auto_commit_at_ = at.env.now + at.config.retry_backoff;
+    if (commit.automatic && should_retry && context.config.enable_auto_commit &&
+        !context.config.consumer_protocol)
+        auto_commit_at_ = context.env.now + context.config.retry_backoff;
 }
 
 // -- Fetching committed offsets -----------------------------------------------------------------
-bool CommitRequestManager::fetch(GroupTurn const& at, std::vector<TopicPartition> const& partitions)
+bool CommitRequestManager::fetch(GroupTurn const& context,
+                                 std::vector<TopicPartition> const& partitions)
 {
-    if (fetch_.under_way || at.env.now < fetch_.at)
+    if (fetch_.in_flight || context.env.now < fetch_.at)
         return false;
-    if (!at.coordinator.known()) {
-        at.coordinator.look_up(at);
+    if (!context.coordinator.known()) {
+        context.coordinator.look_up(context);
         return false;
     }
-    if (!at.coordinator.ready(at))
+    if (!context.coordinator.ready(context))
         return false;
     OffsetFetchRequest message;
-    message.group = at.plan.group;
+    message.group = context.plan.group;
     message.require_stable = true;
     message.partitions = partitions;
-    at.member.sign(message);
-    fetch_.under_way = true;
-    at.coordinator.send(at, std::move(message),
-                        asked::OffsetFetch{partitions, at.member.identity()});
+    context.member.add_member_identity(message);
+    fetch_.in_flight = true;
+    context.coordinator.send(context, std::move(message),
+                             asked::OffsetFetch{partitions, context.member.identity()});
     return true;
 }
 
-void CommitRequestManager::fetch_failed(GroupTurn const& at)
+void CommitRequestManager::fetch_failed(GroupTurn const& context)
 {
-    fetch_.under_way = false;
-    fetch_.at = at.env.now + at.config.retry_backoff;
+    fetch_.in_flight = false;
+    fetch_.at = context.env.now + context.config.retry_backoff;
 }
 
-void CommitRequestManager::on_fetched(GroupTurn const& at, asked::OffsetFetch const& asked,
+void CommitRequestManager::on_fetched(GroupTurn const& context, asked::OffsetFetch const& pending,
                                       OffsetFetchResponse const& response)
 {
-    fetch_.under_way = false;
+    fetch_.in_flight = false;
     // Ignore a response for an earlier generation: other members may have committed since
     // (sameRequest).
-    if (asked.sent != at.member.identity() && !at.config.consumer_protocol)
+    if (pending.sent != context.member.identity() && !context.config.consumer_protocol)
         return;
-    auto const later = [&] {
-        fetch_.at =
-            at.env.now + exponential_backoff(at.env, fetch_site, at.config.retry_backoff,
-                                             at.config.retry_backoff_max, fetch_.failures++);
+    auto const back_off = [&] {
+        fetch_.at = context.env.now +
+                    exponential_backoff(context.env, fetch_site, context.config.retry_backoff,
+                                        context.config.retry_backoff_max, fetch_.failures++);
     };
-    auto const tell = [&](FetchedOffset const& one) {
-        std::vector<TopicPartition> const& mine = at.member.assigned();
-        if (std::binary_search(mine.begin(), mine.end(), one.partition))
-            at.consumer.on_committed(one);
+    auto const apply_offset = [&](FetchedOffset const& entry) {
+        std::vector<TopicPartition> const& assigned = context.member.assigned();
+        if (std::binary_search(assigned.begin(), assigned.end(), entry.partition))
+            context.consumer.on_committed(entry);
     };
     if (response.error == Error::stale_member_epoch &&
-        !at.plan.switches.refused_offsets_asked_again) {
+        !context.plan.switches.refused_offsets_asked_again) {
         // The client mistakes the error for an absence of committed offsets.
-        for (TopicPartition const partition : asked.partitions)
-            tell({partition});
+        for (TopicPartition const partition : pending.partitions)
+            apply_offset({partition});
         return;
     }
     if (response.error != Error::none) {
-        at.out.note(words::NoCommittedOffsets{at.plan.group, response.error});
+        context.out.note(words::NoCommittedOffsets{context.plan.group, response.error});
         if (response.error == Error::not_coordinator ||
             response.error == Error::coordinator_not_available)
-            at.coordinator.mark_unknown(at, words::CoordinatorNews::Kind::refuses_fetch);
-        return later();
+            context.coordinator.mark_unknown(context, words::CoordinatorNews::Kind::refuses_fetch);
+        return back_off();
     }
     bool const unstable =
         std::any_of(response.partitions.begin(), response.partitions.end(),
-                    [](FetchedOffset const& one) { return one.error != Error::none; });
+                    [](FetchedOffset const& entry) { return entry.error != Error::none; });
     if (unstable) {
         // Retry all partitions, because a pending commit may cover offsets that belong together.
-        at.out.detail(words::NoCommittedOffsets{at.plan.group});
-        return later();
+        context.out.detail(words::NoCommittedOffsets{context.plan.group});
+        return back_off();
     }
     fetch_.failures = 0;
-    for (FetchedOffset const& one : response.partitions)
-        tell(one);
+    for (FetchedOffset const& entry : response.partitions)
+        apply_offset(entry);
 }
 
 void CommitRequestManager::consider(NextOf& next) const
 {
     next.consider(auto_commit_at_);
     next.consider(before_join_.deadline);
-    if (!fetch_.under_way)
+    if (!fetch_.in_flight)
         next.consider(fetch_.at);
 }
 

@@ -18,54 +18,54 @@ public:
     enum class Sync : std::uint8_t { none, under_way, done, failed };
 
     // -- Auto-commit
-    bool maybe_auto_commit(GroupTurn const& at);  // True if it has tried to commit.
+    bool maybe_auto_commit(GroupTurn const& context);  // True if it has tried to commit.
     // Restarts the auto-commit interval, as each new assignment does.
-    void begin_interval(GroupTurn const& at);
+    void begin_interval(GroupTurn const& context);
 
     // -- Commits by the application
     // commitSync(). sync() reports its state until take_sync() is called.
-    void commit_sync(GroupTurn const& at, std::vector<OffsetCommitPartition> offsets);
+    void commit_sync(GroupTurn const& context, std::vector<OffsetCommitPartition> offsets);
     Sync sync() const { return sync_.state; }
     void take_sync() { sync_.state = Sync::none; }
     // The retry loop of commitSync(). Only the application thread retries it.
-    void go_on_with_sync(GroupTurn const& at);
+    void go_on_with_sync(GroupTurn const& context);
     // The time of the next retry.
     Instant sync_at() const { return sync_.state == Sync::under_way ? sync_.at : Instant::never(); }
-    void commit_async(GroupTurn const& at, std::vector<OffsetCommitPartition> offsets);
+    void commit_async(GroupTurn const& context, std::vector<OffsetCommitPartition> offsets);
     // These send or fail the queued asynchronous commits when the coordinator lookup ends.
-    void send_kept(GroupTurn const& at);
-    void fail_kept(GroupTurn const& at);
+    void send_queued_commits(GroupTurn const& context);
+    void fail_queued_commits(GroupTurn const& context);
 
     // -- Commits before revocation
     // Commits the consumed offsets, and retries after retriable errors. Returns false while
     // waiting.
-    bool commit_before_join(GroupTurn const& at);
+    bool commit_before_join(GroupTurn const& context);
     // The KIP-848 equivalent, which uses the latest offsets for each attempt.
-    bool commit_before_moving(GroupTurn const& at);
+    bool commit_before_reconciliation(GroupTurn const& context);
     // Captures the offsets for the next attempt.
-    void look_at_consumed(GroupTurn const& at);
+    void capture_consumed_offsets(GroupTurn const& context);
     Instant before_join_deadline() const { return before_join_.deadline; }
 
     // -- Fetching committed offsets
     // Passes each result to ConsumerInGroup::on_committed. Returns false if the request cannot be
     // sent yet, for example because one is in flight or the coordinator is unavailable.
-    bool fetch(GroupTurn const& at, std::vector<TopicPartition> const& partitions);
+    bool fetch(GroupTurn const& context, std::vector<TopicPartition> const& partitions);
 
     // Adds the times at which poll() must wake up.
     void consider(NextOf& next) const;
 
     // -- Responses
-    void on_commit(GroupTurn const& at, asked::OffsetCommit const& asked,
+    void on_commit(GroupTurn const& context, asked::OffsetCommit const& pending,
                    OffsetCommitResponse const& response);
-    void commit_failed(GroupTurn const& at, asked::OffsetCommit const& asked, Error error);
-    void on_fetched(GroupTurn const& at, asked::OffsetFetch const& asked,
+    void commit_failed(GroupTurn const& context, asked::OffsetCommit const& pending, Error error);
+    void on_fetched(GroupTurn const& context, asked::OffsetFetch const& pending,
                     OffsetFetchResponse const& response);
-    void fetch_failed(GroupTurn const& at);
+    void fetch_failed(GroupTurn const& context);
 
 private:
     using Commit = asked::OffsetCommit;
-    bool send(GroupTurn const& at, Commit commit);
-    void refused(GroupTurn const& at, Commit const& commit, Error error);
+    bool send(GroupTurn const& context, Commit commit);
+    void on_commit_error(GroupTurn const& context, Commit const& commit, Error error);
 
     struct Synchronous {
         Sync state{Sync::none};
@@ -75,18 +75,19 @@ private:
         int failures{0};
     };
     struct BeforeJoin {
-        bool under_way{false};
+        bool in_flight{false};
         bool done{false};
         Instant deadline{Instant::never()};
         std::vector<OffsetCommitPartition> offsets;  // The offsets to commit (KIP-848).
     };
     struct Fetch {
-        bool under_way{false};
+        bool in_flight{false};
         Instant at;  // The end of the retry backoff.
         int failures{0};
     };
     Instant auto_commit_at_{Instant::never()};
-    std::vector<Commit> kept_;  // Asynchronous commits that wait for the coordinator lookup.
+    std::vector<Commit>
+        queued_commits_;  // Asynchronous commits that wait for the coordinator lookup.
     std::int64_t last_number_{0};
     Synchronous sync_;
     BeforeJoin before_join_;

@@ -24,24 +24,25 @@ namespace odradek::kafka {
 
 class ConsumerMembershipManager final : public GroupMembership {
 public:
-    void start(GroupTurn const& at) override;
-    bool stable() const override { return is_.is(MembershipState::stable); }
+    void start(GroupTurn const& context) override;
+    bool stable() const override { return membership_.is(MembershipState::stable); }
     void set_polling(Instant now, bool polling) override;
-    bool holds_poll(GroupTurn const& at, bool lacks_positions) const override
+    bool holds_poll(GroupTurn const& context, bool lacks_positions) const override
     {
-        return lacks_positions && at.config.poll_waits_for_positions;
+        return lacks_positions && context.config.poll_waits_for_positions;
     }
     void consider(NextOf& next) const override;
 
-    bool in_group() const override { return is_.in_group(); }
-    void sign(OffsetFetchRequest& request) const override;
-    GroupMetadata committer(GroupMetadata now) const override;
+    bool in_group() const override { return membership_.in_group(); }
+    void add_member_identity(OffsetFetchRequest& request) const override;
+    GroupMetadata committer(GroupMetadata current) const override;
 
     // -- Responses
     // False for a stale response, whose heartbeat was sent before the member left and rejoined.
-    bool counts(GroupTurn const& at, asked::ConsumerGroupHeartbeat const& asked) const;
-    void on_heartbeat(GroupTurn const& at, ConsumerGroupHeartbeatResponse const& response);
-    void fail_heartbeat(GroupTurn const& at, Error error);
+    bool is_current_response(GroupTurn const& context,
+                             asked::ConsumerGroupHeartbeat const& pending) const;
+    void on_heartbeat(GroupTurn const& context, ConsumerGroupHeartbeatResponse const& response);
+    void fail_heartbeat(GroupTurn const& context, Error error);
 
 private:
     // A rebalance callback that runs in the next poll().
@@ -50,40 +51,40 @@ private:
         Kind kind{Kind::revoked};
         std::vector<TopicPartition> partitions{};
     };
-    using Why = words::MembershipReason;
+    using Reason = words::MembershipReason;
 
     // -- The application
-    void on_poll(GroupTurn const& at) override;
-    void on_other_topics(GroupTurn const& /*at*/) override
+    void on_poll(GroupTurn const& context) override;
+    void on_subscription_change(GroupTurn const& /*context*/) override
     {
         resubscribed_ = resubscribed_ || !topics_.empty();
     }
-    void leave(GroupTurn const& at) override;
-    void call_back(GroupTurn const& at, Callback const& callback);
-    void signal_lost(GroupTurn const& at);
-    void release_assignment(GroupTurn const& at);
-    void join_group(GroupTurn const& at, Why why);
-    void await_round(GroupTurn const& at);
+    void leave(GroupTurn const& context) override;
+    void invoke_callback(GroupTurn const& context, Callback const& callback);
+    void signal_lost(GroupTurn const& context);
+    void release_assignment(GroupTurn const& context);
+    void join_group(GroupTurn const& context, Reason reason);
+    void schedule_round(GroupTurn const& context);
     // -- Reconciliation
-    void begin_reconciliation(GroupTurn const& at, bool in_poll);
-    void go_on_with_reconciliation(GroupTurn const& at);
-    void begin_assignment(GroupTurn const& at);
-    bool has_any() const;
+    void begin_reconciliation(GroupTurn const& context, bool in_poll);
+    void continue_reconciliation(GroupTurn const& context);
+    void begin_assignment(GroupTurn const& context);
+    bool has_partitions() const;
     // -- The background thread
-    void on_beat(GroupTurn const& at, NextOf& next) override;
-    void send_heartbeat(GroupTurn const& at);
-    ConsumerMembership::Wish wish(GroupTurn const& at) const;
-    Duration heartbeat_backoff(GroupTurn const& at);
-    void fence(GroupTurn const& at, Error error);
-    void tell(GroupTurn const& at);
+    void on_heartbeat_step(GroupTurn const& context, NextOf& next) override;
+    void send_heartbeat(GroupTurn const& context);
+    ConsumerMembership::Wish heartbeat_fields(GroupTurn const& context) const;
+    Duration heartbeat_backoff(GroupTurn const& context);
+    void fence(GroupTurn const& context, Error error);
+    void report_state_change(GroupTurn const& context);
 
-    ConsumerMembership is_;
+    ConsumerMembership membership_;
     ConsumerReconciliation reconciliation_;
     std::vector<Callback> callbacks_;
     std::optional<Error> fatal_;  // poll() will throw it.
-    MembershipState told_{MembershipState::unsubscribed};
+    MembershipState reported_state_{MembershipState::unsubscribed};
     Duration heartbeat_interval_;
-    int times_left_{0};
+    int leave_count_{0};
     // The last epoch that the coordinator assigned. It outlives the membership.
     std::int32_t last_epoch_{no_generation};
     Instant polled_at_;           // The start of the poll() that the application is waiting in.

@@ -7,118 +7,125 @@
 namespace odradek::kafka {
 
 struct CoordinatorRequestManager::Answers {
-    CoordinatorRequestManager& link;
-    GroupTurn const& at;
+    CoordinatorRequestManager& manager;
+    GroupTurn const& context;
 
-    void answered(asked::FindCoordinator const&, FindCoordinatorResponse const& answer) const
+    void answered(asked::FindCoordinator const&, FindCoordinatorResponse const& response) const
     {
-        link.on_found(at, answer);
+        manager.on_found(context, response);
     }
     void lost(asked::FindCoordinator const&, Error) const
     {
         // KAFKA-10793: clear the failed lookup, so that another can start.
-        if (!at.plan.switches.failed_lookup_forgotten)
+        if (!context.plan.switches.failed_lookup_forgotten)
             return;
-        link.lookup_under_way_ = false;
-        link.fail_lookup(at);
+        manager.lookup_in_flight_ = false;
+        manager.fail_lookup(context);
     }
 
     // -- The classic member
-    void answered(asked::JoinGroup const& asked, JoinGroupResponse const& answer) const
+    void answered(asked::JoinGroup const& pending, JoinGroupResponse const& response) const
     {
-        classic().on_join(at, asked.sent, answer);
+        classic().on_join(context, pending.sent, response);
     }
-    void lost(asked::JoinGroup const& asked, Error error) const
+    void lost(asked::JoinGroup const& pending, Error error) const
     {
-        JoinGroupResponse answer;
-        answer.error = error;
-        classic().on_join(at, asked.sent, answer);
+        JoinGroupResponse response;
+        response.error = error;
+        classic().on_join(context, pending.sent, response);
     }
-    void answered(asked::SyncGroup const& asked, SyncGroupResponse const& answer) const
+    void answered(asked::SyncGroup const& pending, SyncGroupResponse const& response) const
     {
-        classic().on_sync(at, asked.sent, answer);
+        classic().on_sync(context, pending.sent, response);
     }
-    void lost(asked::SyncGroup const& asked, Error error) const
+    void lost(asked::SyncGroup const& pending, Error error) const
     {
-        classic().on_sync(at, asked.sent, {error, {}});
+        classic().on_sync(context, pending.sent, {error, {}});
     }
-    void answered(asked::Heartbeat const& asked, HeartbeatResponse const& answer) const
+    void answered(asked::Heartbeat const& pending, HeartbeatResponse const& response) const
     {
-        classic().on_heartbeat(at, asked.sent, answer.error);
+        classic().on_heartbeat(context, pending.sent, response.error);
     }
-    void lost(asked::Heartbeat const&, Error) const { classic().fail_heartbeat(at); }
-    void answered(asked::LeaveGroup const&, LeaveGroupResponse const&) const { at.member.left(); }
-    void lost(asked::LeaveGroup const&, Error) const { at.member.left(); }
+    void lost(asked::Heartbeat const&, Error) const { classic().fail_heartbeat(context); }
+    void answered(asked::LeaveGroup const&, LeaveGroupResponse const&) const
+    {
+        context.member.on_leave_complete();
+    }
+    void lost(asked::LeaveGroup const&, Error) const { context.member.on_leave_complete(); }
 
     // -- The KIP-848 member
-    void answered(asked::ConsumerGroupHeartbeat const& asked,
-                  ConsumerGroupHeartbeatResponse const& answer) const
+    void answered(asked::ConsumerGroupHeartbeat const& pending,
+                  ConsumerGroupHeartbeatResponse const& response) const
     {
-        if (asked.leaves)
-            at.member.left();
-        else if (consumer().counts(at, asked))
-            consumer().on_heartbeat(at, answer);
+        if (pending.leaves)
+            context.member.on_leave_complete();
+        else if (consumer().is_current_response(context, pending))
+            consumer().on_heartbeat(context, response);
     }
-    void lost(asked::ConsumerGroupHeartbeat const& asked, Error error) const
+    void lost(asked::ConsumerGroupHeartbeat const& pending, Error error) const
     {
-        if (asked.leaves)
-            at.member.left();
-        else if (consumer().counts(at, asked))
-            consumer().fail_heartbeat(at, error);
+        if (pending.leaves)
+            context.member.on_leave_complete();
+        else if (consumer().is_current_response(context, pending))
+            consumer().fail_heartbeat(context, error);
     }
 
     // -- Offsets, in both protocols
-    void answered(asked::OffsetCommit const& asked, OffsetCommitResponse const& answer) const
+    void answered(asked::OffsetCommit const& pending, OffsetCommitResponse const& response) const
     {
-        at.commits.on_commit(at, asked, answer);
+        context.commits.on_commit(context, pending, response);
     }
-    void lost(asked::OffsetCommit const& asked, Error error) const
+    void lost(asked::OffsetCommit const& pending, Error error) const
     {
-        at.commits.commit_failed(at, asked, error);
+        context.commits.commit_failed(context, pending, error);
     }
-    void answered(asked::OffsetFetch const& asked, OffsetFetchResponse const& answer) const
+    void answered(asked::OffsetFetch const& pending, OffsetFetchResponse const& response) const
     {
-        at.commits.on_fetched(at, asked, answer);
+        context.commits.on_fetched(context, pending, response);
     }
-    void lost(asked::OffsetFetch const&, Error) const { at.commits.fetch_failed(at); }
+    void lost(asked::OffsetFetch const&, Error) const { context.commits.fetch_failed(context); }
 
-    void disconnected(NetworkClient::Lost const& lost) const { link.on_disconnected(at, lost); }
+    void disconnected(NetworkClient::Lost const& lost) const
+    {
+        manager.on_disconnected(context, lost);
+    }
 
 private:
-    AbstractCoordinator& classic() const { return std::get<AbstractCoordinator>(at.either); }
+    AbstractCoordinator& classic() const { return std::get<AbstractCoordinator>(context.either); }
     ConsumerMembershipManager& consumer() const
     {
-        return std::get<ConsumerMembershipManager>(at.either);
+        return std::get<ConsumerMembershipManager>(context.either);
     }
 };
 
-void CoordinatorRequestManager::on_channel(GroupTurn const& at, ChannelEvent const& event)
+void CoordinatorRequestManager::on_channel(GroupTurn const& context, ChannelEvent const& event)
 {
-    requests_.on_event(network_, at.env, event, at.out, Answers{*this, at});
+    requests_.on_event(network_, context.env, event, context.out, Answers{*this, context});
 }
 
-void CoordinatorRequestManager::on_disconnected(GroupTurn const& at,
+void CoordinatorRequestManager::on_disconnected(GroupTurn const& context,
                                                 NetworkClient::Lost const& lost)
 {
     if (coordinator_ == lost.node) {
-        at.out.detail(words::CoordinatorNews{.kind = words::CoordinatorNews::Kind::disconnected,
-                                             .group = at.plan.group});
+        context.out.detail(words::CoordinatorNews{
+            .kind = words::CoordinatorNews::Kind::disconnected, .group = context.plan.group});
         coordinator_.reset();
     }
     for (NetworkClient::Request const& request : lost.requests)
-        requests_.lose(request.cookie, Error::network_exception, Answers{*this, at});
+        requests_.lose(request.cookie, Error::network_exception, Answers{*this, context});
 }
 
-void CoordinatorRequestManager::mark_unknown(GroupTurn const& at, words::CoordinatorNews::Kind why)
+void CoordinatorRequestManager::mark_unknown(GroupTurn const& context,
+                                             words::CoordinatorNews::Kind reason)
 {
     if (!coordinator_)
         return;
-    at.out.note(words::CoordinatorNews{.kind = why, .group = at.plan.group});
+    context.out.note(words::CoordinatorNews{.kind = reason, .group = context.plan.group});
     NodeId const node = *coordinator_;
     coordinator_.reset();
     // disconnectAsync
     if (network_.open(node) && network_.in_flight(node) != 0)
-        on_disconnected(at, network_.disconnect(at.env, node, at.out));
+        on_disconnected(context, network_.disconnect(context.env, node, context.out));
 }
 
 }  // namespace odradek::kafka

@@ -23,64 +23,65 @@ NetworkClient::Config network_of(ConsumerConfig const& config, Channel channel)
             .max_idle = config.patience.connections_max_idle};
 }
 
-void CoordinatorRequestManager::look_up(GroupTurn const& at)
+void CoordinatorRequestManager::look_up(GroupTurn const& context)
 {
-    if (coordinator_ || lookup_under_way_ || at.env.now < lookup_at_)
+    if (coordinator_ || lookup_in_flight_ || context.env.now < lookup_at_)
         return;
-    std::optional<NodeId> const node = at.metadata.least_loaded(at.env, network_);
-    if (!node || !network_.make_ready(at.env, *node, at.out))
+    std::optional<NodeId> const node = context.metadata.least_loaded(context.env, network_);
+    if (!node || !network_.make_ready(context.env, *node, context.out))
         return;
-    lookup_under_way_ = true;
-    requests_.send(network_, at.env, *node,
-                   FindCoordinatorRequest{CoordinatorType::group, at.plan.group},
-                   asked::FindCoordinator{}, at.out);
+    lookup_in_flight_ = true;
+    requests_.send(network_, context.env, *node,
+                   FindCoordinatorRequest{CoordinatorType::group, context.plan.group},
+                   asked::FindCoordinator{}, context.out);
 }
 
-void CoordinatorRequestManager::on_found(GroupTurn const& at,
+void CoordinatorRequestManager::on_found(GroupTurn const& context,
                                          FindCoordinatorResponse const& response)
 {
-    lookup_under_way_ = false;
+    lookup_in_flight_ = false;
     if (response.error != Error::none) {
-        fail_lookup(at);
+        fail_lookup(context);
         if (is_retriable(response.error)) {
-            at.out.detail(CoordinatorNews{.kind = CoordinatorNews::Kind::not_found,
-                                          .group = at.plan.group,
-                                          .error = response.error});
+            context.out.detail(CoordinatorNews{.kind = CoordinatorNews::Kind::not_found,
+                                               .group = context.plan.group,
+                                               .error = response.error});
             return;
         }
-        at.out.note(words::MembershipError{.kind = words::MembershipError::Kind::refused,
-                                           .client = at.plan.client_id,
-                                           .group = at.plan.group,
-                                           .error = response.error});
-        at.member.fail(response.error);
+        context.out.note(words::MembershipError{.kind = words::MembershipError::Kind::refused,
+                                                .client = context.plan.client_id,
+                                                .group = context.plan.group,
+                                                .error = response.error});
+        context.member.fail(response.error);
         return;
     }
     lookup_failures_ = 0;
     coordinator_ = response.node;
-    heard_ = at.env.now;
-    at.out.note(CoordinatorNews{.kind = CoordinatorNews::Kind::found,
-                                .group = at.plan.group,
-                                .broker = response.coordinator});
-    at.commits.send_kept(at);
+    last_response_ = context.env.now;
+    context.out.note(CoordinatorNews{.kind = CoordinatorNews::Kind::found,
+                                     .group = context.plan.group,
+                                     .broker = response.coordinator});
+    context.commits.send_queued_commits(context);
 }
 
 // AbstractCoordinator.ensureCoordinatorReady, CoordinatorRequestManager.onFailedResponse
-void CoordinatorRequestManager::fail_lookup(GroupTurn const& at)
+void CoordinatorRequestManager::fail_lookup(GroupTurn const& context)
 {
-    at.commits.fail_kept(at);
-    lookup_at_ = at.env.now + exponential_backoff(at.env, lookup_site, at.config.retry_backoff,
-                                                  at.config.retry_backoff_max, lookup_failures_++);
+    context.commits.fail_queued_commits(context);
+    lookup_at_ = context.env.now +
+                 exponential_backoff(context.env, lookup_site, context.config.retry_backoff,
+                                     context.config.retry_backoff_max, lookup_failures_++);
     // The metadata may be stale. The KIP-848 client does not refresh it here.
-    if (!at.config.consumer_protocol)
-        at.metadata.request_update();
+    if (!context.config.consumer_protocol)
+        context.metadata.request_update();
 }
 
-bool CoordinatorRequestManager::ready(GroupTurn const& at)
+bool CoordinatorRequestManager::ready(GroupTurn const& context)
 {
-    return coordinator_ && network_.make_ready(at.env, *coordinator_, at.out);
+    return coordinator_ && network_.make_ready(context.env, *coordinator_, context.out);
 }
 
-bool CoordinatorRequestManager::commits_by_itself() const
+bool CoordinatorRequestManager::has_auto_commit_in_flight() const
 {
     return requests_.any<asked::OffsetCommit>(
         [](asked::OffsetCommit const& commit) { return commit.automatic; });

@@ -29,45 +29,45 @@ public:
     std::optional<NodeId> node() const { return coordinator_; }
     NetworkClient const& network() const { return network_; }
     // When the coordinator was last known to be alive.
-    Instant heard() const { return heard_; }
-    void hear(Instant now) { heard_ = now; }
+    Instant heard() const { return last_response_; }
+    void record_response(Instant now) { last_response_ = now; }
     // Sends FindCoordinator to any broker.
-    void look_up(GroupTurn const& at);
-    bool looking() const { return lookup_under_way_; }
+    void look_up(GroupTurn const& context);
+    bool is_looking_up() const { return lookup_in_flight_; }
     Instant looks_at() const { return lookup_at_; }  // The earliest time of the next lookup.
     // Forgets the coordinator, which forces a new lookup, and fails the requests in flight to it.
-    void mark_unknown(GroupTurn const& at, words::CoordinatorNews::Kind why);
+    void mark_unknown(GroupTurn const& context, words::CoordinatorNews::Kind reason);
     // Whether the connection is ready. Starts connecting if necessary.
-    bool ready(GroupTurn const& at);
+    bool ready(GroupTurn const& context);
     bool connected() const { return coordinator_ && network_.ready(*coordinator_); }
     // Requires ready().
     template <class Asked>
-    void send(GroupTurn const& at, typename Asked::Request request, Asked asked,
+    void send(GroupTurn const& context, typename Asked::Request request, Asked asked,
               Duration timeout = {})
     {
-        requests_.send(network_, at.env, *coordinator_, std::move(request), std::move(asked),
-                       at.out, timeout);
+        requests_.send(network_, context.env, *coordinator_, std::move(request), std::move(asked),
+                       context.out, timeout);
     }
     // Whether an auto-commit is in flight, either periodic or before a revocation.
-    bool commits_by_itself() const;
+    bool has_auto_commit_in_flight() const;
 
-    void on_channel(GroupTurn const& at, ChannelEvent const& event);
+    void on_channel(GroupTurn const& context, ChannelEvent const& event);
     void close(Out& out) { network_.close_all(out); }
 
 private:
     struct Answers;
 
-    void on_found(GroupTurn const& at, FindCoordinatorResponse const& response);
-    void fail_lookup(GroupTurn const& at);
-    void on_disconnected(GroupTurn const& at, NetworkClient::Lost const& lost);
+    void on_found(GroupTurn const& context, FindCoordinatorResponse const& response);
+    void fail_lookup(GroupTurn const& context);
+    void on_disconnected(GroupTurn const& context, NetworkClient::Lost const& lost);
 
     NetworkClient network_;
     CoordinatorRequests requests_;
     std::optional<NodeId> coordinator_;
-    bool lookup_under_way_{false};
+    bool lookup_in_flight_{false};
     Instant lookup_at_;
     int lookup_failures_{0};
-    Instant heard_;
+    Instant last_response_;
 };
 
 }  // namespace odradek::kafka

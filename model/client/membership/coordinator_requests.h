@@ -56,7 +56,7 @@ struct LeaveGroup {
 struct ConsumerGroupHeartbeat {
     using Request = ConsumerGroupHeartbeatRequest;
     bool leaves{false};
-    int times_left{0};  // How often the member had left the group before this request.
+    int leave_count{0};  // How often the member had left the group before this request.
 };
 
 // -- Both protocols

@@ -14,115 +14,121 @@ namespace {
 std::set<std::string> racks_in(std::vector<ClusterView::ReplicaRack> const& replicas)
 {
     std::set<std::string> racks;
-    for (ClusterView::ReplicaRack const& one : replicas)
-        racks.insert(one.rack);
+    for (ClusterView::ReplicaRack const& replica : replicas)
+        racks.insert(replica.rack);
     return racks;
 }
 
 // Since 4.4, an offline broker is assumed to be in its previous rack.
-bool are_accounted_for(std::vector<ClusterView::ReplicaRack> const& these,
-                       std::vector<ClusterView::ReplicaRack> const& those)
+bool are_accounted_for(std::vector<ClusterView::ReplicaRack> const& replicas,
+                       std::vector<ClusterView::ReplicaRack> const& others)
 {
-    return std::all_of(these.begin(), these.end(), [&](ClusterView::ReplicaRack const& one) {
-        return one.rack.empty() ||
-               std::any_of(those.begin(), those.end(), [&](ClusterView::ReplicaRack const& other) {
-                   return other.rack == one.rack || (other.replica == one.replica && !other.there);
-               });
-    });
+    return std::all_of(
+        replicas.begin(), replicas.end(), [&](ClusterView::ReplicaRack const& replica) {
+            return replica.rack.empty() ||
+                   std::any_of(others.begin(), others.end(),
+                               [&](ClusterView::ReplicaRack const& other) {
+                                   return other.rack == replica.rack ||
+                                          (other.replica == replica.replica && !other.there);
+                               });
+        });
 }
 
 }  // namespace
 
-bool GroupLeader::knows_topics(GroupTurn const& at, std::vector<std::string> const& own,
-                               JoinGroupResponse const& response)
+bool GroupLeader::ensure_topic_metadata(GroupTurn const& context,
+                                        std::vector<std::string> const& subscription,
+                                        JoinGroupResponse const& response)
 {
     topics_.clear();
     for (JoinedMember const& member : response.members)
         topics_.insert(topics_.end(), member.metadata.topics.begin(), member.metadata.topics.end());
     std::sort(topics_.begin(), topics_.end());
     topics_.erase(std::unique(topics_.begin(), topics_.end()), topics_.end());
-    bool const all = std::includes(own.begin(), own.end(), topics_.begin(), topics_.end()) ||
-                     std::all_of(topics_.begin(), topics_.end(), [&at](std::string const& name) {
-                         ClusterView::Topic const* const topic = at.metadata.view().topic(name);
-                         return topic != nullptr && !topic->partitions.empty();
-                     });
-    if (all)
+    bool const has_all_topics =
+        std::includes(subscription.begin(), subscription.end(), topics_.begin(), topics_.end()) ||
+        std::all_of(topics_.begin(), topics_.end(), [&context](std::string const& name) {
+            ClusterView::Topic const* const topic = context.metadata.view().topic(name);
+            return topic != nullptr && !topic->partitions.empty();
+        });
+    if (has_all_topics)
         return true;
-    at.metadata.add_topics(topics_);
-    at.out.detail(words::ConsumerRemark::asks_for_topics_of_others);
-    awaits_metadata_ = response;
-    metadata_seen_ = at.metadata.updates();
+    context.metadata.add_topics(topics_);
+    context.out.detail(words::ConsumerRemark::asks_for_topics_of_others);
+    deferred_join_ = response;
+    deferred_at_update_ = context.metadata.updates();
     return false;
 }
 
-std::optional<JoinGroupResponse> GroupLeader::take_awaited(Metadata const& metadata)
+std::optional<JoinGroupResponse> GroupLeader::take_deferred_join(Metadata const& metadata)
 {
-    return metadata.updates() == metadata_seen_ ? std::nullopt
-                                                : std::exchange(awaits_metadata_, std::nullopt);
+    return metadata.updates() == deferred_at_update_ ? std::nullopt
+                                                     : std::exchange(deferred_join_, std::nullopt);
 }
 
-GroupLeader::TopicsSeen GroupLeader::inspect_topic_partitions(GroupTurn const& at) const
+GroupLeader::TopicSnapshot GroupLeader::inspect_topic_partitions(GroupTurn const& context) const
 {
-    ClusterView const& view = at.metadata.view();
-    TopicsSeen seen;
+    ClusterView const& view = context.metadata.view();
+    TopicSnapshot snapshot;
     for (std::string const& name : topics_) {
-        auto& partitions = seen.emplace_back(name, TopicsSeen::value_type::second_type{}).second;
+        auto& partitions =
+            snapshot.emplace_back(name, TopicSnapshot::value_type::second_type{}).second;
         ClusterView::Topic const* const topic = view.topic(name);
         if (topic == nullptr)
             continue;
         partitions.resize(topic->partitions.size());
-        if (!at.config.client_rack.empty())
+        if (!context.config.client_rack.empty())
             for (std::size_t i = 0; i < partitions.size(); ++i)
                 partitions[i] = view.rack_of_each(topic->partitions[i]);
     }
-    return seen;
+    return snapshot;
 }
 
-bool GroupLeader::partitions_have_changed(GroupTurn const& at)
+bool GroupLeader::partitions_have_changed(GroupTurn const& context)
 {
-    if (compared_ == at.metadata.updates())
+    if (compared_at_update_ == context.metadata.updates())
         return false;
-    compared_ = at.metadata.updates();
-    TopicsSeen const seen = inspect_topic_partitions(at);
-    auto const same_racks = [&at](auto const& a, auto const& b) {
-        return at.plan.switches.dead_replicas_keep_racks
+    compared_at_update_ = context.metadata.updates();
+    TopicSnapshot const snapshot = inspect_topic_partitions(context);
+    auto const same_racks = [&context](auto const& a, auto const& b) {
+        return context.plan.switches.dead_replicas_keep_racks
                    ? are_accounted_for(a, b) && are_accounted_for(b, a)
                    : racks_in(a) == racks_in(b);
     };
-    return !std::equal(seen.begin(), seen.end(), assigned_from_.begin(), assigned_from_.end(),
-                       [&](auto const& a, auto const& b) {
+    return !std::equal(snapshot.begin(), snapshot.end(), assignment_snapshot_.begin(),
+                       assignment_snapshot_.end(), [&](auto const& a, auto const& b) {
                            return a.first == b.first &&
                                   std::equal(a.second.begin(), a.second.end(), b.second.begin(),
                                              b.second.end(), same_racks);
                        });
 }
 
-std::vector<MemberAssignment> GroupLeader::assign(GroupTurn const& at,
+std::vector<MemberAssignment> GroupLeader::assign(GroupTurn const& context,
                                                   JoinGroupResponse const& response)
 {
-    assigned_from_ = inspect_topic_partitions(at);
-    compared_ = at.metadata.updates();
+    assignment_snapshot_ = inspect_topic_partitions(context);
+    compared_at_update_ = context.metadata.updates();
     std::vector<MemberAssignment> assignments;
     auto const assignor = assignor_of(response.protocol);
     if (response.skip_assignment || !assignor)
         return assignments;
     AssignorInput input;
-    input.former_claims_count = at.plan.switches.former_claims_count;
+    input.former_claims_count = context.plan.switches.former_claims_count;
     // KIP-881: the assignment is rack-aware if any member has a rack.
-    bool const near =
+    bool const is_rack_aware =
         std::any_of(response.members.begin(), response.members.end(),
                     [](JoinedMember const& member) { return !member.metadata.rack.empty(); });
     for (std::string const& name : topics_) {
-        ClusterView::Topic const* const topic = at.metadata.view().topic(name);
+        ClusterView::Topic const* const topic = context.metadata.view().topic(name);
         if (topic == nullptr || topic->partitions.empty())
             continue;
         AssignableTopic& assignable = input.topics.emplace_back();
         assignable.name = name;
         assignable.id = topic->id;
         assignable.partitions = static_cast<std::int32_t>(topic->partitions.size());
-        if (near)
+        if (is_rack_aware)
             for (ClusterView::Partition const& partition : topic->partitions)
-                assignable.racks.push_back(at.metadata.view().racks_of(partition));
+                assignable.racks.push_back(context.metadata.view().racks_of(partition));
     }
     for (JoinedMember const& member : response.members) {
         Subscriber subscriber;
@@ -138,9 +144,10 @@ std::vector<MemberAssignment> GroupLeader::assign(GroupTurn const& at,
     Assignment const assigned = kafka::assign(*assignor, input);
     for (std::size_t m = 0; m < input.members.size(); ++m) {
         assignments.push_back({input.members[m].member, assigned[m]});
-        std::vector<TopicPartition>& mine = assignments.back().partitions;
-        std::sort(mine.begin(), mine.end());
-        at.out.detail(words::LeaderAssigns{input.members[m].member, {mine, at.metadata.view()}});
+        std::vector<TopicPartition>& partitions = assignments.back().partitions;
+        std::sort(partitions.begin(), partitions.end());
+        context.out.detail(
+            words::LeaderAssigns{input.members[m].member, {partitions, context.metadata.view()}});
     }
     return assignments;
 }

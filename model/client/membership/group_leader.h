@@ -18,26 +18,28 @@ namespace odradek::kafka {
 class GroupLeader {
 public:
     // Requests metadata for topics that only other members subscribe to. Returns false if the
-    // assignment must wait for it. `own` is the leader's sorted subscription.
-    bool knows_topics(GroupTurn const& at, std::vector<std::string> const& own,
-                      JoinGroupResponse const& response);
+    // assignment must wait for it. `subscription` is the leader's sorted subscription.
+    bool ensure_topic_metadata(GroupTurn const& context,
+                               std::vector<std::string> const& subscription,
+                               JoinGroupResponse const& response);
     // Returns the deferred JoinGroup response once the metadata has been updated.
-    std::optional<JoinGroupResponse> take_awaited(Metadata const& metadata);
-    std::vector<MemberAssignment> assign(GroupTurn const& at, JoinGroupResponse const& response);
+    std::optional<JoinGroupResponse> take_deferred_join(Metadata const& metadata);
+    std::vector<MemberAssignment> assign(GroupTurn const& context,
+                                         JoinGroupResponse const& response);
     // Detects changes since the last check or assignment.
-    bool partitions_have_changed(GroupTurn const& at);
+    bool partitions_have_changed(GroupTurn const& context);
 
 private:
     // The partitions of each topic, with their replicas' racks if the leader has a client.rack.
-    using TopicsSeen =
+    using TopicSnapshot =
         std::vector<std::pair<std::string, std::vector<std::vector<ClusterView::ReplicaRack>>>>;
-    TopicsSeen inspect_topic_partitions(GroupTurn const& at) const;
+    TopicSnapshot inspect_topic_partitions(GroupTurn const& context) const;
 
     std::vector<std::string> topics_;  // All topics of the group, sorted.
-    TopicsSeen assigned_from_;
-    std::uint64_t compared_{0};  // The metadata update count at the last comparison.
-    std::optional<JoinGroupResponse> awaits_metadata_;
-    std::uint64_t metadata_seen_{0};
+    TopicSnapshot assignment_snapshot_;
+    std::uint64_t compared_at_update_{0};  // The metadata update count at the last comparison.
+    std::optional<JoinGroupResponse> deferred_join_;
+    std::uint64_t deferred_at_update_{0};
 };
 
 }  // namespace odradek::kafka

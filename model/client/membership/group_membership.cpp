@@ -11,19 +11,19 @@
 namespace odradek::kafka {
 
 // -- The application ----------------------------------------------------------------------------
-void GroupMembership::start(GroupTurn const& at)
+void GroupMembership::start(GroupTurn const& context)
 {
-    topics_ = at.plan.topics;
-    last_poll_ = at.env.now;
+    topics_ = context.plan.topics;
+    last_poll_ = context.env.now;
 }
 
-void GroupMembership::poll(GroupTurn const& at)
+void GroupMembership::poll(GroupTurn const& context)
 {
-    last_poll_ = at.env.now;
+    last_poll_ = context.env.now;
     if (failed_ || closing())
         return;
-    look_at_topics(at);
-    on_poll(at);
+    match_topic_pattern(context);
+    on_poll(context);
 }
 
 void GroupMembership::set_polling(Instant now, bool polling)
@@ -33,97 +33,101 @@ void GroupMembership::set_polling(Instant now, bool polling)
     polling_ = polling;
 }
 
-bool GroupMembership::idle(GroupTurn const& at) const
+bool GroupMembership::poll_timer_expired(GroupTurn const& context) const
 {
-    return !polling_ && at.env.now - last_poll_ >= at.config.max_poll_interval;
+    return !polling_ && context.env.now - last_poll_ >= context.config.max_poll_interval;
 }
 
 // ConsumerCoordinator.maybeUpdateSubscriptionMetadata
-void GroupMembership::look_at_topics(GroupTurn const& at)
+void GroupMembership::match_topic_pattern(GroupTurn const& context)
 {
-    bool const by_broker = at.config.consumer_protocol && at.config.broker_matches_topics;
-    if (at.plan.pattern.empty() || by_broker || topics_seen_ == at.metadata.updates())
+    bool const by_broker = context.config.consumer_protocol && context.config.broker_matches_topics;
+    if (context.plan.pattern.empty() || by_broker ||
+        topics_matched_at_ == context.metadata.updates())
         return;
-    topics_seen_ = at.metadata.updates();
+    topics_matched_at_ = context.metadata.updates();
     std::vector<std::string_view> names;
-    for (ClusterView::Topic const& topic : at.metadata.view().topics())
+    for (ClusterView::Topic const& topic : context.metadata.view().topics())
         names.emplace_back(topic.name);
-    topics_ = topics_matching(at.plan.pattern, names);
-    on_other_topics(at);
+    topics_ = topics_matching(context.plan.pattern, names);
+    on_subscription_change(context);
 }
 
-bool GroupMembership::close(GroupTurn const& at)
+bool GroupMembership::close(GroupTurn const& context)
 {
     if (closing_ == Closing::no) {
         closing_ = Closing::committing;
-        at.commits.take_sync();
-        if (at.config.enable_auto_commit && commits_at_end() && !failed_)
-            at.commits.commit_sync(at, at.consumer.consumed());
+        context.commits.take_sync();
+        if (context.config.enable_auto_commit && commits_on_close() && !failed_)
+            context.commits.commit_sync(context, context.consumer.consumed());
     }
     if (closing_ == Closing::committing) {
-        if (at.commits.sync() == CommitRequestManager::Sync::under_way)
+        if (context.commits.sync() == CommitRequestManager::Sync::under_way)
             return false;
         closing_ = Closing::leaving;
-        leave(at);
+        leave(context);
     }
-    return !leave_under_way_;
+    return !leave_in_flight_;
 }
 
 // -- The heartbeat thread -----------------------------------------------------------------------
-void GroupMembership::beat(GroupTurn const& at)
+void GroupMembership::beat(GroupTurn const& context)
 {
     if (failed_)
         return;
     if (polling_)
-        last_poll_ = at.env.now;
-    NextOf next{at.env.now};
-    on_beat(at, next);
-    if (!at.coordinator.known() && !at.coordinator.looking())
-        next.consider(at.coordinator.looks_at());
-    next.consider(at.commits.sync_at());
-    if (next.at == armed_)
+        last_poll_ = context.env.now;
+    NextOf next{context.env.now};
+    on_heartbeat_step(context, next);
+    if (!context.coordinator.known() && !context.coordinator.is_looking_up())
+        next.consider(context.coordinator.looks_at());
+    next.consider(context.commits.sync_at());
+    if (next.at == timer_deadline_)
         return;
-    armed_ = next.at;
-    if (armed_ == Instant::never())
-        at.out.cancel(timer(TimerKind::group_heartbeat));
+    timer_deadline_ = next.at;
+    if (timer_deadline_ == Instant::never())
+        context.out.cancel(timer(TimerKind::group_heartbeat));
     else
-        at.out.arm(timer(TimerKind::group_heartbeat), armed_ - at.env.now);
+        context.out.arm(timer(TimerKind::group_heartbeat), timer_deadline_ - context.env.now);
 }
 
 // -- Assignment ---------------------------------------------------------------------------------
-void GroupMembership::give_up(GroupTurn const& at, std::vector<TopicPartition> const& partitions,
-                              bool revoked)
+void GroupMembership::revoke_or_lose(GroupTurn const& context,
+                                     std::vector<TopicPartition> const& partitions, bool revoked)
 {
-    at.out.note(words::PartitionsGivenUp{.client = at.plan.client_id,
-                                         .group = at.plan.group,
-                                         .partitions = {partitions, at.metadata.view()},
-                                         .revoked = revoked});
+    context.out.note(words::PartitionsGivenUp{.client = context.plan.client_id,
+                                              .group = context.plan.group,
+                                              .partitions = {partitions, context.metadata.view()},
+                                              .revoked = revoked});
     if (revoked) {
-        at.out.observe(
-            PartitionsRevoked{at.plan.client, at.plan.group, identity_.generation, partitions});
+        context.out.observe(PartitionsRevoked{context.plan.client, context.plan.group,
+                                              identity_.generation, partitions});
     } else {
-        ++at.statistics.lost;
-        at.out.observe(PartitionsLost{at.plan.client, at.plan.group, partitions});
+        ++context.statistics.lost;
+        context.out.observe(PartitionsLost{context.plan.client, context.plan.group, partitions});
     }
 }
 
-void GroupMembership::set_assigned(GroupTurn const& at, std::vector<TopicPartition> partitions)
+void GroupMembership::set_assigned(GroupTurn const& context, std::vector<TopicPartition> partitions)
 {
     assigned_ = std::move(partitions);
-    at.consumer.assign(assigned_);
+    context.consumer.assign(assigned_);
 }
 
 // -- Trace events -------------------------------------------------------------------------------
-void GroupMembership::say(GroupTurn const& at, words::MembershipStep::Kind step,
-                          words::MembershipReason why) const
+void GroupMembership::trace(GroupTurn const& context, words::MembershipStep::Kind step,
+                            words::MembershipReason reason) const
 {
-    at.out.note(words::MembershipStep{step, at.plan.client_id, at.plan.group, why});
+    context.out.note(
+        words::MembershipStep{step, context.plan.client_id, context.plan.group, reason});
 }
 
-void GroupMembership::say(GroupTurn const& at, words::MembershipError::Kind what, Error error) const
+void GroupMembership::trace(GroupTurn const& context, words::MembershipError::Kind kind,
+                            Error error) const
 {
-    at.out.note(words::MembershipError{what, at.plan.client_id, at.plan.group, identity_.generation,
-                                       error, at.config.group_instance_id});
+    context.out.note(words::MembershipError{kind, context.plan.client_id, context.plan.group,
+                                            identity_.generation, error,
+                                            context.config.group_instance_id});
 }
 
 }  // namespace odradek::kafka

@@ -30,58 +30,60 @@ public:
     bool closing() const { return closing_ != Closing::no; }
 
     // -- The application
-    virtual void start(GroupTurn const& at);
+    virtual void start(GroupTurn const& context);
     // Called when poll() starts or wakes up. Joins and commits as needed.
-    void poll(GroupTurn const& at);
+    void poll(GroupTurn const& context);
     // Records whether the application is in poll(). max.poll.interval.ms runs while it is not.
     virtual void set_polling(Instant now, bool polling);
     // Whether poll() blocks on the group, and returns no records, for up to its timeout.
     // `lacks_positions` means that some partition has no fetch position yet.
-    virtual bool holds_poll(GroupTurn const& at, bool lacks_positions) const = 0;
+    virtual bool holds_poll(GroupTurn const& context, bool lacks_positions) const = 0;
     // consumer.close(): makes the final auto-commit, revokes all partitions and leaves. Call it
     // repeatedly until it returns true.
-    bool close(GroupTurn const& at);
+    bool close(GroupTurn const& context);
     // Adds the times at which poll() must wake up.
     virtual void consider(NextOf& next) const = 0;
 
     // -- The heartbeat thread, at the end of every handler
-    void beat(GroupTurn const& at);
-    void on_timer() { armed_ = Instant::never(); }
+    void beat(GroupTurn const& context);
+    void on_timer() { timer_deadline_ = Instant::never(); }
 
     // -- For CommitRequestManager
     // Delays the join, or its next step, until `when`.
     void wait_until(Instant when) { not_before_ = when; }
     // Error::none if the member may commit.
     virtual Error may_commit() const { return Error::none; }
-    virtual void on_commit_refused(GroupTurn const& /*at*/, MemberIdentity const& /*sent*/,
+    virtual void on_commit_refused(GroupTurn const& /*context*/, MemberIdentity const& /*sent*/,
                                    Error /*error*/)
     {
     }
     virtual bool in_group() const { return !identity_.reset(); }
-    virtual void sign(OffsetFetchRequest& /*request*/) const {}
-    // The identity for a transactional commit. `now` is the current identity.
-    virtual GroupMetadata committer(GroupMetadata now) const { return now; }
+    virtual void add_member_identity(OffsetFetchRequest& /*request*/) const {}
+    // The identity for a transactional commit. `current` is the member's identity now.
+    virtual GroupMetadata committer(GroupMetadata current) const { return current; }
 
     // Called when the leave request completes or is lost.
-    void left() { leave_under_way_ = false; }
+    void on_leave_complete() { leave_in_flight_ = false; }
 
 protected:
     enum class Closing : std::uint8_t { no, committing, leaving };
 
-    virtual void on_poll(GroupTurn const& at) = 0;
-    virtual void on_beat(GroupTurn const& at, NextOf& next) = 0;
+    virtual void on_poll(GroupTurn const& context) = 0;
+    virtual void on_heartbeat_step(GroupTurn const& context, NextOf& next) = 0;
     // Called when the topics that match the pattern may have changed.
-    virtual void on_other_topics(GroupTurn const& at) = 0;
+    virtual void on_subscription_change(GroupTurn const& context) = 0;
     // Called by close(), after the final commit.
-    virtual void leave(GroupTurn const& at) = 0;
-    virtual bool commits_at_end() const { return true; }
+    virtual void leave(GroupTurn const& context) = 0;
+    virtual bool commits_on_close() const { return true; }
 
-    bool idle(GroupTurn const& at) const;  // No poll() for max.poll.interval.ms.
-    void give_up(GroupTurn const& at, std::vector<TopicPartition> const& partitions, bool revoked);
-    void set_assigned(GroupTurn const& at, std::vector<TopicPartition> partitions);
-    void say(GroupTurn const& at, words::MembershipStep::Kind step,
-             words::MembershipReason why) const;
-    void say(GroupTurn const& at, words::MembershipError::Kind what, Error error) const;
+    bool poll_timer_expired(GroupTurn const& context) const;  // No poll() for max.poll.interval.ms.
+    // Reports the partitions as revoked or, unless `revoked`, as lost.
+    void revoke_or_lose(GroupTurn const& context, std::vector<TopicPartition> const& partitions,
+                        bool revoked);
+    void set_assigned(GroupTurn const& context, std::vector<TopicPartition> partitions);
+    void trace(GroupTurn const& context, words::MembershipStep::Kind step,
+               words::MembershipReason reason) const;
+    void trace(GroupTurn const& context, words::MembershipError::Kind kind, Error error) const;
 
     MemberIdentity identity_;
     std::vector<TopicPartition> assigned_;  // Ascending.
@@ -91,17 +93,18 @@ protected:
     Instant last_poll_;
     bool polling_{true};
     Instant heartbeat_at_;
-    bool heartbeat_under_way_{false};
+    bool heartbeat_in_flight_{false};
     int heartbeat_failures_{0};
     // -- Closing
     Closing closing_{Closing::no};
-    bool leave_under_way_{false};
+    bool leave_in_flight_{false};
 
 private:
-    void look_at_topics(GroupTurn const& at);
+    void match_topic_pattern(GroupTurn const& context);
 
-    std::uint64_t topics_seen_{0};  // The metadata update count when the pattern was last matched.
-    Instant armed_{Instant::never()};
+    std::uint64_t topics_matched_at_{
+        0};  // The metadata update count when the pattern was last matched.
+    Instant timer_deadline_{Instant::never()};
     std::optional<Error> failed_;
 };
 

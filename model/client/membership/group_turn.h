@@ -46,6 +46,7 @@ struct GroupPlan {
     Duration poll_timeout{100'000'000};  // The argument of poll().
 };
 
+// The consumer, as its group components see it.
 class ConsumerInGroup {
 public:
     virtual ~ConsumerInGroup() = default;
