@@ -10,7 +10,7 @@
 
 namespace odradek::kafka {
 
-bool Controllers::believes_to_be(NodeId node) const
+bool Controllers::considers_itself_active(NodeId node) const
 {
     Process const& process = engine_.process(node);
     if (auto const* const controller = process.as<Controller>())
@@ -61,7 +61,7 @@ std::optional<NodeId> Controllers::active() const
     std::optional<NodeId> active;
     for (NodeId const node : candidates())
         // An isolated controller may not know that it was replaced.
-        if (engine_.running(node) && believes_to_be(node) &&
+        if (engine_.running(node) && considers_itself_active(node) &&
             (!active || epoch_of(node) > epoch_of(*active)))
             active = node;
     return active;
@@ -99,43 +99,44 @@ MetadataImage const& Controllers::image_with_zookeeper() const
 {
     std::optional<NodeId> last = active();
     for (NodeId const node : last ? std::vector<NodeId>{} : roster_.brokers())
-        if (believes_to_be(node) && (!last || epoch_of(node) > epoch_of(*last)))
+        if (considers_itself_active(node) && (!last || epoch_of(node) > epoch_of(*last)))
             last = node;
     if (last)
         return engine_.process(*last).as<KafkaController>()->image();
-    MetadataImage const* most = nullptr;
+    MetadataImage const* best = nullptr;
     for (NodeId const node : roster_.brokers()) {
         MetadataImage const& image = engine_.process(node).as<Broker>()->image();
-        if (most == nullptr || image.topics().size() > most->topics().size())
-            most = &image;
+        if (best == nullptr || image.topics().size() > best->topics().size())
+            best = &image;
     }
-    return *most;
+    return *best;
 }
 
 DescribeQuorumResponse Controllers::describe_quorum() const
 {
-    DescribeQuorumResponse told;
-    told.error = Error::not_leader_or_follower;
+    DescribeQuorumResponse response;
+    response.error = Error::not_leader_or_follower;
     std::optional<NodeId> const leader = active();
     if (!leader)
-        return told;
+        return response;
     Env env;
     env.self = *leader;
     env.now = engine_.clock(engine_.host_of(*leader)).monotonic(engine_.now());
     RaftClient raft = *engine_.process(*leader).as<RaftClient>();  // Only the copy changes.
-    told = raft.describe(env);
+    response = raft.describe(env);
     // An observer sends its directory ID in its fetches, regardless of kraft.version.
     auto const fill = [&](std::vector<NodeId> const& nodes) {
         for (NodeId const node : nodes) {
-            RaftClient const& its = *engine_.process(node).as<RaftClient>();
-            for (QuorumReplicaState& observer : told.observers)
-                if (observer.replica == its.key() && its.key().directory == migrating_directory)
-                    observer.replica.directory = its.directory();
+            RaftClient const& client = *engine_.process(node).as<RaftClient>();
+            for (QuorumReplicaState& observer : response.observers)
+                if (observer.replica == client.key() &&
+                    client.key().directory == migrating_directory)
+                    observer.replica.directory = client.directory();
         }
     };
     fill(roster_.controllers());
     fill(roster_.brokers());
-    return told;
+    return response;
 }
 
 std::int16_t Controllers::kraft_version() const
@@ -154,53 +155,53 @@ ReplicaKey Controllers::key_of(NodeId node) const
 // Unlike Kafka: controllers do not register (RegisterControllerRecord, since 3.7), so the active
 // one does not know which levels the others support. Checking them here, after the brokers, gives
 // the same result.
-std::string Controllers::objection_to(std::string const& feature, std::int16_t level) const
+std::string Controllers::unsupported_feature_error(std::string const& feature,
+                                                   std::int16_t level) const
 {
     if (!MetadataVersion{image().feature(metadata_version_feature)}.controller_registration())
         return {};
     auto const range = [&](std::vector<SupportedFeature> const& features) {
-        for (SupportedFeature const& known : features)
-            if (known.name == feature)
-                return known;
+        for (SupportedFeature const& supported : features)
+            if (supported.name == feature)
+                return supported;
         return SupportedFeature{feature, 0, 0};
     };
-    auto const supports = [&](SupportedFeature const& known) {
-        return known.min <= level && level <= known.max;
+    auto const supports = [&](SupportedFeature const& supported) {
+        return supported.min <= level && level <= supported.max;
     };
     for (BrokerRegistration const& broker : image().brokers())
         if (!broker.features.empty() && !supports(range(broker.features)))
             return {};  // The active controller rejects the request itself.
-    std::string objection;
+    std::string error;
     for (NodeId const node : roster_.controllers()) {
         Controller const& controller = *engine_.process(node).as<Controller>();
-        SupportedFeature const known = range(supported_features(controller.version()));
-        if (supports(known))
+        SupportedFeature const supported = range(supported_features(controller.version()));
+        if (supports(supported))
             continue;
         if (controller.is_active())
             return {};  // It also checks its own supported range.
-        if (objection.empty())
-            objection =
-                fmt::format("Invalid update version {} for feature {}. {}", level, feature,
-                            not_supported(fmt::format("Controller {}", controller.id().value),
-                                          known.min, known.max));
+        if (error.empty())
+            error = fmt::format("Invalid update version {} for feature {}. {}", level, feature,
+                                not_supported(fmt::format("Controller {}", controller.id().value),
+                                              supported.min, supported.max));
     }
-    return objection;
+    return error;
 }
 
 std::vector<BatchRef> Controllers::committed_log() const
 {
     if (has_zookeeper())
         return {};
-    RaftClient const* most = nullptr;
+    RaftClient const* best = nullptr;
     for (std::size_t i = 0; i < engine_.node_count(); ++i) {
         auto const* const raft =
             engine_.process(NodeId{static_cast<std::uint16_t>(i)}).as<RaftClient>();
-        if (raft != nullptr && (most == nullptr || raft->high_watermark() > most->high_watermark()))
-            most = raft;
+        if (raft != nullptr && (best == nullptr || raft->high_watermark() > best->high_watermark()))
+            best = raft;
     }
     std::vector<BatchRef> committed;
-    for (BatchRef const& batch : most->log().batches())
-        if (batch->end_offset() <= most->high_watermark())
+    for (BatchRef const& batch : best->log().batches())
+        if (batch->end_offset() <= best->high_watermark())
             committed.push_back(batch);
     return committed;
 }

@@ -34,10 +34,10 @@ public:
     // Whether a running controller's migration driver has reached the dual-write state.
     bool is_in_dual_write() const;
     // Whether the node considers itself the active controller.
-    bool believes_to_be(NodeId node) const;
+    bool considers_itself_active(NodeId node) const;
     Epoch epoch_of(NodeId node) const;
     // The number of simultaneous failures that the quorum or ensemble tolerates.
-    std::size_t expendable() const { return (roster_.quorum().size() - 1) / 2; }
+    std::size_t tolerated_failures() const { return (roster_.quorum().size() - 1) / 2; }
     // -- KRaft only
     // The active controller's response, or NOT_LEADER_OR_FOLLOWER if there is none.
     DescribeQuorumResponse describe_quorum() const;
@@ -47,7 +47,7 @@ public:
     ReplicaKey key_of(NodeId node) const;
     // The error message if a standby controller does not support this feature level. Empty if all
     // support it, or if the active controller will reject the request itself.
-    std::string objection_to(std::string const& feature, std::int16_t level) const;
+    std::string unsupported_feature_error(std::string const& feature, std::int16_t level) const;
     // The committed metadata log of the node with the highest high watermark. Empty in ZooKeeper
     // mode.
     std::vector<BatchRef> committed_log() const;

@@ -56,8 +56,8 @@ bool uses_transactions(Workload const& workload)
 
 class DifferenceReview {
 public:
-    DifferenceReview(RunHistory const& past, Situation const& cluster)
-        : past_(past), cluster_(cluster), scenario_(cluster.scenario)
+    DifferenceReview(RunHistory const& run_history, Situation const& cluster)
+        : run_history_(run_history), cluster_(cluster), scenario_(cluster.scenario)
     {
     }
 
@@ -65,8 +65,8 @@ public:
     {
         for (Topic const& topic : scenario_.topics)
             topics_[topic.name] = {topic.partitions, topic.replication_factor};
-        for (Deed const& step : past_.steps.applied)
-            see_step(step);
+        for (Deed const& step : run_history_.steps.applied)
+            review_step(step);
         for (auto const& [name, history] : topics_)
             review_topic(name, history);
         review_features();
@@ -79,7 +79,7 @@ public:
     }
 
 private:
-    void differs(std::string about, std::string const& text)
+    void add_difference(std::string about, std::string const& text)
     {
         Notice notice{"model-differs", std::move(about), "the model differs from Kafka: " + text};
         if (std::none_of(notices_.begin(), notices_.end(),
@@ -99,13 +99,13 @@ private:
     {
         auto const& results =
             cluster_.engine.process(cluster_.roster.admin()).as<Admin>()->results();
-        for (auto const& [number, asked] : past_.asked.requests())
-            if (asked == Asked{step.step, step.at})
+        for (auto const& [number, request_step] : run_history_.operators.requests())
+            if (request_step == Asked{step.step, step.at})
                 return number < results.size() && results[number].error == Error::none;
         return true;  // The requests of random faults are not recorded.
     }
 
-    void see_step(Deed const& step)
+    void review_step(Deed const& step)
     {
         auto const& details = step.action.with;
         if (auto const* const created = std::get_if<CreateTopicDetails>(&details);
@@ -130,7 +130,7 @@ private:
         for (Workload const& workload : scenario_.workloads)
             if (sim::Instant{} + workload.start < at && subscribes_or_produces(workload, topic) &&
                 broker_config().auto_create_topics_enable)
-                return differs(
+                return add_difference(
                     topic,
                     fmt::format(
                         "{} waited for the step that creates topic {}, but a "
@@ -144,12 +144,12 @@ private:
         for (auto const& [key, value] : changed)
             if (key == "segment.index.bytes" || key == "log.index.size.max.bytes" ||
                 key.ends_with("index.interval.bytes"))
-                differs(key, "the change of " + key + " also applied to active segments");
+                add_difference(key, "the change of " + key + " also applied to active segments");
             else if (key == "producer.id.expiration.ms")
-                differs(key, "the change of " + key + " can take effect one check early");
+                add_difference(key, "the change of " + key + " can take effect one check early");
             else if (key == "num.recovery.threads.per.data.dir" &&
                      scenario_.run.kafka >= KafkaVersion{4, 1})
-                differs(key, "log recovery ignores a dynamic " + key);
+                add_difference(key, "log recovery ignores a dynamic " + key);
     }
 
     void review_topic(std::string const& name, TopicHistory const& history)
@@ -161,9 +161,10 @@ private:
             auto const config = resolve_topic_config(
                 scenario_.run.kafka, cluster_.image().topic_configs(name), broker_config());
             if (config->remote_storage_enable && config->retention_bytes >= 0)
-                differs("retention.bytes",
-                        "retention.bytes deletes tiered records too early more often in Kafka "
-                        "(finished-upload-counts-twice)");
+                add_difference(
+                    "retention.bytes",
+                    "retention.bytes deletes tiered records too early more often in Kafka "
+                    "(finished-upload-counts-twice)");
         }
         std::vector<std::string> const& names = cluster_.names.topics();
         if (std::count(names.begin(), names.end(), name) < 2)
@@ -171,26 +172,27 @@ private:
         if (history.deleted)
             notices_.push_back(
                 {"topic-recreated", name,
-                 fmt::format("topic {} was deleted at {}, but a client recreated it "
-                             "(auto.create.topics.enable): its partition count is now {}{}, and "
-                             "its replication factor {}{}",
-                             name, to_string(*history.deleted), topic->partition_count(),
-                             former(history.partitions, topic->partition_count()),
-                             topic->partition(0).replicas.size(),
-                             former(history.replicas, std::ssize(topic->partition(0).replicas)))});
+                 fmt::format(
+                     "topic {} was deleted at {}, but a client recreated it "
+                     "(auto.create.topics.enable): its partition count is now {}{}, and "
+                     "its replication factor {}{}",
+                     name, to_string(*history.deleted), topic->partition_count(),
+                     instead_of_text(history.partitions, topic->partition_count()),
+                     topic->partition(0).replicas.size(),
+                     instead_of_text(history.replicas, std::ssize(topic->partition(0).replicas)))});
         for (Workload const& workload : scenario_.workloads) {
             if (!subscribes_or_produces(workload, name))
                 continue;
             if (scenario_.run.kafka >= KafkaVersion{4, 2} && has_consumer_protocol(workload))
-                differs(name, "offsets of the recreated topic " + name +
-                                  " are committed and deleted as in Kafka 4.1");
+                add_difference(name, "offsets of the recreated topic " + name +
+                                         " are committed and deleted as in Kafka 4.1");
             if (uses_transactions(workload))
-                differs(name, "a transaction that was open when topic " + name +
-                                  " was recreated can block for longer");
+                add_difference(name, "a transaction that was open when topic " + name +
+                                         " was recreated can block for longer");
         }
     }
 
-    static std::string former(std::int64_t before, std::int64_t now)
+    static std::string instead_of_text(std::int64_t before, std::int64_t now)
     {
         return before == 0 || before == now ? "" : fmt::format(" instead of {}", before);
     }
@@ -200,15 +202,17 @@ private:
         if (scenario_.run.kafka < KafkaVersion{4, 0} &&
             std::any_of(scenario_.workloads.begin(), scenario_.workloads.end(),
                         has_consumer_protocol))
-            differs("group.protocol", "group.protocol=consumer uses the client of Kafka 4.0");
+            add_difference("group.protocol",
+                           "group.protocol=consumer uses the client of Kafka 4.0");
         if (scenario_.run.kafka < KafkaVersion{4, 4} && uses_share_groups(scenario_) &&
-            !past_.steps.applied.empty())
-            differs("share-group",
-                    "share groups retry state writes and fail pending commits as in Kafka 4.4");
-        for (Notice const& incident : past_.incidents.notices())
+            !run_history_.steps.applied.empty())
+            add_difference(
+                "share-group",
+                "share groups retry state writes and fail pending commits as in Kafka 4.4");
+        for (Notice const& incident : run_history_.incidents.notices())
             if (scenario_.cluster.zookeeper && incident.name == "server-halted" &&
                 incident.about.starts_with("controller"))
-                differs(
+                add_difference(
                     "migrate",
                     "a controller that halts during a migration is restarted, and "
                     "brokers that Kafka leaves fenced after a failed metadata copy are unfenced");
@@ -217,12 +221,12 @@ private:
     void review_performance()
     {
         if (uses_share_groups(scenario_))
-            differs("machine", "the CPU costs of share group requests are not calibrated");
+            add_difference("machine", "the CPU costs of share group requests are not calibrated");
         if (broker_config().remote_log_storage_system_enable)
-            differs("machine", "the threads of tiered storage use no CPU time or heap");
+            add_difference("machine", "the threads of tiered storage use no CPU time or heap");
     }
 
-    RunHistory const& past_;
+    RunHistory const& run_history_;
     Situation const& cluster_;
     Scenario const& scenario_;
     std::map<std::string, TopicHistory> topics_;
@@ -231,9 +235,9 @@ private:
 
 }  // namespace
 
-std::vector<Notice> difference_notices(RunHistory const& past, Situation const& cluster)
+std::vector<Notice> difference_notices(RunHistory const& run_history, Situation const& cluster)
 {
-    return DifferenceReview(past, cluster).notices();
+    return DifferenceReview(run_history, cluster).notices();
 }
 
 }  // namespace odradek::kafka

@@ -8,38 +8,41 @@
 namespace odradek::kafka {
 
 // The checkers remember batches for the whole run, but retention must be able to free their bytes.
-static void drop_payloads(Observation& fact)
+static void drop_payloads(Observation& observation)
 {
     auto const drop_all = [](auto* observed) {
         if (observed != nullptr)
             for (BatchRef& batch : observed->batches)
                 batch = without_payload(batch);
     };
-    if (auto* const appended = get_if<RecordsAppended>(&fact))
+    if (auto* const appended = get_if<RecordsAppended>(&observation))
         appended->batch = without_payload(appended->batch);
-    drop_all(get_if<LogRecovered>(&fact));
-    drop_all(get_if<LogCompacted>(&fact));
-    drop_all(get_if<RecordsConsumed>(&fact));
-    drop_all(get_if<RecordsTransformed>(&fact));
+    drop_all(get_if<LogRecovered>(&observation));
+    drop_all(get_if<LogCompacted>(&observation));
+    drop_all(get_if<RecordsConsumed>(&observation));
+    drop_all(get_if<RecordsTransformed>(&observation));
 }
 
-void Docket::add(NodeId process, Observation const& fact, Engine const& engine, Names const& names)
+void Docket::add(NodeId process, Observation const& observation, Engine const& engine,
+                 Names const& names)
 {
-    waiting_.emplace_back(engine.now(), engine.last().event.seq, process, fact);
+    buffer_.emplace_back(engine.now(), engine.last().event.seq, process, observation);
     if (names.has_external_clients())
-        drop_payloads(waiting_.back().fact);
-    if (waiting_.size() >= observations_per_flush)
+        drop_payloads(buffer_.back().observation);
+    if (buffer_.size() >= observations_per_flush)
         judges(engine, names);
 }
 
 check::Judges& Docket::judges(Engine const& engine, Names const& names)
 {
-    while (seen_ < waiting_.size()) {
-        BufferedObservation const& one = waiting_[seen_++];
-        judges_.see({one.time, one.event, &engine.name_of_node(one.process), one.fact}, names);
+    while (delivered_ < buffer_.size()) {
+        BufferedObservation const& buffered = buffer_[delivered_++];
+        judges_.see({buffered.time, buffered.event, &engine.name_of_node(buffered.process),
+                     buffered.observation},
+                    names);
     }
-    waiting_.clear();
-    seen_ = 0;
+    buffer_.clear();
+    delivered_ = 0;
     return judges_;
 }
 

@@ -20,7 +20,8 @@ public:
     explicit Docket(check::Judges::Options options) : judges_(std::move(options)) {}
 
     // Adds an observation that `process` emitted during the engine's last event.
-    void add(NodeId process, Observation const& fact, Engine const& engine, Names const& names);
+    void add(NodeId process, Observation const& observation, Engine const& engine,
+             Names const& names);
     // Flushes the buffer and returns the checkers. Must also be called before a name changes.
     check::Judges& judges(Engine const& engine, Names const& names);
 
@@ -28,20 +29,22 @@ private:
     static constexpr std::size_t observations_per_flush = 1024;
 
     struct BufferedObservation {
-        BufferedObservation(sim::Instant at, std::uint64_t in, NodeId by, Observation const& what)
-            : time(at), event(in), process(by), fact(what)
+        BufferedObservation(sim::Instant at, std::uint64_t event_number, NodeId source,
+                            Observation const& observed)
+            : time(at), event(event_number), process(source), observation(observed)
         {
         }
 
         sim::Instant time;
         std::uint64_t event;
         NodeId process;
-        Observation fact;
+        Observation observation;
     };
 
     check::Judges judges_;
-    std::vector<BufferedObservation> waiting_;
-    std::size_t seen_{0};  // Delivered entries of waiting_; nonzero only after a checker throws.
+    std::vector<BufferedObservation> buffer_;
+    std::size_t delivered_{
+        0};  // Delivered entries of buffer_; nonzero only after a checker throws.
 };
 
 }  // namespace odradek::kafka

@@ -31,9 +31,10 @@ static void add_step_work(TimelineState const& steps, Operator const& operators,
     for (Restarts::Round const& round : steps.restarts.rounds())
         if (!round.left.empty()) {
             std::string const text = step_label(steps.script, round.by) + " is in progress";
-            work.push_back({PendingWork::Kind::background, text, text,
-                            2 * shutdown_timeout + round.how.down + round.how.readiness_delay,
-                            -std::ssize(round.left)});
+            work.push_back(
+                {PendingWork::Kind::background, text, text,
+                 2 * shutdown_timeout + round.details.down + round.details.readiness_delay,
+                 -std::ssize(round.left)});
         }
     // Replicas that are being copied report their own progress.
     if (Scaling const* const step = steps.scalings.current()) {
@@ -131,24 +132,25 @@ void Cluster::collect_results(check::ClusterEnd const& end)
         group.delivery = judges().delivery(group.name, group.delivery);
     result_.clients = client_results(cluster, parts_->figures.reading());
     add_external_clients(parts_->figures.external(), cluster, result_.clients);
-    for (auto const& [client, waited] : parts_->figures.throttled().clients()) {
-        result_.clients[client].throttled = waited.all();
-        result_.clients[client].quota = waited.most();
+    for (auto const& [client, throttling] : parts_->figures.throttled().clients()) {
+        result_.clients[client].throttled = throttling.all();
+        result_.clients[client].quota = throttling.most();
     }
     result_.client_errors = parts_->figures.failures().results(result_.clients, names_);
     result_.partitions = partition_results(end, names_);
     result_.availability = parts_->availability.result(now());
-    parts_->figures.outages().sum_up(cluster, parts_->steps.script, parts_->steps.applied,
-                                     result_.availability);
+    parts_->figures.outages().summarize(cluster, parts_->steps.script, parts_->steps.applied,
+                                        result_.availability);
     result_.machines =
         machine_results(cluster, gateway_ ? std::min(settle_begin_, now()) : settle_begin_);
-    for (AdminResult const& done : admin().results())
-        if (auto const asked = parts_->operators.requests().find(done.request);
-            asked != parts_->operators.requests().end())
+    for (AdminResult const& response : admin().results())
+        if (auto const request = parts_->operators.requests().find(response.request);
+            request != parts_->operators.requests().end())
             result_.availability.requests.push_back(
-                {done.what,
-                 parts_->availability.done_at(now(), asked->second.at, done) - asked->second.at,
-                 done.topic_operation});
+                {response.what,
+                 parts_->availability.done_at(now(), request->second.at, response) -
+                     request->second.at,
+                 response.topic_operation});
 }
 
 void Cluster::finish(check::ClusterEnd const& end)
@@ -156,8 +158,8 @@ void Cluster::finish(check::ClusterEnd const& end)
     over_ = true;
     parts_->steps.restarts.stop();
     Situation const cluster = situation();
-    if (parts_->figures.outages().has_news())
-        parts_->figures.outages().look(cluster, parts_->links);
+    if (parts_->figures.outages().has_changes())
+        parts_->figures.outages().reevaluate(cluster, parts_->links);
     if (result_.inconclusive_because.empty()) {
         judges().finish(end, names_);
         for (auto& monitor : parts_->figures.monitors())

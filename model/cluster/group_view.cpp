@@ -25,14 +25,14 @@ DescribedGroup describe(ClassicGroup const& group)
 
 DescribedGroup describe(ConsumerGroup const& group, std::string const& default_assignor)
 {
-    ConsumerGroupDescribeResponse const told = group.describe(default_assignor);
+    ConsumerGroupDescribeResponse const response = group.describe(default_assignor);
     DescribedGroup described;
-    described.state = told.state;
-    described.generation = told.group_epoch;
-    described.assignor = told.assignor;
-    described.group_epoch = told.group_epoch;
-    described.assignment_epoch = told.assignment_epoch;
-    for (DescribedConsumer const& member : told.members)
+    described.state = response.state;
+    described.generation = response.group_epoch;
+    described.assignor = response.assignor;
+    described.group_epoch = response.group_epoch;
+    described.assignment_epoch = response.assignment_epoch;
+    for (DescribedConsumer const& member : response.members)
         described.members.push_back({member.member_id, member.instance_id, member.host,
                                      member.client_id, member.assignment, member.target,
                                      member.member_epoch, !member.classic});

@@ -17,7 +17,7 @@ namespace odradek::kafka {
 namespace {
 
 // The minimum interval between two estimates of heap usage.
-constexpr sim::Duration between{1'000'000'000};
+constexpr sim::Duration heap_estimate_interval{1'000'000'000};
 
 struct BrokerFootprint {
     std::int64_t heap{0};
@@ -27,33 +27,34 @@ struct BrokerFootprint {
 // Estimates the live heap, excluding requests. Measured on Kafka 4.1 after a full GC.
 BrokerFootprint estimate_footprint(Broker const& broker)
 {
-    constexpr std::int64_t idle = 17'000'000;
-    constexpr std::int64_t partition = 15'000;
-    constexpr std::int64_t producer = 800;  // Per partition.
+    constexpr std::int64_t idle_bytes = 17'000'000;
+    constexpr std::int64_t bytes_per_partition = 15'000;
+    constexpr std::int64_t bytes_per_producer = 800;  // Per partition.
     BrokerConfig const& config = *broker.config().broker;
-    BrokerFootprint all{idle};
+    BrokerFootprint footprint{idle_bytes};
     if (config.log_cleaner_enable)
-        all.heap += config.log_cleaner_dedupe_buffer_size;
+        footprint.heap += config.log_cleaner_dedupe_buffer_size;
     PartitionTable const& partitions = broker.replicas().partitions();
     for (std::uint32_t slot = 0; slot < partitions.slots(); ++slot)
-        if (Partition const* const one = partitions.at(slot)) {
-            auto const producers = one->log().producers().producers().size();
-            all.heap += partition + producer * static_cast<std::int64_t>(producers);
-            all.segments += static_cast<std::int64_t>(one->log().segments().size());
+        if (Partition const* const replica = partitions.at(slot)) {
+            auto const producers = replica->log().producers().producers().size();
+            footprint.heap +=
+                bytes_per_partition + bytes_per_producer * static_cast<std::int64_t>(producers);
+            footprint.segments += static_cast<std::int64_t>(replica->log().segments().size());
         }
-    return all;
+    return footprint;
 }
 
 // Each connection is an open file, too.
-sim::AcceptRules accept_rules(ConnectionConfig const& keys, std::int64_t files)
+sim::AcceptRules accept_rules(ConnectionConfig const& config, std::int64_t files)
 {
     constexpr std::int32_t no_limit = std::numeric_limits<std::int32_t>::max();
     return {.open = static_cast<std::uint32_t>(
-                std::clamp<std::int64_t>(files, 0, keys.max_connections)),
-            .backlog = static_cast<std::uint32_t>(keys.socket_listen_backlog_size),
-            .of_host = keys.max_connections_per_ip == no_limit
+                std::clamp<std::int64_t>(files, 0, config.max_connections)),
+            .backlog = static_cast<std::uint32_t>(config.socket_listen_backlog_size),
+            .of_host = config.max_connections_per_ip == no_limit
                            ? sim::AcceptRules::any
-                           : static_cast<std::uint32_t>(keys.max_connections_per_ip)};
+                           : static_cast<std::uint32_t>(config.max_connections_per_ip)};
 }
 
 // Returns the connections to close.
@@ -67,8 +68,8 @@ std::vector<sim::RequestId> resize_pools(Engine& engine, NodeId node, ThreadConf
 
 }  // namespace
 
-std::vector<sim::RequestId> MachineUpdater::look(Engine& engine, NodeId node,
-                                                 Scenario const& scenario, Roster const& roster)
+std::vector<sim::RequestId> MachineUpdater::update(Engine& engine, NodeId node,
+                                                   Scenario const& scenario, Roster const& roster)
 {
     Broker const* const broker = engine.process(node).as<Broker>();
     if (engine.machine(node) == nullptr)
@@ -79,20 +80,20 @@ std::vector<sim::RequestId> MachineUpdater::look(Engine& engine, NodeId node,
         return reconfigure_controller(engine, node, scenario, roster);
     engine.machine(node)->set_topic_codecs(broker->replicas().topic_codecs());
     Server& server = servers_[node.value];
-    bool const is_told = server.told != broker->config().broker;
-    if (!is_told && engine.now() - server.heap_estimated_at < between)
+    bool const config_changed = server.applied_config != broker->config().broker;
+    if (!config_changed && engine.now() - server.heap_estimated_at < heap_estimate_interval)
         return {};
-    server.told = broker->config().broker;
+    server.applied_config = broker->config().broker;
     server.heap_estimated_at = engine.now();
 
-    BrokerFootprint const holds = estimate_footprint(*broker);
+    BrokerFootprint const footprint = estimate_footprint(*broker);
     MachineSpec const& spec = *scenario.cluster.machine_of_broker(broker->id().value);
     KafkaVersion const version = broker->config().version;
-    engine.machine(node)->keep(holds.heap);
+    engine.machine(node)->keep(footprint.heap);
     engine.network().set_accept_rules(
         node, accept_rules(resolve_connection_config(version, broker->told()),
-                           spec.open_files - idle_files - holds.segments));
-    if (!is_told)
+                           spec.open_files - idle_files - footprint.segments));
+    if (!config_changed)
         return {};
     return resize_pools(engine, node, resolve_thread_config(version, broker->told()));
 }
@@ -127,11 +128,11 @@ std::vector<sim::RequestId> MachineUpdater::reconfigure_controller(Engine& engin
 
 bool MachineUpdater::ran_out_of_memory(Engine const& engine, NodeId node)
 {
-    std::int64_t const times = engine.machine(node)->out_of_memory();
-    if (times == 0 || node.value >= servers_.size())
+    std::int64_t const failures = engine.machine(node)->out_of_memory();
+    if (failures == 0 || node.value >= servers_.size())
         return false;
     Server& server = servers_[node.value];
-    bool const is_new = std::exchange(server.out_of_memory, times) != times &&
+    bool const is_new = std::exchange(server.out_of_memory, failures) != failures &&
                         server.out_of_memory_incarnation != engine.incarnation(node);
     if (is_new)
         server.out_of_memory_incarnation = engine.incarnation(node);

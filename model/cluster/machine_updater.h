@@ -20,14 +20,14 @@ class MachineUpdater {
 public:
     // Call after a server has handled an event. Returns the connections to close because its thread
     // count or connection limit was lowered.
-    std::vector<sim::RequestId> look(Engine& engine, NodeId node, Scenario const& scenario,
-                                     Roster const& roster);
+    std::vector<sim::RequestId> update(Engine& engine, NodeId node, Scenario const& scenario,
+                                       Roster const& roster);
     // Returns true once per incarnation, after the first failed heap allocation.
     bool ran_out_of_memory(Engine const& engine, NodeId node);
 
 private:
     struct Server {
-        sim::Ref<BrokerConfig> told;
+        sim::Ref<BrokerConfig> applied_config;
         sim::Instant heap_estimated_at;
         std::uint32_t out_of_memory_incarnation{0};  // The last incarnation that ran out of memory.
         std::int64_t out_of_memory{0};

@@ -14,21 +14,22 @@
 
 namespace odradek::kafka {
 
-template <class Is, class... Of>
-static constexpr bool one_of = (std::is_same_v<Is, Of> || ...);
+template <class Type, class... Types>
+static constexpr bool is_one_of_types = (std::is_same_v<Type, Types> || ...);
 
 // Whether the observation describes a committed metadata record. A new quorum leader commits and
 // reports its predecessor's last records again.
-static bool is_of_metadata(Observation const& fact)
+static bool describes_metadata_record(Observation const& observation)
 {
     return visit(
-        [](auto const& is) {
-            using Is = std::decay_t<decltype(is)>;
-            return one_of<Is, BrokerRegistered, BrokerFenced, BrokerUnfenced, BrokerUnregistered,
-                          TopicCreated, TopicDeleted, ConfigChanged, FeatureChanged,
-                          ReassignmentStarted, ReassignmentCompleted, PartitionChanged>;
+        [](auto const& observed) {
+            using Type = std::decay_t<decltype(observed)>;
+            return is_one_of_types<Type, BrokerRegistered, BrokerFenced, BrokerUnfenced,
+                                   BrokerUnregistered, TopicCreated, TopicDeleted, ConfigChanged,
+                                   FeatureChanged, ReassignmentStarted, ReassignmentCompleted,
+                                   PartitionChanged>;
         },
-        fact);
+        observation);
 }
 
 void Cluster::listen(Listener listener, sim::Telling telling)
@@ -56,21 +57,21 @@ void Cluster::look_before_next_event(sim::Instant limit)
         return at && *at <= limit && !engine_->has_event_until(*at);
     };
     OutageFigures& outages = parts_->figures.outages();
-    if (outages.has_news())
-        outages.look(situation(), parts_->links);
+    if (outages.has_changes())
+        outages.reevaluate(situation(), parts_->links);
     while (is_due(outages.next_expiry())) {
         outages.expire();
-        outages.look(situation(), parts_->links);
+        outages.reevaluate(situation(), parts_->links);
     }
     while (is_due(parts_->measures.next_look()))
         parts_->measures.look(*parts_->measures.next_look(), [&](MetricBound const& bound) {
             return reading(bound, situation(), parts_->figures);
         });
-    while (is_due(parts_->steps.watches.next_look()))
-        parts_->steps.watches.look(*parts_->steps.watches.next_look(), metrics());
-    while (is_due(parts_->figures.next_look())) {
-        parts_->saturation.sample(*parts_->figures.next_look(), situation());
-        parts_->figures.look(*parts_->figures.next_look(), situation());
+    while (is_due(parts_->steps.watches.next_sample()))
+        parts_->steps.watches.sample(*parts_->steps.watches.next_sample(), metrics());
+    while (is_due(parts_->figures.next_sample())) {
+        parts_->saturation.sample(*parts_->figures.next_sample(), situation());
+        parts_->figures.sample(*parts_->figures.next_sample(), situation());
     }
 }
 
@@ -85,7 +86,7 @@ void Cluster::advance_through_samples(sim::Instant limit)
         next = sim::Instant::never();
         for (std::optional<sim::Instant> const at :
              {parts_->figures.outages().next_expiry(), parts_->measures.next_look(),
-              parts_->steps.watches.next_look(), parts_->figures.next_look()})
+              parts_->steps.watches.next_sample(), parts_->figures.next_sample()})
             next = std::min(next, at.value_or(next));
         if (next >= engine_->next_time())
             return;
@@ -99,10 +100,11 @@ bool Cluster::may_change_metadata(NodeId node)
     bool const in_quorum = roster_.is_in_quorum(node);
     if (!in_quorum && !scenario_->cluster.zookeeper)
         return false;
-    bool const was_active = parts_->decider == node;
-    bool const is_active = engine_->running(node) && situation().controllers().believes_to_be(node);
+    bool const was_active = parts_->active_controller == node;
+    bool const is_active =
+        engine_->running(node) && situation().controllers().considers_itself_active(node);
     if (is_active != was_active)
-        parts_->decider = situation().controllers().active();
+        parts_->active_controller = situation().controllers().active();
     if (is_active != was_active || (is_active && scenario_->cluster.zookeeper))
         parts_->availability.has_controller(now(), situation().controllers().any_has_taken_over());
     return is_active || was_active || (in_quorum && !scenario_->cluster.zookeeper);
@@ -111,11 +113,12 @@ bool Cluster::may_change_metadata(NodeId node)
 // Traces the connections that a server did not accept, because no process reports them.
 void Cluster::tell_unheard()
 {
-    for (sim::Network::Unheard const& one : std::exchange(engine_->network().unheard(), {}))
-        tell(engine_->name_of_node(one.server), "accept",
-             {one.waits
-                  ? words_of(words::ConnectionNotAccepted{one.client, one.open}, engine_->who())
-                  : words_of(words::ConnectionRejected{one.client, one.open}, engine_->who())});
+    for (sim::Network::Unheard const& attempt : std::exchange(engine_->network().unheard(), {}))
+        tell(engine_->name_of_node(attempt.server), "accept",
+             {attempt.waits ? words_of(words::ConnectionNotAccepted{attempt.client, attempt.open},
+                                       engine_->who())
+                            : words_of(words::ConnectionRejected{attempt.client, attempt.open},
+                                       engine_->who())});
 }
 
 // Applies configuration changes to the machine, and handles heap exhaustion. This can call or crash
@@ -123,11 +126,11 @@ void Cluster::tell_unheard()
 void Cluster::keep_machine(NodeId node)
 {
     std::vector<sim::RequestId> const closed =
-        parts_->machine_updater.look(*engine_, node, *scenario_, roster_);
+        parts_->machine_updater.update(*engine_, node, *scenario_, roster_);
     if (!closed.empty())
         engine_->call(node, "closes connections", [&](Process&, Env const&, Out& out) {
-            for (sim::RequestId const& one : closed)
-                out.hang_up(one);
+            for (sim::RequestId const& connection : closed)
+                out.hang_up(connection);
         });
     if (!parts_->machine_updater.ran_out_of_memory(*engine_, node))
         return;
@@ -198,7 +201,7 @@ void Cluster::after_event()
     }
     if (parts_->waiting.any_for(node))
         Actions(*this).clients.send_queued(node);
-    if (node == roster_.admin() && parts_->operators.resets_any())
+    if (node == roster_.admin() && parts_->operators.has_pending_resets())
         Actions(*this).clients.advance_resets();
     if (!engine_->running(node) && roster_.is_server(node))
         restart_after_exit(node);
@@ -219,14 +222,14 @@ void Cluster::give_observations(NodeId node)
     Parts& parts = *parts_;
     sim::Instant const time = engine_->now();
     parts.speaker = node;
-    bool said_before = false;
+    bool is_repeated = false;
     for (Observation const& observation : observations) {
         if (auto const* committed = get_if<MetadataCommitted>(&observation)) {
-            said_before = committed->to <= parts.facts_until;
-            parts.facts_until = std::max(parts.facts_until, committed->to);
-        } else if (said_before && is_of_metadata(observation))
+            is_repeated = committed->to <= parts.metadata_reported_until;
+            parts.metadata_reported_until = std::max(parts.metadata_reported_until, committed->to);
+        } else if (is_repeated && describes_metadata_record(observation))
             continue;
-        if (scenario_->cluster.zookeeper && parts.repeated.has(observation))
+        if (scenario_->cluster.zookeeper && parts.duplicates.is_duplicate(observation))
             continue;
         if (auto const* created = get_if<TopicCreated>(&observation)) {
             judges();  // Check the buffered observations with the old names.
@@ -246,11 +249,11 @@ void Cluster::give_observations(NodeId node)
             Actions(*this).lifecycle.start_later(node, sim::Duration{1'000'000'000});
         if (holds_alternative<ClientFinished>(observation) && parts.links.any())
             parts.figures.outages().disturbed(time);
-        if (!gateway_ || !parts.figures.see_external(time, observation, names_))
+        if (!gateway_ || !parts.figures.observe_external(time, observation, names_))
             parts.figures.see(time, observation, result_);
         parts.availability.see(time, observation);
         if (parts.delays)
-            parts.delays->see(observation, situation());
+            parts.delays->observe(observation, situation());
         if (parts.steps.scalings.current() != nullptr)
             parts.steps.scalings.observe(time, observation);
         docket_.add(node, observation, *engine_, names_);
@@ -276,7 +279,7 @@ void Cluster::happened(WorldEvent const& event)
     ++parts_->metadata_turn;
     parts_->figures.outages().disturbed(now());
     if (event.kind != WorldEvent::Kind::process_started) {
-        parts_->decider = situation().controllers().active();
+        parts_->active_controller = situation().controllers().active();
         parts_->availability.has_controller(now(), situation().controllers().any_has_taken_over());
     }
     parts_->steps.watches.see(event);

@@ -35,13 +35,13 @@ struct Cluster::Parts {
     RequestFaults request_faults;
     SecuritySteps security_steps;
     Swarm swarm;
-    Ambushes ambushes;
+    Ambushes ambushes;  // Random faults that wait for a condition.
     ChaosBudget budget;
     MachineUpdater machine_updater;
     std::vector<sim::Note> notes;  // The immediate effects of the current step.
     // -- Client commands.
-    Operator operators;
-    WaitingOrders waiting;
+    Operator operators;  // Admin requests, by step.
+    QueuedCommands waiting;
     // -- External clients.
     std::optional<InputQueue> inputs;
     bool flush_is_scheduled{false};
@@ -56,10 +56,10 @@ struct Cluster::Parts {
     sim::Cloned<DelayTracker> delays;
     sim::Instant last_restart;       // When a clean or rolling restart last had a server down.
     std::uint64_t metadata_turn{1};  // Incremented whenever the metadata may have changed.
-    std::optional<NodeId> decider;   // The last known active controller.
-    Offset facts_until{0};           // Metadata records below this offset were already reported.
-    RepeatedFacts repeated;          // With ZooKeeper.
-    std::optional<NodeId> speaker;   // The process whose observations are being dispatched.
+    std::optional<NodeId> active_controller;  // The last known active controller.
+    Offset metadata_reported_until{0};  // Metadata records below this offset were already reported.
+    DuplicateObservations duplicates;   // With ZooKeeper.
+    std::optional<NodeId> speaker;      // The process whose observations are being dispatched.
     RecoveryWatch recovery;
 };
 

@@ -4,25 +4,25 @@
 
 namespace odradek::kafka {
 
-bool RepeatedFacts::has(Observation const& fact)
+bool DuplicateObservations::is_duplicate(Observation const& observation)
 {
-    if (auto const* const created = get_if<TopicCreated>(&fact))
+    if (auto const* const created = get_if<TopicCreated>(&observation))
         return !topics_.insert(created->topic).second;
-    if (auto const* const change = get_if<PartitionChanged>(&fact)) {
+    if (auto const* const change = get_if<PartitionChanged>(&observation)) {
         // Compare leader epochs first: after a rollback from KRaft, the partition epoch in
         // ZooKeeper may be lower (KIP-866).
-        std::pair const now{change->leader_epoch, change->partition_epoch};
-        auto const [known, is_new] = partitions_.insert({change->partition, now});
-        if (!is_new && now <= known->second)
+        std::pair const epochs{change->leader_epoch, change->partition_epoch};
+        auto const [entry, is_new] = partitions_.insert({change->partition, epochs});
+        if (!is_new && epochs <= entry->second)
             return true;
-        known->second = now;
-    } else if (auto const* const registered = get_if<BrokerRegistered>(&fact)) {
+        entry->second = epochs;
+    } else if (auto const* const registered = get_if<BrokerRegistered>(&observation)) {
         return std::exchange(brokers_[registered->broker], registered->broker_epoch) ==
                registered->broker_epoch;
-    } else if (auto const* const fenced = get_if<BrokerFenced>(&fact)) {
+    } else if (auto const* const fenced = get_if<BrokerFenced>(&observation)) {
         return !brokers_.contains(fenced->broker);
-    } else if (auto const* const gone = get_if<BrokerUnregistered>(&fact)) {
-        return brokers_.erase(gone->broker) == 0;
+    } else if (auto const* const unregistered = get_if<BrokerUnregistered>(&observation)) {
+        return brokers_.erase(unregistered->broker) == 0;
     }
     return false;
 }

@@ -11,10 +11,10 @@
 
 namespace odradek::kafka {
 
-class RepeatedFacts {
+class DuplicateObservations {
 public:
     // Records the observation, and returns true if it repeats the known state.
-    bool has(Observation const& fact);
+    bool is_duplicate(Observation const& observation);
 
 private:
     std::set<TopicId> topics_;

@@ -5,15 +5,15 @@
 namespace odradek::kafka {
 
 // NodeIds are assigned in order, so these lists are sorted and usually have no gaps.
-static std::optional<std::size_t> index_among(NodeId node, std::vector<NodeId> const& among)
+static std::optional<std::size_t> index_among(NodeId node, std::vector<NodeId> const& nodes)
 {
-    if (among.empty() || node < among.front() || among.back() < node)
+    if (nodes.empty() || node < nodes.front() || nodes.back() < node)
         return std::nullopt;
-    std::size_t const guess = node.value - std::size_t{among.front().value};
-    if (guess < among.size() && among[guess] == node)
+    std::size_t const guess = node.value - std::size_t{nodes.front().value};
+    if (guess < nodes.size() && nodes[guess] == node)
         return guess;
-    auto const found = std::lower_bound(among.begin(), among.end(), node);
-    return *found == node ? std::optional(static_cast<std::size_t>(found - among.begin()))
+    auto const found = std::lower_bound(nodes.begin(), nodes.end(), node);
+    return *found == node ? std::optional(static_cast<std::size_t>(found - nodes.begin()))
                           : std::nullopt;
 }
 
@@ -37,8 +37,8 @@ bool Roster::is_server(NodeId node) const { return index_among(node, servers_).h
 
 std::optional<std::int32_t> Roster::number_of(Role role, NodeId node) const
 {
-    auto const place = index_among(node, all(role));
-    return place ? std::optional(static_cast<std::int32_t>(*place)) : std::nullopt;
+    auto const index = index_among(node, all(role));
+    return index ? std::optional(static_cast<std::int32_t>(*index)) : std::nullopt;
 }
 
 std::optional<NodeId> Roster::broker_node(BrokerId id) const
@@ -51,14 +51,14 @@ std::optional<NodeId> Roster::broker_node(BrokerId id) const
 
 BrokerId Roster::broker_id(NodeId node) const
 {
-    auto const place = index_among(node, brokers());
-    return place ? BrokerId{first_broker_.value + static_cast<std::int32_t>(*place)} : no_broker;
+    auto const index = index_among(node, brokers());
+    return index ? BrokerId{first_broker_.value + static_cast<std::int32_t>(*index)} : no_broker;
 }
 
 std::optional<std::uint32_t> Roster::client_number(NodeId node) const
 {
-    auto const place = index_among(node, clients_);
-    return place ? std::optional(static_cast<std::uint32_t>(*place)) : std::nullopt;
+    auto const index = index_among(node, clients_);
+    return index ? std::optional(static_cast<std::uint32_t>(*index)) : std::nullopt;
 }
 
 }  // namespace odradek::kafka

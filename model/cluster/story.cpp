@@ -31,104 +31,105 @@ std::string_view part_changed_by(Verb verb)
 
 }  // namespace
 
-sim::Note words_of(ProcessKilled const& is, sim::Who const& who)
+sim::Note words_of(ProcessKilled const& event, sim::Who const& who)
 {
-    if (is.starts_again)
-        return fmt::format("{} is killed and restarted", name(is.process, who));
+    if (event.starts_again)
+        return fmt::format("{} is killed and restarted", name(event.process, who));
     return trace_only_note(
-        fmt::format("{} is killed; its files and page cache survive", name(is.process, who)));
+        fmt::format("{} is killed; its files and page cache survive", name(event.process, who)));
 }
 
-sim::Note words_of(MemberChanged const& is, sim::Who const& who)
+sim::Note words_of(MemberChanged const& event, sim::Who const& who)
 {
-    return fmt::format("{} {}", name(is.process, who), is.starts ? "starts" : "shuts down");
+    return fmt::format("{} {}", name(event.process, who), event.starts ? "starts" : "shuts down");
 }
 
-sim::Note words_of(BackInSync const& is, sim::Who const& who)
+sim::Note words_of(BackInSync const& event, sim::Who const& who)
 {
-    return fmt::format("{} is back in sync{}{}", name(is.process, who),
-                       is.upgraded ? ", running Kafka " + to_string(*is.upgraded) : "",
-                       is.next ? "; the next server is " + name(*is.next, who) : "");
+    return fmt::format("{} is back in sync{}{}", name(event.process, who),
+                       event.upgraded ? ", running Kafka " + to_string(*event.upgraded) : "",
+                       event.next ? "; the next server is " + name(*event.next, who) : "");
 }
 
-sim::Note words_of(FileTorn const& is, sim::Who const& who)
+sim::Note words_of(FileTorn const& event, sim::Who const& who)
 {
-    std::string const process = name(is.process, who);
+    std::string const process = name(event.process, who);
     std::string line =
-        fmt::format("{} {}: {} bytes kept, {} lost", process, is.path, is.kept, is.lost);
+        fmt::format("{} {}: {} bytes kept, {} lost", process, event.path, event.kept, event.lost);
     // An index is rebuilt from its log.
-    if (is.path.ends_with("index"))
+    if (event.path.ends_with("index"))
         return trace_only_note(std::move(line));
     // A partition has a folder of its own, also in one of several log directories.
-    std::string const folders = is.path.substr(0, is.path.rfind('/'));
+    std::string const folders = event.path.substr(0, event.path.rfind('/'));
     std::string const folder = folders.substr(folders.rfind('/') + 1);
     sim::Note note = std::move(line);
     note.plain = fmt::format("{} loses {} unflushed bytes of {} and keeps {} bytes", process,
-                             is.lost, folder, is.kept);
+                             event.lost, folder, event.kept);
     note.about.push_back(subject(Matter::Kind::partition, folder));
     return note;
 }
 
-sim::Note words_of(DiskReplaced const& is, sim::Who const& who)
+sim::Note words_of(DiskReplaced const& event, sim::Who const& who)
 {
     return fmt::format("{} is powered off and its disk{} is replaced with an empty one",
-                       name(is.process, who), is.directory.empty() ? "" : " for " + is.directory);
+                       name(event.process, who),
+                       event.directory.empty() ? "" : " for " + event.directory);
 }
 
-sim::Note words_of(BitTurned const& is, sim::Who const& who)
+sim::Note words_of(BitFlipped const& event, sim::Who const& who)
 {
-    if (is.path.empty())
-        return fmt::format("{} has no data on disk to corrupt", name(is.process, who));
-    return fmt::format("{} {}: one bit is flipped in byte {}", name(is.process, who), is.path,
-                       is.byte);
+    if (event.path.empty())
+        return fmt::format("{} has no data on disk to corrupt", name(event.process, who));
+    return fmt::format("{} {}: one bit is flipped in byte {}", name(event.process, who), event.path,
+                       event.byte);
 }
 
-sim::Note words_of(StepDone const& is, sim::Who const& /*who*/)
+sim::Note words_of(StepDone const& event, sim::Who const& /*who*/)
 {
-    return trace_only_note(is.is_request ? "requested" : "done");
+    return trace_only_note(event.is_request ? "requested" : "done");
 }
 
-sim::Note words_of(NothingToAsk const& /*is*/, sim::Who const& /*who*/)
+sim::Note words_of(NoRequestNeeded const& /*event*/, sim::Who const& /*who*/)
 {
     return std::string("no request is sent because there is nothing to change");
 }
 
-sim::Note words_of(FaultLeftOut const& /*is*/, sim::Who const& /*who*/)
+sim::Note words_of(FaultSkipped const& /*event*/, sim::Who const& /*who*/)
 {
     return std::string("skipped because it would exceed the chaos budget");
 }
 
-sim::Note words_of(DeedOver const& is, sim::Who const& who)
+sim::Note words_of(StepEffectEnded const& event, sim::Who const& who)
 {
     std::vector<std::string> names;
-    for (NodeId const node : is.processes)
+    for (NodeId const node : event.processes)
         names.push_back(name(node, who));
-    bool const one = names.size() == 1;
-    std::string const all = listed(names);
-    switch (is.verb) {
+    bool const is_single = names.size() == 1;
+    std::string const name_list = listed(names);
+    switch (event.verb) {
     case Verb::crash:
     case Verb::kill_client:
-        return fmt::format("{} {} after {} crash", all, one ? "restarts" : "restart",
-                           one ? "its" : "their");
+        return fmt::format("{} {} after {} crash", name_list, is_single ? "restarts" : "restart",
+                           is_single ? "its" : "their");
     case Verb::shutdown:
-        return fmt::format("{} {} after {} shutdown", all, one ? "restarts" : "restart",
-                           one ? "its" : "their");
+        return fmt::format("{} {} after {} shutdown", name_list, is_single ? "restarts" : "restart",
+                           is_single ? "its" : "their");
     case Verb::power_loss:
     case Verb::disk_wipe:
-        return fmt::format("{} {} power and {}", all, one ? "regains" : "regain",
-                           one ? "starts" : "start");
+        return fmt::format("{} {} power and {}", name_list, is_single ? "regains" : "regain",
+                           is_single ? "starts" : "start");
     case Verb::pause:
-        return fmt::format("{} {}", all, one ? "resumes" : "resume");
+        return fmt::format("{} {}", name_list, is_single ? "resumes" : "resume");
     default:
-        return fmt::format("the {}{}{} is restored", part_changed_by(is.verb),
-                           names.empty() ? "" : " of ", all);
+        return fmt::format("the {}{}{} is restored", part_changed_by(event.verb),
+                           names.empty() ? "" : " of ", name_list);
     }
 }
 
-sim::Note words_of(AllHealed const& is, sim::Who const& /*who*/)
+sim::Note words_of(AllHealed const& event, sim::Who const& /*who*/)
 {
     return fmt::format("all faults are healed; the cluster has {} to recover",
-                       to_string(is.settle));
+                       to_string(event.settle));
 }
 
 std::vector<sim::Note> notes_of(GroupReset const& reset, sim::Who const& /*who*/)
@@ -138,10 +139,10 @@ std::vector<sim::Note> notes_of(GroupReset const& reset, sim::Who const& /*who*/
         notes.emplace_back(warning);
     if (!reset.refusal().empty())
         notes.emplace_back(reset.refusal());
-    for (GroupReset::Partition const& one : reset.partitions()) {
-        std::string const partition = fmt::format("{}-{}", one.topic, one.id.partition);
-        notes.emplace_back(one.offset
-                               ? fmt::format("{} is reset to offset {}", partition, *one.offset)
+    for (GroupReset::Partition const& target : reset.partitions()) {
+        std::string const partition = fmt::format("{}-{}", target.topic, target.id.partition);
+        notes.emplace_back(target.offset
+                               ? fmt::format("{} is reset to offset {}", partition, *target.offset)
                                : partition + " has no offset to reset to");
     }
     return notes;

@@ -18,21 +18,21 @@ struct ProcessKilled {
     NodeId process;
     bool starts_again{false};  // Immediately.
 };
-sim::Note words_of(ProcessKilled const& is, sim::Who const& who);
+sim::Note words_of(ProcessKilled const& event, sim::Who const& who);
 
 // A step that scales a workload has started or stopped this member.
 struct MemberChanged {
     NodeId process;
     bool starts{false};
 };
-sim::Note words_of(MemberChanged const& is, sim::Who const& who);
+sim::Note words_of(MemberChanged const& event, sim::Who const& who);
 
 struct BackInSync {
     NodeId process;
     std::optional<KafkaVersion> upgraded;
     std::optional<NodeId> next;  // The next server to restart.
 };
-sim::Note words_of(BackInSync const& is, sim::Who const& who);
+sim::Note words_of(BackInSync const& event, sim::Who const& who);
 
 // -- Disks
 // A power loss discarded part of a file.
@@ -42,46 +42,46 @@ struct FileTorn {
     std::uint64_t kept{0};
     std::uint64_t lost{0};
 };
-sim::Note words_of(FileTorn const& is, sim::Who const& who);
+sim::Note words_of(FileTorn const& event, sim::Who const& who);
 
 struct DiskReplaced {
     NodeId process;
     std::string directory{};  // Empty: all disks.
 };
-sim::Note words_of(DiskReplaced const& is, sim::Who const& who);
+sim::Note words_of(DiskReplaced const& event, sim::Who const& who);
 
-struct BitTurned {
+struct BitFlipped {
     NodeId process;
     std::string path;  // Empty: there was nothing on the disk.
     std::uint64_t byte{0};
 };
-sim::Note words_of(BitTurned const& is, sim::Who const& who);
+sim::Note words_of(BitFlipped const& event, sim::Who const& who);
 
 // -- Steps
 // A step without a more specific trace event.
 struct StepDone {
     bool is_request{false};  // The response arrives later.
 };
-sim::Note words_of(StepDone const& is, sim::Who const& who);
+sim::Note words_of(StepDone const& event, sim::Who const& who);
 
-struct NothingToAsk {};
-sim::Note words_of(NothingToAsk const& is, sim::Who const& who);
+struct NoRequestNeeded {};
+sim::Note words_of(NoRequestNeeded const& event, sim::Who const& who);
 
 // A random fault was skipped because it would exceed the chaos budget.
-struct FaultLeftOut {};
-sim::Note words_of(FaultLeftOut const& is, sim::Who const& who);
+struct FaultSkipped {};
+sim::Note words_of(FaultSkipped const& event, sim::Who const& who);
 
 // The effect of a step has ended.
-struct DeedOver {
+struct StepEffectEnded {
     Verb verb{};
     std::vector<NodeId> processes;
 };
-sim::Note words_of(DeedOver const& is, sim::Who const& who);
+sim::Note words_of(StepEffectEnded const& event, sim::Who const& who);
 
 struct AllHealed {
     sim::Duration settle;
 };
-sim::Note words_of(AllHealed const& is, sim::Who const& who);
+sim::Note words_of(AllHealed const& event, sim::Who const& who);
 
 // Describes the result of an offset reset.
 std::vector<sim::Note> notes_of(GroupReset const& reset, sim::Who const& who);

@@ -2,11 +2,11 @@
 
 namespace odradek::kafka {
 
-std::optional<Restarts::Round> MigrationPhases::begin(MigrationStep phase,
-                                                      MigrateDetails const& details, Asked by) const
+std::optional<Restarts::Round>
+MigrationPhases::begin(MigrationStep phase, MigrateDetails const& details, Asked origin) const
 {
     bool const is_all = details.step == MigrationStep::all;
-    Restarts::Round round{by, roster.brokers(), {details.down, std::nullopt}, phase};
+    Restarts::Round round{origin, roster.brokers(), {details.down, std::nullopt}, phase};
     switch (phase) {
     case MigrationStep::all:
     case MigrationStep::controllers:
@@ -16,11 +16,11 @@ std::optional<Restarts::Round> MigrationPhases::begin(MigrationStep phase,
             processes.set_excluded(node, false);
             processes.start(node);
         }
-        return is_all ? begin(MigrationStep::brokers, details, by) : std::nullopt;
+        return is_all ? begin(MigrationStep::brokers, details, origin) : std::nullopt;
     case MigrationStep::brokers:
         break;
     case MigrationStep::kraft:
-        round.waits = is_all;
+        round.awaits_migration = is_all;
         break;
     case MigrationStep::finalize:
         round.left = roster.controllers();
@@ -29,28 +29,28 @@ std::optional<Restarts::Round> MigrationPhases::begin(MigrationStep phase,
         // Brokers in KRaft mode first return to ZooKeeper mode.
         std::erase_if(round.left, [&](NodeId node) { return !driver.is_in_kraft_mode(node); });
         if (round.left.empty())
-            return after(MigrationStep::brokers, details, by);
+            return after(MigrationStep::brokers, details, origin);
         round.migrates = MigrationStep::brokers;
         break;
     }
     return round;
 }
 
-std::optional<Restarts::Round> MigrationPhases::after(MigrationStep phase,
-                                                      MigrateDetails const& details, Asked by) const
+std::optional<Restarts::Round>
+MigrationPhases::after(MigrationStep phase, MigrateDetails const& details, Asked origin) const
 {
     if (details.step == MigrationStep::all && phase != MigrationStep::finalize)
         return begin(phase == MigrationStep::brokers ? MigrationStep::kraft
                                                      : MigrationStep::finalize,
-                     details, by);
+                     details, origin);
     if (details.step != MigrationStep::back || phase == MigrationStep::back)
         return std::nullopt;
     // A rollback stops the controllers, then restarts the brokers without migration settings.
-    CleanRestartDetails const how{details.down, std::nullopt};
+    CleanRestartDetails const restart{details.down, std::nullopt};
     if (phase != MigrationStep::controllers)
-        return Restarts::Round{by, roster.controllers(), how, MigrationStep::controllers};
+        return Restarts::Round{origin, roster.controllers(), restart, MigrationStep::controllers};
     driver.delete_znodes(details);
-    return Restarts::Round{by, roster.brokers(), how, MigrationStep::back, true};
+    return Restarts::Round{origin, roster.brokers(), restart, MigrationStep::back, true};
 }
 
 bool MigrationPhases::may_begin(MigrationStep phase, NodeId broker) const

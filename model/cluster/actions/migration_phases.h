@@ -15,9 +15,9 @@ struct MigrationPhases {
 
     // Both return the next rolling restart, or nothing if the step is complete.
     std::optional<Restarts::Round> begin(MigrationStep phase, MigrateDetails const& details,
-                                         Asked by) const;
+                                         Asked origin) const;
     std::optional<Restarts::Round> after(MigrationStep phase, MigrateDetails const& details,
-                                         Asked by) const;
+                                         Asked origin) const;
     // Whether the change of controller that this phase waits for has happened.
     bool may_begin(MigrationStep phase, NodeId broker) const;
 };

@@ -7,16 +7,16 @@
 
 namespace odradek::kafka {
 
-void RollingRestarts::begin(Action const& action, std::vector<NodeId> const& targets, Asked by)
+void RollingRestarts::begin(Action const& action, std::vector<NodeId> const& targets, Asked origin)
 {
     if (auto const* details = std::get_if<MigrateDetails>(&action.with)) {
-        if (auto round = migration.begin(details->step, *details, by))
+        if (auto round = migration.begin(details->step, *details, origin))
             return advance(rounds.add(std::move(*round)));
-        return script.timeline().finished(agenda, random, by.step);
+        return script.timeline().finished(agenda, random, origin.step);
     }
-    std::size_t const first = rounds.add(action, targets, by);
+    std::size_t const first = rounds.add(action, targets, origin);
     if (targets.empty())
-        script.timeline().finished(agenda, random, by.step);
+        script.timeline().finished(agenda, random, origin.step);
     for (std::size_t i = first; i < rounds.size(); ++i)
         advance(i);
 }
@@ -28,17 +28,17 @@ void RollingRestarts::advance(std::size_t number)
     if (round.left.empty())
         return;
     NodeId const node = round.left.front();
-    bool const is_strimzi = round.how.policy == RestartPolicy::strimzi;
+    bool const is_strimzi = round.details.policy == RestartPolicy::strimzi;
     sim::Duration wait = Restarts::poll_interval;
     if (!round.migrates && migration.roster.is_broker(node) && processes.is_excluded(node))
         return next_server(number);  // It has been decommissioned meanwhile.
     switch (round.phase) {
     case Phase::due:
-        if (round.waits && !migration.may_begin(*round.migrates, node))
+        if (round.awaits_migration && !migration.may_begin(*round.migrates, node))
             break;
         if (is_strimzi && !driver.select_next(round))
             break;
-        round.waits = false;
+        round.awaits_migration = false;
         processes.before_change();
         processes.shut_down(round.left.front());
         round.phase = Phase::stopping;
@@ -54,16 +54,16 @@ void RollingRestarts::advance(std::size_t number)
             return next_server(number);
         }
         round.phase = Phase::down;
-        wait = round.how.down;
+        wait = round.details.down;
         break;
     case Phase::down:
-        if ((round.how.kafka || round.migrates) && processes.is_running(node)) {
+        if ((round.details.kafka || round.migrates) && processes.is_running(node)) {
             round.phase = Phase::due;  // The end of a fault started it with its old settings.
             break;
         }
         processes.before_change();
-        if (round.how.kafka)
-            driver.upgrade(node, *round.how.kafka);
+        if (round.details.kafka)
+            driver.upgrade(node, *round.details.kafka);
         if (round.migrates)
             migration.driver.reconfigure(node, *round.migrates);
         processes.start(node);

@@ -19,7 +19,7 @@ struct RollingRestarts {
     RestartDriver& driver;
     MigrationPhases migration;
 
-    void begin(Action const& action, std::vector<NodeId> const& targets, Asked by);
+    void begin(Action const& action, std::vector<NodeId> const& targets, Asked origin);
     // Moves a round to its next phase if it can, and schedules the next poll.
     void advance(std::size_t number);
 

@@ -17,10 +17,10 @@ TimelineState::TimelineState(std::shared_ptr<Scenario const> const& scenario,
         watches.count(sometimes.when);
 }
 
-void TimelineState::add_steps(std::shared_ptr<Scenario const> const& longer, sim::Agenda& agenda,
+void TimelineState::add_steps(std::shared_ptr<Scenario const> const& extended, sim::Agenda& agenda,
                               sim::Chance& random)
 {
-    watch_triggers(script.lengthen(longer, agenda, random));
+    watch_triggers(script.lengthen(extended, agenda, random));
 }
 
 void TimelineState::watch_triggers(std::uint32_t first_step)
@@ -107,7 +107,7 @@ void Sequencer::perform(sim::Timeline::Due due)
 void Sequencer::apply(ResolvedStep& step)
 {
     Action const& action = step.action;
-    Asked const by{step.number(), agenda_.now()};
+    Asked const origin{step.number(), agenda_.now()};
     Mechanism const mechanism = verb_row(action.verb).mechanism;
     if (mechanism == Mechanism::process) {
         for (NodeId const node : step.targets)
@@ -118,14 +118,14 @@ void Sequencer::apply(ResolvedStep& step)
         if (auto const* const migrate = std::get_if<MigrateDetails>(&action.with);
             migrate != nullptr && migrate->step == MigrationStep::back &&
             drivers_.restarts.image().zk_migration() == ZkMigrationState::post_migration) {
-            drivers_.steps.rejected(by, "a finalized migration cannot be rolled back, because "
-                                        "ZooKeeper no longer receives metadata changes");
-            return state_.script.timeline().finished(agenda_, random_, by.step);
+            drivers_.steps.rejected(origin, "a finalized migration cannot be rolled back, because "
+                                            "ZooKeeper no longer receives metadata changes");
+            return state_.script.timeline().finished(agenda_, random_, origin.step);
         }
-        return restarts_.begin(action, step.targets, by);
+        return restarts_.begin(action, step.targets, origin);
     }
     if (mechanism == Mechanism::scaling)
-        return scaling_steps().begin(action, step.targets, by);
+        return scaling_steps().begin(action, step.targets, origin);
     switch (action.verb) {
     case Verb::heal:
         return heal_network(step);
@@ -210,8 +210,8 @@ void Sequencer::heal_network(ResolvedStep const& step)
 
 void Sequencer::schedule_bounces(ResolvedStep const& step)
 {
-    auto const* given = std::get_if<BounceDetails>(&step.action.with);
-    BounceDetails const details = given != nullptr ? *given : BounceDetails{};
+    auto const* specified = std::get_if<BounceDetails>(&step.action.with);
+    BounceDetails const details = specified != nullptr ? *specified : BounceDetails{};
     auto const down_ms = static_cast<std::uint64_t>(details.down.ns / 1'000'000);
     sim::Instant at = agenda_.now();
     for (NodeId const node : step.targets) {
@@ -228,7 +228,7 @@ void Sequencer::set_workload(ResolvedStep& step)
         if (layout_.scenario.workloads[i].name == details.workload) {
             std::uint32_t const setting = state_.settings.set(i, details);
             if (step.action.lasts)
-                step.fault.undo.emplace_back(Unset{setting});
+                step.fault.undo.emplace_back(RemoveOverride{setting});
             send_settings(i);
         }
 }
@@ -265,12 +265,12 @@ void Sequencer::scale(Roster::Client const& client, bool wanted)
 
 void Sequencer::expire(sim::Timeline::Due due)
 {
-    auto const matches = [&](auto const& one) {
-        return one.step == due.step && one.occurrence == due.occurrence;
+    auto const matches = [&](auto const& entry) {
+        return entry.step == due.step && entry.occurrence == due.occurrence;
     };
     std::vector<ActiveFault>& active = state_.active_faults;
     auto const found = std::find_if(active.begin(), active.end(),
-                                    [&](ActiveFault const& one) { return matches(one.due); });
+                                    [&](ActiveFault const& entry) { return matches(entry.due); });
     if (found == active.end())
         return;
     ActiveFault const fault = std::move(*found);
@@ -303,7 +303,7 @@ void Sequencer::revert(ActiveFault const& fault)
             processes_.start(down->node);
         } else if (auto const* paused = std::get_if<Resume>(&change))
             processes_.end_pause(paused->node);
-        else if (auto const* set = std::get_if<Unset>(&change))
+        else if (auto const* set = std::get_if<RemoveOverride>(&change))
             send_settings(state_.settings.unset(set->setting));
         else
             drivers_.steps.revert(change);

@@ -20,8 +20,8 @@ namespace odradek::kafka {
 struct TimelineState {
     TimelineState(std::shared_ptr<Scenario const> const& scenario, std::size_t process_count);
 
-    // Adds steps during a run. `longer` is the scenario with the steps appended to its timeline.
-    void add_steps(std::shared_ptr<Scenario const> const& longer, sim::Agenda& agenda,
+    // Adds steps during a run. `extended` is the scenario with the steps appended to its timeline.
+    void add_steps(std::shared_ptr<Scenario const> const& extended, sim::Agenda& agenda,
                    sim::Chance& random);
 
     Script script;

@@ -37,9 +37,9 @@ DelayTotals::Totals& DelayTotals::totals_of(ClientRole role, std::uint32_t clien
     Workload const& workload = workload_of(client, cluster);
     bool const external = cluster.names.is_external(client);
     std::string const name = external ? cluster.names.client(client) : workload.name;
-    auto const known = std::ranges::find_if(workloads_, [&](Totals const& one) {
-        return one.identity.role == role && one.identity.name == name &&
-               one.identity.external == external;
+    auto const known = std::ranges::find_if(workloads_, [&](Totals const& totals) {
+        return totals.identity.role == role && totals.identity.name == name &&
+               totals.identity.external == external;
     });
     entry->second = static_cast<std::size_t>(known - workloads_.begin());
     if (known == workloads_.end())
@@ -54,9 +54,10 @@ std::optional<DelayTotals::Example>& DelayTotals::timeline_slot(Totals& totals, 
     while (time.ns / totals.interval.ns >= max_intervals) {
         std::vector<std::optional<Example>> merged((totals.timeline.size() + 1) / 2);
         for (std::size_t i = 0; i < totals.timeline.size(); ++i)
-            if (auto& one = totals.timeline[i];
-                one && (!merged[i / 2] || one->record.total() > merged[i / 2]->record.total()))
-                merged[i / 2] = std::move(one);
+            if (auto& example = totals.timeline[i];
+                example &&
+                (!merged[i / 2] || example->record.total() > merged[i / 2]->record.total()))
+                merged[i / 2] = std::move(example);
         totals.timeline = std::move(merged);
         totals.interval = totals.interval * 2;
     }

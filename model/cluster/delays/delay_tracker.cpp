@@ -89,7 +89,7 @@ public:
             sample_until(next, Inspector(cluster, links, steps, recent_, next_sample_));
     }
 
-    void see(Observation const& observation, Situation const& cluster) override;
+    void observe(Observation const& observation, Situation const& cluster) override;
 
     std::shared_ptr<DelayAccount const> finish(std::vector<check::Account> const& accounts,
                                                Situation const& cluster, LinkFaults const& links,
@@ -134,7 +134,7 @@ private:
     DelayTotals totals_;
 };
 
-void SamplingTracker::see(Observation const& observation, Situation const& cluster)
+void SamplingTracker::observe(Observation const& observation, Situation const& cluster)
 {
     if (auto const* const append = get_if<RecordsAppended>(&observation)) {
         if (!append->as_leader)
@@ -154,14 +154,14 @@ void SamplingTracker::see(Observation const& observation, Situation const& clust
     } else if (auto const* const failed = get_if<RecordsFailed>(&observation)) {
         writes_.on_outcome(failed->partition, *failed->batch, Ending::failed, cluster, totals_);
     } else if (auto const* const change = get_if<GroupStateChanged>(&observation)) {
-        rebalances_.see(*change, cluster.now());
+        rebalances_.observe(*change, cluster.now());
     } else if (auto const* const elected = get_if<BecameLeader>(&observation)) {
         writes_.on_truncated(elected->partition, elected->log_end);
         reads_.on_truncated(elected->partition, elected->log_end);
     }
     remember(recent_, observation, cluster);
-    reads_.see(observation, cluster, totals_);
-    outcomes_.see(observation, recent_, cluster);
+    reads_.observe(observation, cluster, totals_);
+    outcomes_.observe(observation, recent_, cluster);
 }
 
 }  // namespace

@@ -25,7 +25,7 @@ public:
 
     virtual void before_event(Situation const& cluster, LinkFaults const& links,
                               TimelineState const& steps) = 0;
-    virtual void see(Observation const& observation, Situation const& cluster) = 0;
+    virtual void observe(Observation const& observation, Situation const& cluster) = 0;
     virtual std::shared_ptr<DelayAccount const> finish(std::vector<check::Account> const& accounts,
                                                        Situation const& cluster,
                                                        LinkFaults const& links,

@@ -94,8 +94,8 @@ void OutcomeReasons::on_aborted(std::uint32_t client, Reason reason, Situation c
               std::move(reason), std::exchange(clients_[client].transaction_records, 0));
 }
 
-void OutcomeReasons::see_producer(Observation const& observation, RecentEvents const& recent,
-                                  Situation const& cluster)
+void OutcomeReasons::observe_producer(Observation const& observation, RecentEvents const& recent,
+                                      Situation const& cluster)
 {
     if (auto const* const written = get_if<RecordsAcknowledged>(&observation)) {
         clients_[written->client].transaction_records += written->batch->record_count;
@@ -170,20 +170,20 @@ Reason OutcomeReasons::repetition_reason(Progress const& progress, std::uint32_t
     return because("a rebalance reassigned their partition before they were committed");
 }
 
-void OutcomeReasons::on_processed(RecordsProcessed const& done, Situation const& cluster)
+void OutcomeReasons::on_processed(RecordsProcessed const& processed, Situation const& cluster)
 {
-    if (cluster.names.is_external(done.client))
+    if (cluster.names.is_external(processed.client))
         return;
-    check_poll_interval(done.client, cluster);
-    Progress& progress = progress_[{done.group, done.partition}];
-    if (done.from < progress.end)
-        count({ClientRole::consumer, done.group, InputOutcome::repeated},
-              repetition_reason(progress, done.client, cluster),
-              std::min(done.to, progress.end) - done.from);
-    if (done.to > progress.end)
-        progress = {done.to,
-                    done.client,
-                    cluster.engine.incarnation(node_of(done.client, cluster)),
+    check_poll_interval(processed.client, cluster);
+    Progress& progress = progress_[{processed.group, processed.partition}];
+    if (processed.from < progress.end)
+        count({ClientRole::consumer, processed.group, InputOutcome::repeated},
+              repetition_reason(progress, processed.client, cluster),
+              std::min(processed.to, progress.end) - processed.from);
+    if (processed.to > progress.end)
+        progress = {processed.to,
+                    processed.client,
+                    cluster.engine.incarnation(node_of(processed.client, cluster)),
                     cluster.now(),
                     {}};
 }
@@ -232,7 +232,7 @@ void OutcomeReasons::on_share_change(SharePartitionChanged const& change)
                   range.last - range.first + 1);
 }
 
-void OutcomeReasons::see_consumer(Observation const& observation, Situation const& cluster)
+void OutcomeReasons::observe_consumer(Observation const& observation, Situation const& cluster)
 {
     auto const setback_of = [&](auto const& event) -> Obstacle& {
         return progress_[{any_group_of(workload_of(event.client, cluster)), event.partition}]
@@ -240,8 +240,8 @@ void OutcomeReasons::see_consumer(Observation const& observation, Situation cons
     };
     if (auto const* const consumed = get_if<RecordsConsumed>(&observation)) {
         clients_[consumed->client].last_poll = cluster.now();
-    } else if (auto const* const done = get_if<RecordsProcessed>(&observation)) {
-        on_processed(*done, cluster);
+    } else if (auto const* const processed = get_if<RecordsProcessed>(&observation)) {
+        on_processed(*processed, cluster);
     } else if (auto const* const moved = get_if<PositionMoved>(&observation);
                moved != nullptr && moved->from != no_offset) {
         setback_of(*moved) =
@@ -265,11 +265,11 @@ void OutcomeReasons::see_consumer(Observation const& observation, Situation cons
     }
 }
 
-void OutcomeReasons::see(Observation const& observation, RecentEvents const& recent,
-                         Situation const& cluster)
+void OutcomeReasons::observe(Observation const& observation, RecentEvents const& recent,
+                             Situation const& cluster)
 {
-    see_producer(observation, recent, cluster);
-    see_consumer(observation, cluster);
+    observe_producer(observation, recent, cluster);
+    observe_consumer(observation, cluster);
 }
 
 std::vector<OutcomeReason>
@@ -278,22 +278,22 @@ OutcomeReasons::results(std::vector<check::Account> const& accounts) const
     std::vector<OutcomeReason> reasons;
     for (auto const& [key, tallies] : tallies_) {
         auto const& [role, name, outcome] = key;
-        OutcomeReason one{role,
-                          name,
-                          outcome,
-                          0,
-                          std::ranges::max_element(tallies, {}, &Tally::records)->reason,
-                          tallies.size() > 1};
+        OutcomeReason result{role,
+                             name,
+                             outcome,
+                             0,
+                             std::ranges::max_element(tallies, {}, &Tally::records)->reason,
+                             tallies.size() > 1};
         for (Tally const& tally : tallies)
-            one.records += static_cast<std::uint64_t>(tally.records);
+            result.records += static_cast<std::uint64_t>(tally.records);
         // An account's `unknown` also has the sends that a killed producer abandoned.
         for (check::Account const& account : accounts)
             if (account.name == name && outcome != InputOutcome::unknown &&
                 account.kind != check::Account::Kind::flow &&
                 (account.kind == check::Account::Kind::producer) == (role == ClientRole::producer))
-                one.records = account.inputs[outcome];
-        if (one.records != 0 && !accounts.empty())
-            reasons.push_back(std::move(one));
+                result.records = account.inputs[outcome];
+        if (result.records != 0 && !accounts.empty())
+            reasons.push_back(std::move(result));
     }
     std::ranges::stable_sort(reasons, std::greater{}, &OutcomeReason::records);
     return reasons;

@@ -14,7 +14,8 @@ namespace odradek::kafka::delays {
 
 class OutcomeReasons {
 public:
-    void see(Observation const& observation, RecentEvents const& recent, Situation const& cluster);
+    void observe(Observation const& observation, RecentEvents const& recent,
+                 Situation const& cluster);
     // The counts come from the accounts, wherever they have one.
     std::vector<OutcomeReason> results(std::vector<check::Account> const& accounts) const;
 
@@ -49,12 +50,12 @@ private:
     };
 
     void count(Key const& key, Reason reason, std::int64_t records);
-    void see_producer(Observation const& observation, RecentEvents const& recent,
-                      Situation const& cluster);
-    void see_consumer(Observation const& observation, Situation const& cluster);
+    void observe_producer(Observation const& observation, RecentEvents const& recent,
+                          Situation const& cluster);
+    void observe_consumer(Observation const& observation, Situation const& cluster);
     void on_failed(RecordsFailed const& failed, Situation const& cluster);
     void on_aborted(std::uint32_t client, Reason reason, Situation const& cluster);
-    void on_processed(RecordsProcessed const& done, Situation const& cluster);
+    void on_processed(RecordsProcessed const& processed, Situation const& cluster);
     void on_share_change(SharePartitionChanged const& change);
     void count_redeliveries(SharePartitionChanged const& change);
     Reason repetition_reason(Progress const& progress, std::uint32_t client,

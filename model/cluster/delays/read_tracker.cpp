@@ -216,14 +216,15 @@ void ReadTracker::on_share_change(SharePartitionChanged const& change, Situation
     }
 }
 
-void ReadTracker::see(Observation const& observation, Situation const& cluster, DelayTotals& totals)
+void ReadTracker::observe(Observation const& observation, Situation const& cluster,
+                          DelayTotals& totals)
 {
     using Share = ShareConsumerEvent;
     if (auto const* const consumed = get_if<RecordsConsumed>(&observation)) {
         on_consumed(*consumed, cluster, totals);
-    } else if (auto const* const done = get_if<RecordsProcessed>(&observation)) {
-        if (Lane* const lane = lane_of(done->client, done->partition, cluster))
-            complete(*lane, done->client, done->from, done->to, cluster, totals);
+    } else if (auto const* const processed = get_if<RecordsProcessed>(&observation)) {
+        if (Lane* const lane = lane_of(processed->client, processed->partition, cluster))
+            complete(*lane, processed->client, processed->from, processed->to, cluster, totals);
     } else if (auto const* const assigned = get_if<PartitionsAssigned>(&observation);
                assigned != nullptr && !cluster.names.is_external(assigned->client)) {
         for (TopicPartition const id : assigned->owned)
@@ -284,7 +285,7 @@ Reason ReadTracker::wait_of(Lane const& lane, VisibleRecord const& record,
     return inspector.read_wait(consumers, lane.owner, lane.partition, record.offset);
 }
 
-// The first waiting record, and the first that each member holds, stand for those behind them.
+// The first waiting record, and the first that each member holds, represent those behind them.
 void ReadTracker::sample_lane(Lane& lane, Sample const& sample, Inspector const& inspector)
 {
     constexpr sim::Duration longest_startup{12'000'000'000};  // Two heartbeats of KIP-848.

@@ -1,5 +1,5 @@
-// Follows records from the high watermark to the end of their first processing by each group. The
-// way ends at poll() for a reader without a group, and at the fetch for an external client.
+// Follows records from the high watermark to the end of their first processing by each group.
+// Tracking ends at poll() for a reader without a group, and at the fetch for an external client.
 #pragma once
 
 #include <map>
@@ -19,7 +19,7 @@ public:
 
     void add(std::vector<FollowedRecord> const& visible, Situation const& cluster);
     void on_truncated(TopicPartition id, Offset end);
-    void see(Observation const& observation, Situation const& cluster, DelayTotals& totals);
+    void observe(Observation const& observation, Situation const& cluster, DelayTotals& totals);
     void sample(Sample const& sample, Inspector const& inspector);
     void add_pending(Inspector const& inspector, DelayTotals& totals) const;
     ConsumerSet members_of(std::string const& group) const;

@@ -6,7 +6,7 @@
 
 namespace odradek::kafka::delays {
 
-void RebalanceReasons::see(GroupStateChanged const& change, sim::Instant now)
+void RebalanceReasons::observe(GroupStateChanged const& change, sim::Instant now)
 {
     constexpr std::size_t max_triggers = 3;
     GroupHistory& group = groups_[change.group];

@@ -11,7 +11,7 @@ namespace odradek::kafka::delays {
 
 class RebalanceReasons {
 public:
-    void see(GroupStateChanged const& change, sim::Instant now);
+    void observe(GroupStateChanged const& change, sim::Instant now);
     void sample(Sample const& sample, Inspector const& inspector, ReadTracker const& reads);
     std::map<std::string, RebalanceSummary> results() const;
 

@@ -14,7 +14,7 @@ namespace odradek::kafka::delays {
 
 inline constexpr sim::Duration sample_interval{50'000'000};
 
-// No event occurs in this time, so one look at the cluster covers it.
+// No event occurs in this time, so one inspection of the cluster covers it.
 struct Sample {
     sim::Instant from;
     sim::Instant to;

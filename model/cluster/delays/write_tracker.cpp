@@ -65,11 +65,11 @@ void WriteTracker::on_sent(RecordsSent const& sent, Situation const& cluster)
         forget_after_exit(batch.client, producer->second, cluster);
     Lane& lane = lanes_[route];
     lane.unsent.reset();
-    auto const follow = [&](std::int32_t place, sim::Duration age, std::int32_t weight) {
-        if (weight == 0 || std::ranges::count(lane.sent, batch.record(place), &SentRecord::id) != 0)
+    auto const follow = [&](std::int32_t index, sim::Duration age, std::int32_t weight) {
+        if (weight == 0 || std::ranges::count(lane.sent, batch.record(index), &SentRecord::id) != 0)
             return;
         lane.sent.push_back({leave_producer(
-            route, {batch.record(place).number, now - age, now - sent.batch_age}, now)});
+            route, {batch.record(index).number, now - age, now - sent.batch_age}, now)});
         lane.sent.back().weight = static_cast<std::uint64_t>(weight);
     };
     follow(0, sent.first_age, batch.record_count - batch.record_count / 2);

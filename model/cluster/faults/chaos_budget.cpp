@@ -21,7 +21,7 @@ bool ServerHealth::is_running(NodeId server) const { return layout.engine.runnin
 
 bool ServerHealth::acts_as_controller(NodeId server) const
 {
-    return layout.controllers().believes_to_be(server);
+    return layout.controllers().considers_itself_active(server);
 }
 
 // A failed disk stays offline after its fault has ended, until the broker restarts.
@@ -102,18 +102,18 @@ bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFaul
         return false;
     if (budget.controllers_down && controllers > static_cast<std::size_t>(*budget.controllers_down))
         return false;
-    if (budget.keep_quorum && controllers > cluster.controllers().expendable())
+    if (budget.keep_quorum && controllers > cluster.controllers().tolerated_failures())
         return false;
-    bool within = true;
+    bool within_budget = true;
     if (budget.replicas_down_per_partition)
         health.image().for_each_partition(
             [&](TopicPartition, PartitionRegistration const& partition) {
                 auto const hit = std::count_if(
                     partition.replicas.begin(), partition.replicas.end(),
                     [&](BrokerId id) { return std::binary_search(down.begin(), down.end(), id); });
-                within = within && hit <= *budget.replicas_down_per_partition;
+                within_budget = within_budget && hit <= *budget.replicas_down_per_partition;
             });
-    return within;
+    return within_budget;
 }
 
 // Whether the controller knows the broker's current incarnation. A new registration removes the
@@ -123,8 +123,8 @@ bool ServerHealth::is_registered(NodeId broker) const
     Broker const* const process = layout.engine.process(broker).as<Broker>();
     if (!is_running(broker) || process->epoch() == no_broker_epoch)
         return false;
-    BrokerRegistration const* const known = image().broker(process->id());
-    return known != nullptr && known->epoch >= process->epoch();
+    BrokerRegistration const* const registration = image().broker(process->id());
+    return registration != nullptr && registration->epoch >= process->epoch();
 }
 
 sim::Duration session_of_brokers(Scenario const& scenario)
@@ -167,29 +167,31 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
     Situation const& cluster = health.layout;
     Roster const& roster = cluster.roster;
     sim::Instant const now = health.now();
-    auto const in = [](auto const& list, auto const& one) {
-        return std::find(list.begin(), list.end(), one) != list.end();
+    auto const includes = [](auto const& list, auto const& value) {
+        return std::find(list.begin(), list.end(), value) != list.end();
     };
-    std::vector<NodeId> held_back = impact.touched;
-    bool const takes_power = verb == Verb::power_loss || verb == Verb::disk_wipe;
-    std::vector<BrokerId> forgetful;
+    std::vector<NodeId> impaired = impact.touched;
+    bool const loses_data = verb == Verb::power_loss || verb == Verb::disk_wipe;
+    std::vector<BrokerId> with_data_loss;
     for (NodeId const node : cluster.present_brokers())
         if ((has_lost_power_[node.value] && !health.is_registered(node)) ||
-            (takes_power && in(held_back, node)))
-            forgetful.push_back(roster.broker_id(node));
-    if (forgetful.empty())
+            (loses_data && includes(impaired, node)))
+            with_data_loss.push_back(roster.broker_id(node));
+    if (with_data_loss.empty())
         return true;
     for (ActiveFault const& fault : active)
-        held_back.insert(held_back.end(), fault.impact.touched.begin(), fault.impact.touched.end());
+        impaired.insert(impaired.end(), fault.impact.touched.begin(), fault.impact.touched.end());
     sim::Duration const session = session_of_brokers(cluster.scenario);
     // A recently disconnected broker can still be fenced for up to one session timeout.
     for (NodeId const node : cluster.present_brokers()) {
-        BrokerRegistration const* const known = health.image().broker(roster.broker_id(node));
+        BrokerRegistration const* const registration =
+            health.image().broker(roster.broker_id(node));
         std::optional<sim::Instant> const healed = disturbed_[node.value];
-        if (!health.is_registered(node) || known->fenced || (healed && now - *healed < session))
-            held_back.push_back(node);
+        if (!health.is_registered(node) || registration->fenced ||
+            (healed && now - *healed < session))
+            impaired.push_back(node);
     }
-    if (std::any_of(held_back.begin(), held_back.end(), [&](NodeId node) {
+    if (std::any_of(impaired.begin(), impaired.end(), [&](NodeId node) {
             return roster.is_in_quorum(node) || health.acts_as_controller(node);
         }))
         return false;
@@ -197,21 +199,22 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
     // as in sync. The second session timeout allows for the election.
     if (controllers_disturbed_ && now - *controllers_disturbed_ < session * 2)
         return false;
-    std::vector<BrokerId> unfit = forgetful;
-    for (NodeId const node : held_back)
+    std::vector<BrokerId> ineligible = with_data_loss;
+    for (NodeId const node : impaired)
         if (roster.is_broker(node))
-            unfit.push_back(roster.broker_id(node));
-    bool keeps = true;
+            ineligible.push_back(roster.broker_id(node));
+    bool keeps_enough = true;
     health.image().for_each_partition([&](TopicPartition, PartitionRegistration const& partition) {
         bool at_risk = false;
-        std::int32_t left = 0;
+        std::int32_t remaining = 0;
         for (BrokerId const id : partition.isr) {
-            at_risk = at_risk || in(forgetful, id);
-            left += in(unfit, id) ? 0 : 1;
+            at_risk = at_risk || includes(with_data_loss, id);
+            remaining += includes(ineligible, id) ? 0 : 1;
         }
-        keeps = keeps && (!at_risk || left >= *cluster.scenario.chaos->budget.keep_in_sync);
+        keeps_enough =
+            keeps_enough && (!at_risk || remaining >= *cluster.scenario.chaos->budget.keep_in_sync);
     });
-    return keeps;
+    return keeps_enough;
 }
 
 }  // namespace odradek::kafka

@@ -23,9 +23,8 @@ Impact impact_of(Action const& action, std::vector<NodeId> const& targets, Sides
     if (action.verb == Verb::partition) {
         // All but the largest side.
         auto const largest =
-            std::max_element(sides.begin(), sides.end(), [](auto const& one, auto const& other) {
-                return one.size() < other.size();
-            });
+            std::max_element(sides.begin(), sides.end(),
+                             [](auto const& a, auto const& b) { return a.size() < b.size(); });
         for (auto side = sides.begin(); side != sides.end(); ++side)
             if (side != largest)
                 impair(*side);

@@ -34,7 +34,7 @@ struct Resume {
 struct PowerOn {
     NodeId node;
 };
-struct Unset {
+struct RemoveOverride {
     std::uint32_t setting{0};  // The ID of a workload override (Settings).
 };
 struct ProxyFault {
@@ -44,8 +44,8 @@ struct RemoteStoreFault {
     std::uint32_t number{0};
 };
 using Undo =
-    std::variant<StartAgain, Resume, PowerOn, Unset, LinkFaults::Fault, DiskFault, ClockFault,
-                 ProxyFault, DisarmRequestFault, RemoteStoreFault, UndoSecurityStep>;
+    std::variant<StartAgain, Resume, PowerOn, RemoveOverride, LinkFaults::Fault, DiskFault,
+                 ClockFault, ProxyFault, DisarmRequestFault, RemoteStoreFault, UndoSecurityStep>;
 
 struct ActiveFault {
     sim::Timeline::Due due;

@@ -33,21 +33,21 @@ std::vector<std::string> paths_of(Action const& action, NodeId node, Situation c
 
 }  // namespace
 
-std::vector<DiskFault> add_disk_faults(Engine& engine, Action const& by, NodeId node,
+std::vector<DiskFault> add_disk_faults(Engine& engine, Action const& action, NodeId node,
                                        Situation const& cluster)
 {
     sim::DiskFault fault;
-    if (auto const* details = std::get_if<DiskDetails>(&by.with))
+    if (auto const* details = std::get_if<DiskDetails>(&action.with))
         fault = disk_fault(*details);
-    else if (auto const* full = std::get_if<DiskFullDetails>(&by.with)) {
+    else if (auto const* full = std::get_if<DiskFullDetails>(&action.with)) {
         fault.free_bytes = static_cast<std::uint64_t>(full->free_bytes);
         fault.short_writes = full->partial;
-    } else if (by.verb == Verb::disk_full)
+    } else if (action.verb == Verb::disk_full)
         fault.full = true;
     else
         fault.gone = true;
     std::vector<DiskFault> faults;
-    for (std::string& path : paths_of(by, node, cluster)) {
+    for (std::string& path : paths_of(action, node, cluster)) {
         fault.under = std::move(path);
         faults.push_back({node, engine.disk(engine.host_of(node)).add_fault(engine.now(), fault)});
     }
@@ -105,20 +105,20 @@ std::vector<words::DiskReplaced> wipe_disks(Engine& engine, Action const& action
     return replaced;
 }
 
-std::vector<words::BitTurned> corrupt_disk(Engine& engine, Action const& action, NodeId node,
-                                           Situation const& cluster)
+std::vector<words::BitFlipped> corrupt_disk(Engine& engine, Action const& action, NodeId node,
+                                            Situation const& cluster)
 {
-    auto const* given = std::get_if<DiskCorruptDetails>(&action.with);
-    DiskCorruptDetails const details = given != nullptr ? *given : DiskCorruptDetails{};
+    auto const* specified = std::get_if<DiskCorruptDetails>(&action.with);
+    DiskCorruptDetails const details = specified != nullptr ? *specified : DiskCorruptDetails{};
     sim::Disk& disk = engine.disk(engine.host_of(node));
-    std::vector<words::BitTurned> turned;
+    std::vector<words::BitFlipped> flipped;
     for (std::string const& path : paths_of(action, node, cluster))
         for (std::int64_t bit = 0; bit < details.bits; ++bit) {
-            auto const rotten = disk.rot(engine.now(), engine.chance(), path, details.cached);
-            turned.push_back({node, rotten ? disk.path(rotten->file) : std::string{},
-                              rotten ? rotten->byte : 0});
+            auto const corrupted = disk.rot(engine.now(), engine.chance(), path, details.cached);
+            flipped.push_back({node, corrupted ? disk.path(corrupted->file) : std::string{},
+                               corrupted ? corrupted->byte : 0});
         }
-    return turned;
+    return flipped;
 }
 
 }  // namespace odradek::kafka

@@ -15,8 +15,8 @@ struct DiskFault {
     NodeId node;
     std::uint32_t number{0};  // The ID that the disk assigned to the fault.
 };
-// `by`: disk, disk-full or disk-fail.
-std::vector<DiskFault> add_disk_faults(Engine& engine, Action const& by, NodeId node,
+// `action`: disk, disk-full or disk-fail.
+std::vector<DiskFault> add_disk_faults(Engine& engine, Action const& action, NodeId node,
                                        Situation const& cluster);
 
 struct ClockFault {
@@ -32,8 +32,8 @@ std::vector<words::DiskReplaced> wipe_disks(Engine& engine, Action const& action
                                             Situation const& cluster);
 
 // Permanently flips bits on a disk, and returns their locations.
-std::vector<words::BitTurned> corrupt_disk(Engine& engine, Action const& action, NodeId node,
-                                           Situation const& cluster);
+std::vector<words::BitFlipped> corrupt_disk(Engine& engine, Action const& action, NodeId node,
+                                            Situation const& cluster);
 
 // Whether a log directory selector matches a directory of this broker.
 bool is_directory_of(SelectorTerm const& term, BrokerId broker);

@@ -7,25 +7,25 @@
 
 namespace odradek::kafka {
 
-LinkFaults::Fault LinkFaults::add(Engine& engine, Action const& by, std::uint32_t step, HostId from,
-                                  HostId to)
+LinkFaults::Fault LinkFaults::add(Engine& engine, Action const& action, std::uint32_t step,
+                                  HostId from, HostId to)
 {
     Fault fault{Fault::Kind::cut, step, from, to};
-    if (by.verb == Verb::link) {
+    if (action.verb == Verb::link) {
         fault.kind = Fault::Kind::bad;
-        sim::LinkFault const change = link_fault(std::get<LinkDetails>(by.with).is);
+        sim::LinkFault const change = link_fault(std::get<LinkDetails>(action.with).is);
         fault.number = engine.network().add_fault(from, to, change);
         fault.silent = change.is.loss.is_always() || change.is.reset.is_always();
-    } else if (by.verb == Verb::hold) {
+    } else if (action.verb == Verb::hold) {
         fault.kind = Fault::Kind::hold;
         fault.silent = true;
         engine.network().hold(from, to);
-    } else if (auto const* const address = std::get_if<AddressDetails>(&by.with)) {
+    } else if (auto const* const address = std::get_if<AddressDetails>(&action.with)) {
         bool const fails_at_once = address->failure != AddressDetails::Failure::timeout;
         fault.kind = fails_at_once ? Fault::Kind::failing_address : Fault::Kind::silent_address;
         engine.network().add_address_fault({from, to, fails_at_once});
     } else {
-        ENSURE(by.verb == Verb::partition || by.verb == Verb::isolate,
+        ENSURE(action.verb == Verb::partition || action.verb == Verb::isolate,
                "every link action has a case here");
         engine.network().block(from, to);
     }
@@ -84,21 +84,22 @@ bool LinkFaults::degrades(HostId a, HostId b) const
     });
 }
 
-void LinkFaults::heal(Engine& engine, std::vector<HostId> const& of,
+void LinkFaults::heal(Engine& engine, std::vector<HostId> const& hosts,
                       std::optional<std::uint32_t> step)
 {
-    auto const is_of = [&](HostId host) {
-        return std::find(of.begin(), of.end(), host) != of.end();
+    auto const is_selected = [&](HostId host) {
+        return std::find(hosts.begin(), hosts.end(), host) != hosts.end();
     };
     // Heal partitions first, so that released messages can be delivered.
     for (Fault::Kind const kind : {Fault::Kind::cut, Fault::Kind::hold, Fault::Kind::bad,
                                    Fault::Kind::silent_address, Fault::Kind::failing_address})
         std::erase_if(faults_, [&](Fault const& fault) {
-            bool const is_meant = fault.kind == kind && (!step || *step == fault.step) &&
-                                  (of.empty() || is_of(fault.from) || is_of(fault.to));
-            if (is_meant)
+            bool const matches =
+                fault.kind == kind && (!step || *step == fault.step) &&
+                (hosts.empty() || is_selected(fault.from) || is_selected(fault.to));
+            if (matches)
                 revert_link_fault(engine, fault);
-            return is_meant;
+            return matches;
         });
 }
 

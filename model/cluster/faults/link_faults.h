@@ -27,12 +27,13 @@ public:
         bool operator==(Fault const&) const = default;
     };
 
-    // `by`: partition, isolate, hold, link or unreachable-address.
-    Fault add(Engine& engine, Action const& by, std::uint32_t step, HostId from, HostId to);
+    // `action`: partition, isolate, hold, link or unreachable-address.
+    Fault add(Engine& engine, Action const& action, std::uint32_t step, HostId from, HostId to);
     // Ends the fault, unless it has already been healed.
     void end(Engine& engine, Fault const& fault);
-    // Heals the faults that involve the hosts `of` (empty: all), optionally only those of one step.
-    void heal(Engine& engine, std::vector<HostId> const& of, std::optional<std::uint32_t> step);
+    // Heals the faults that involve the hosts `hosts` (empty: all), optionally only those of one
+    // step.
+    void heal(Engine& engine, std::vector<HostId> const& hosts, std::optional<std::uint32_t> step);
     bool any() const { return !faults_.empty(); }
     // Whether messages pass in both directions.
     bool connects(Engine const& engine, NodeId a, NodeId b) const;

@@ -16,19 +16,20 @@ namespace odradek::kafka {
 
 class Availability {
 public:
-    void see(sim::Instant now, Observation const& fact);
-    void has_controller(sim::Instant now, bool there);
+    void see(sim::Instant now, Observation const& observation);
+    void has_controller(sim::Instant now, bool is_present);
     // Records an operation that is not an admin request, such as a restart.
-    void done(std::string what, sim::Duration took)
+    void done(std::string operation, sim::Duration took)
     {
-        result_.requests.push_back({std::move(what), took});
+        result_.requests.push_back({std::move(operation), took});
     }
 
     // Excludes the time before the first controller election.
     AvailabilityResult result(sim::Instant now) const;
     // The time at which the request took effect. In ZooKeeper mode, a topic can exist long after
     // its deletion was acknowledged.
-    sim::Instant done_at(sim::Instant now, sim::Instant asked, AdminResult const& answer) const;
+    sim::Instant done_at(sim::Instant now, sim::Instant requested_at,
+                         AdminResult const& response) const;
 
 private:
     std::map<std::string, std::optional<sim::Instant>> topics_;    // Deletion times, by name.

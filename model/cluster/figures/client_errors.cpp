@@ -7,17 +7,17 @@
 
 namespace odradek::kafka {
 
-void ClientErrors::see(Observation const& fact)
+void ClientErrors::observe(Observation const& observation)
 {
-    if (auto const* failed = get_if<RecordsFailed>(&fact);
+    if (auto const* failed = get_if<RecordsFailed>(&observation);
         failed != nullptr && failed->error != Error::producer_closed)
         counts_[{failed->client, "send", to_string(failed->error), false}] +=
             static_cast<std::uint64_t>(failed->batch->record_count);
-    else if (auto const* response = get_if<ProduceError>(&fact))
+    else if (auto const* response = get_if<ProduceError>(&observation))
         ++counts_[{response->client, "attempt", to_string(response->error), false}];
-    else if (auto const* error = get_if<ClientError>(&fact))
+    else if (auto const* error = get_if<ClientError>(&observation))
         ++counts_[{error->client, error->call, error->name, error->fatal}];
-    else if (auto const* ended = get_if<TransactionEnded>(&fact);
+    else if (auto const* ended = get_if<TransactionEnded>(&observation);
              ended != nullptr && ended->error != Error::none)
         ++counts_[{ended->client, "transaction", to_string(ended->error), false}];
 }

@@ -14,7 +14,7 @@ namespace odradek::kafka {
 
 class ClientErrors {
 public:
-    void see(Observation const& fact);
+    void observe(Observation const& observation);
     // Summed by workload, the most frequent first. `clients` are in the order of their numbers.
     std::vector<ClientErrorResult> results(std::vector<ClientResult> const& clients,
                                            Names const& names = {}) const;

@@ -5,7 +5,7 @@
 
 namespace odradek::kafka {
 
-bool ExternalFigures::see(sim::Instant now, Observation const& fact, Names const& names)
+bool ExternalFigures::observe(sim::Instant now, Observation const& observation, Names const& names)
 {
     Client* client = nullptr;
     auto const select = [&](auto const* observed) {
@@ -15,10 +15,10 @@ bool ExternalFigures::see(sim::Instant now, Observation const& fact, Names const
         client->index = observed->client;
         return true;
     };
-    if (auto const* sent = get_if<RecordsSent>(&fact); select(sent)) {
+    if (auto const* sent = get_if<RecordsSent>(&observation); select(sent)) {
         if (client->pending.try_emplace(sent->batch->first_number, now).second)
             client->counts.records_sent += check::records_of(*sent->batch);
-    } else if (auto const* acknowledged = get_if<RecordsAcknowledged>(&fact);
+    } else if (auto const* acknowledged = get_if<RecordsAcknowledged>(&observation);
                select(acknowledged)) {
         // Another program may have begun the transaction, and the batch has that one's name.
         select(acknowledged->batch.get());
@@ -27,11 +27,11 @@ bool ExternalFigures::see(sim::Instant now, Observation const& fact, Names const
             client->counts.records_acknowledged += records;
             client->latency.record(now - since.mapped(), {}, records);
         }
-    } else if (auto const* failed = get_if<RecordsFailed>(&fact); select(failed)) {
+    } else if (auto const* failed = get_if<RecordsFailed>(&observation); select(failed)) {
         if (client->pending.erase(failed->batch->first_number) != 0)
             (failed->definite ? client->counts.records_failed : client->counts.records_unknown) +=
                 check::records_of(*failed->batch);
-    } else if (auto const* fetched = get_if<RecordsConsumed>(&fact); select(fetched)) {
+    } else if (auto const* fetched = get_if<RecordsConsumed>(&observation); select(fetched)) {
         for (BatchRef const& batch : fetched->batches)
             client->counts.records_consumed += check::records_of(*batch);
     }

@@ -23,7 +23,7 @@ public:
     };
 
     // True if the observation is about records that an external client sent or fetched.
-    bool see(sim::Instant now, Observation const& fact, Names const& names);
+    bool observe(sim::Instant now, Observation const& observation, Names const& names);
     std::map<std::string, Client> const& clients() const { return clients_; }  // By name.
 
 private:

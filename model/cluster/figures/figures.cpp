@@ -10,33 +10,37 @@
 
 namespace odradek::kafka {
 
-void Figures::see(sim::Instant now, Observation const& fact, RunResult& result)
+void Figures::see(sim::Instant now, Observation const& observation, RunResult& result)
 {
     // Fast path: these observations are by far the most frequent, and no metric uses them.
-    if (holds_alternative<FetchSessionUsed>(fact) || holds_alternative<MetadataAppended>(fact) ||
-        holds_alternative<MetadataHighWatermarkAdvanced>(fact))
+    if (holds_alternative<FetchSessionUsed>(observation) ||
+        holds_alternative<MetadataAppended>(observation) ||
+        holds_alternative<MetadataHighWatermarkAdvanced>(observation))
         return;
-    outages_.see(now, fact);
-    if (auto const* const append = limits_.counts_writes ? get_if<RecordsAppended>(&fact) : nullptr)
+    outages_.observe(now, observation);
+    if (auto const* const append =
+            limits_.counts_writes ? get_if<RecordsAppended>(&observation) : nullptr)
         limits_.observe_append(now, *append);
-    if (!holds_alternative<HighWatermarkAdvanced>(fact) &&
-        !holds_alternative<RecordsAppended>(fact) && !holds_alternative<RecordsSent>(fact) &&
-        !holds_alternative<RecordsAcknowledged>(fact))
-        see_infrequent(now, fact, result);
+    if (!holds_alternative<HighWatermarkAdvanced>(observation) &&
+        !holds_alternative<RecordsAppended>(observation) &&
+        !holds_alternative<RecordsSent>(observation) &&
+        !holds_alternative<RecordsAcknowledged>(observation))
+        observe_infrequent(now, observation, result);
 }
 
-void Figures::see_infrequent(sim::Instant now, Observation const& fact, RunResult& result)
+void Figures::observe_infrequent(sim::Instant now, Observation const& observation,
+                                 RunResult& result)
 {
-    groups_.see(now, fact);
-    receipts_.see(fact);
-    failures_.see(fact);
-    limits_.observe(now, fact);
-    transactions_.see(now, fact);
-    throttled_.see(fact);
+    groups_.see(now, observation);
+    receipts_.observe(observation);
+    failures_.observe(observation);
+    limits_.observe(now, observation);
+    transactions_.see(now, observation);
+    throttled_.observe(observation);
     if (reading_)
-        if (auto const* consumed = get_if<RecordsConsumed>(&fact))
-            reading_->see(now, *consumed);
-    if (auto const* change = get_if<PartitionChanged>(&fact)) {
+        if (auto const* consumed = get_if<RecordsConsumed>(&observation))
+            reading_->observe(now, *consumed);
+    if (auto const* change = get_if<PartitionChanged>(&observation)) {
         if (change->leader_changed && change->leader != no_broker) {
             ++result.elections;
             result.unclean_elections += change->unclean ? 1 : 0;
@@ -46,16 +50,16 @@ void Figures::see_infrequent(sim::Instant now, Observation const& fact, RunResul
         if (size != 0 && change->isr.size() != size)
             ++(change->isr.size() < size ? result.isr_shrinks : result.isr_expansions);
         size = change->isr.size();
-    } else if (auto const* truncated = get_if<LogTruncated>(&fact))
+    } else if (auto const* truncated = get_if<LogTruncated>(&observation))
         result.truncations += truncated->to < truncated->from ? 1 : 0;
 }
 
-bool Figures::see_external(sim::Instant now, Observation const& fact, Names const& names)
+bool Figures::observe_external(sim::Instant now, Observation const& observation, Names const& names)
 {
-    if (!external_.see(now, fact, names))
+    if (!external_.observe(now, observation, names))
         return false;
-    failures_.see(fact);
-    limits_.observe(now, fact);
+    failures_.observe(observation);
+    limits_.observe(now, observation);
     return true;
 }
 
@@ -70,10 +74,10 @@ void Figures::begin_looks(sim::Duration length)
     // About 60 samples, a whole number of seconds apart.
     interval_ =
         sim::Duration{1'000'000'000} * std::max<std::int64_t>(length.ns / 60'000'000'000, 1);
-    look_at_ = sim::Instant{} + interval_;
+    next_sample_ = sim::Instant{} + interval_;
 }
 
-void Figures::look(sim::Instant time, Situation const& cluster)
+void Figures::sample(sim::Instant time, Situation const& cluster)
 {
     groups_.look_at_lag(time, [&](TopicPartition id) -> std::optional<std::int64_t> {
         PartitionRegistration const* const partition = cluster.image().partition(id);
@@ -86,7 +90,7 @@ void Figures::look(sim::Instant time, Situation const& cluster)
         interval_ = interval_ * 2;
         groups_.thin_lag_samples(interval_);
     }
-    look_at_ = time + interval_;
+    next_sample_ = time + interval_;
 }
 
 }  // namespace odradek::kafka

@@ -24,9 +24,9 @@ namespace odradek::kafka {
 class Figures {
 public:
     // Elections and the like are counted in `result`.
-    void see(sim::Instant now, Observation const& fact, RunResult& result);
+    void see(sim::Instant now, Observation const& observation, RunResult& result);
     // True if the observation concerns an external client's records. Do not pass it to see() then.
-    bool see_external(sim::Instant now, Observation const& fact, Names const& names);
+    bool observe_external(sim::Instant now, Observation const& observation, Names const& names);
     // Records that a client process ended without emitting an observation.
     void gone(sim::Instant now, std::uint32_t client) { groups_.gone(now, client); }
 
@@ -37,8 +37,8 @@ public:
     void begin_looks(sim::Duration length);
     // The interval starts at 1 s and doubles as the run grows, which bounds the number of samples.
     void begin_open_ended_looks();
-    std::optional<sim::Instant> next_look() const { return look_at_; }
-    void look(sim::Instant time, Situation const& cluster);
+    std::optional<sim::Instant> next_sample() const { return next_sample_; }
+    void sample(sim::Instant time, Situation const& cluster);
 
     GroupFigures const& groups() const { return groups_; }
     // Only for a simulated cluster, because it needs fault notifications and the internal state.
@@ -57,7 +57,7 @@ public:
     Monitors const& monitors() const { return monitors_; }
 
 private:
-    void see_infrequent(sim::Instant now, Observation const& fact, RunResult& result);
+    void observe_infrequent(sim::Instant now, Observation const& observation, RunResult& result);
 
     Monitors monitors_;
     GroupFigures groups_;
@@ -72,7 +72,7 @@ private:
     check::ByPartition<std::size_t> isr_sizes_;  // The controller's latest values.
     sim::Duration interval_{};
     bool open_ended_{false};
-    std::optional<sim::Instant> look_at_;
+    std::optional<sim::Instant> next_sample_;
 };
 
 }  // namespace odradek::kafka

@@ -11,7 +11,7 @@ namespace odradek::kafka {
 
 namespace {
 
-std::string show(std::int64_t value, Quantity::Unit unit)
+std::string quantity_text(std::int64_t value, Quantity::Unit unit)
 {
     return unit == Quantity::Unit::duration ? to_string(sim::Duration{value})
                                             : std::to_string(value);
@@ -59,14 +59,14 @@ Measures::Measures(std::vector<MetricBound> bounds) : bounds_(std::move(bounds))
             bound.window.value_or(std::pair{sim::Duration{}, sim::Duration{INT64_MAX}});
         sim::Instant const zero;
         measures_.emplace_back(zero + from, zero + until, is_count(bound));
-        if (is_sampled(bound) && (!look_at_ || zero + from < *look_at_))
-            look_at_ = zero + from;
+        if (is_sampled(bound) && (!next_sample_ || zero + from < *next_sample_))
+            next_sample_ = zero + from;
     }
 }
 
 void Measures::look(sim::Instant time, Read const& read)
 {
-    look_at_ = std::nullopt;
+    next_sample_ = std::nullopt;
     for (std::size_t i = 0; i < measures_.size(); ++i) {
         MetricBound const& bound = bounds_[i];
         if (!is_sampled(bound))
@@ -74,8 +74,8 @@ void Measures::look(sim::Instant time, Read const& read)
         if (measures_[i].next() && *measures_[i].next() <= time)
             measures_[i].look(time, read(bound));
         std::optional<sim::Instant> const next = measures_[i].next();
-        if (next && (!look_at_ || *next < *look_at_))
-            look_at_ = next;
+        if (next && (!next_sample_ || *next < *next_sample_))
+            next_sample_ = next;
     }
 }
 
@@ -94,14 +94,14 @@ std::vector<ExpectationResult> Measures::judge(Read const& read) const
     using Kind = ExpectationResult::Kind;
     for (std::size_t i = 0; i < measures_.size(); ++i) {
         MetricBound const& bound = bounds_[i];
-        Measure::Reading const whole = bound.window ? Measure::Reading{} : read(bound);
+        Measure::Reading const at_end = bound.window ? Measure::Reading{} : read(bound);
         Measure const& measure = measures_[i];
-        LatencyHistogram const latency = bound.window ? measure.latency() : whole.latency;
+        LatencyHistogram const latency = bound.window ? measure.latency() : at_end.latency;
         for (Bound const& limit : bound.bounds) {
             std::optional<std::int64_t> value =
                 is_latency(bound)                ? latency_statistic(latency, limit.of)
                 : needs_samples(bound, limit.of) ? measure.value(limit.of)
-                                                 : whole.value;
+                                                 : at_end.value;
             if (bound.window && limit.of == Statistic::total && bound.metric.starts_with("group."))
                 value = measure.increase();
             if (!value && is_outage(bound))
@@ -112,19 +112,19 @@ std::vector<ExpectationResult> Measures::judge(Read const& read) const
             ExpectationResult result{Kind::metric, {}, true, {}};
             result.name = fmt::format("{} {}", bound.metric, to_string(limit.of));
             if (limit.min)
-                result.name += " >= " + show(limit.min->value, unit);
+                result.name += " >= " + quantity_text(limit.min->value, unit);
             if (limit.max)
-                result.name += " <= " + show(limit.max->value, unit);
+                result.name += " <= " + quantity_text(limit.max->value, unit);
             if (bound.window)
                 result.name += fmt::format(" from {} to {}", sim::to_string(bound.window->first),
                                            sim::to_string(bound.window->second));
             result.held = value && (!limit.min || *value >= limit.min->value) &&
                           (!limit.max || *value <= limit.max->value);
-            result.detail =
-                value ? fmt::format("measured {}", show(*value, unit)) : "nothing was measured";
+            result.detail = value ? fmt::format("measured {}", quantity_text(*value, unit))
+                                  : "nothing was measured";
             bool const too_late = bound.window && sim::Instant{} + bound.window->first >= end_;
             bool const had_subject =
-                bound.window ? measure.had_subject() : whole.subjects.started != 0;
+                bound.window ? measure.had_subject() : at_end.subjects.started != 0;
             if (too_late ? value.has_value() : result.held && value == 0 && !had_subject) {
                 result.held = result.vacuous = true;
                 result.detail = too_late ? "the run ended before the window"

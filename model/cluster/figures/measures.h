@@ -19,7 +19,7 @@ public:
     explicit Measures(std::vector<MetricBound> bounds);
 
     // The time of the next sample. Call look() before processing any later event.
-    std::optional<sim::Instant> next_look() const { return look_at_; }
+    std::optional<sim::Instant> next_look() const { return next_sample_; }
     void look(sim::Instant time, Read const& read);
     // Closes all windows at the end of the run.
     void end(sim::Instant time, Read const& read);
@@ -28,7 +28,7 @@ public:
 private:
     std::vector<MetricBound> bounds_;
     std::vector<Measure> measures_;  // By bound; used only if is_sampled().
-    std::optional<sim::Instant> look_at_;
+    std::optional<sim::Instant> next_sample_;
     sim::Instant end_{sim::Instant::never()};
 };
 

@@ -43,17 +43,20 @@ public:
     // The kind for a metric such as "partition.leaderless.time"; nullopt for other metrics.
     static std::optional<Kind> of_metric(std::string_view metric);
 
-    void see(sim::Instant now, Observation const& fact);
+    void observe(sim::Instant now, Observation const& observation);
     // Marks all partitions for reevaluation after an action or a process exit.
     void disturbed(sim::Instant now)
     {
         changed_at_ = now;
         all_changed_ = true;
     }
-    // Whether look() must be called before the next event changes the state.
-    bool has_news() const { return all_changed_ || !changed_.empty() || !changed_topics_.empty(); }
-    void look(Situation const& cluster, LinkFaults const& links);
-    // An outage may end then without any event; call expire() and look().
+    // Whether reevaluate() must be called before the next event changes the state.
+    bool has_changes() const
+    {
+        return all_changed_ || !changed_.empty() || !changed_topics_.empty();
+    }
+    void reevaluate(Situation const& cluster, LinkFaults const& links);
+    // An outage may end then without any event; call expire() and reevaluate().
     std::optional<sim::Instant> next_expiry() const { return expiry_; }
     void expire()
     {
@@ -63,47 +66,48 @@ public:
     // Records that all faults are healed. No outage starts after this.
     void heal(sim::Instant now) { healed_at_ = now; }
 
-    // The lengths of the wanted partitions' outages that lasted beyond `since`, as of `now`.
-    using Wanted = std::function<bool(TopicPartition)>;
-    LatencyHistogram times(Kind kind, Wanted const& wanted, sim::Instant since,
+    // The lengths of the selected partitions' outages that lasted beyond `since`, as of `now`.
+    using Filter = std::function<bool(TopicPartition)>;
+    LatencyHistogram times(Kind kind, Filter const& filter, sim::Instant since,
                            sim::Instant now) const;
     // Visits every outage, including those that are still open at `now`.
     using Visit = std::function<void(TopicPartition, Kind, sim::Instant from, sim::Instant to)>;
     void for_each(sim::Instant now, Visit const& visit) const;
     // Reports the longest outage of each kind, the affected partitions and the responsible steps.
-    void sum_up(Situation const& cluster, Script const& script, std::vector<Deed> const& deeds,
-                AvailabilityResult& result) const;
+    void summarize(Situation const& cluster, Script const& script, std::vector<Deed> const& applied,
+                   AvailabilityResult& result) const;
 
 private:
     static constexpr std::size_t kinds = 4;
     static constexpr std::uint32_t no_applied_action = ~std::uint32_t{0};
-    struct Line {                 // The outages of one kind.
+    struct OutageHistory {        // The outages of one kind.
         bool was_healthy{false};  // Outages count only after the partition was first healthy.
-        std::optional<Outage> now;
+        std::optional<Outage> current;
         std::vector<Outage> ended;
     };
-    struct OfPartition {
-        BrokerId leader{no_broker};  // According to the controller.
-        BrokerId led_by{no_broker};  // The last broker that acted as leader.
+    struct PartitionOutages {
+        BrokerId leader{no_broker};              // According to the controller.
+        BrokerId last_acting_leader{no_broker};  // The last broker that acted as leader.
         std::vector<BrokerId> replicas;
         std::vector<BrokerId> isr;
         std::int32_t min_isr{0};  // According to the last leader.
-        std::array<Line, kinds> lines;
+        std::array<OutageHistory, kinds> histories;
         WriteStalls stalls;
     };
     // A partition's current outages, and the nodes that may be responsible.
-    struct Found {
-        std::array<bool, kinds> is{};  // By kind.
+    struct Status {
+        std::array<bool, kinds> active{};  // By kind.
         Suspects suspects;
     };
 
-    bool see_write(sim::Instant now, Observation const& fact);
+    bool observe_write(sim::Instant now, Observation const& observation);
     void changed(sim::Instant now, TopicPartition id);
-    void reevaluate_partition(TopicPartition id, OfPartition& of, WritePath& path);
-    Found find(TopicPartition id, OfPartition& of, WritePath& path);
-    std::vector<Outage> outages_of(OfPartition const& of, Kind kind, sim::Instant now) const;
+    void reevaluate_partition(TopicPartition id, PartitionOutages& state, WritePath& path);
+    Status evaluate(TopicPartition id, PartitionOutages& state, WritePath& path);
+    std::vector<Outage> outages_of(PartitionOutages const& state, Kind kind,
+                                   sim::Instant now) const;
 
-    check::ByPartition<OfPartition> partitions_;
+    check::ByPartition<PartitionOutages> partitions_;
     std::vector<TopicPartition> changed_;
     std::set<std::string> changed_topics_;
     bool all_changed_{false};

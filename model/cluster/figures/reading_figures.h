@@ -23,7 +23,7 @@ public:
 
     explicit ReadingFigures(sim::Instant start_date) : start_date_(start_date) {}
 
-    void see(sim::Instant now, RecordsConsumed const& consumed);
+    void observe(sim::Instant now, RecordsConsumed const& consumed);
 
     // By client.
     std::map<std::uint32_t, Client> const& clients() const { return clients_; }

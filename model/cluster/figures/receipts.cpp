@@ -8,53 +8,53 @@
 
 namespace odradek::kafka {
 
-Receipts::Received& Receipts::of(std::uint32_t client, TopicPartition partition)
+Receipts::Received& Receipts::received_by(std::uint32_t client, TopicPartition partition)
 {
     return received_.of_client(client)[partition];
 }
 
-void Receipts::begins(std::uint32_t client, TopicPartition partition, std::int64_t at,
-                      ReceiptResult::Why why)
+void Receipts::skip_to(std::uint32_t client, TopicPartition partition, std::int64_t position,
+                       ReceiptResult::Why reason)
 {
-    Received& received = of(client, partition);
+    Received& received = received_by(client, partition);
     received.had_position = true;
-    if (at <= received.furthest)
+    if (position <= received.furthest)
         return;
-    received.skipped.push_back({received.furthest, at, why});
-    received.furthest = at;
+    received.skipped.push_back({received.furthest, position, reason});
+    received.furthest = position;
 }
 
-void Receipts::see(Observation const& fact)
+void Receipts::observe(Observation const& observation)
 {
     using Why = ReceiptResult::Why;
-    if (auto const* consumed = get_if<RecordsConsumed>(&fact)) {
-        Received& received = of(consumed->client, consumed->partition);
+    if (auto const* consumed = get_if<RecordsConsumed>(&observation)) {
+        Received& received = received_by(consumed->client, consumed->partition);
         for (BatchRef const& batch : consumed->batches)
             check::add_records(received.offsets, *batch, consumed->from, consumed->to);
         received.had_position = true;
         received.furthest = std::max(received.furthest, consumed->to.value);
-    } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact)) {
+    } else if (auto const* assigned = get_if<PartitionsAssigned>(&observation)) {
         received_.join(assigned->client, assigned->group);
-    } else if (auto const* reset = get_if<OffsetReset>(&fact)) {
-        Why why = Why::reset;
+    } else if (auto const* reset = get_if<OffsetReset>(&observation)) {
+        Why reason = Why::reset;
         if (reset->reason == words::ResetReason::seeks_there) {
-            why = Why::passed;
-        } else if (of(reset->client, reset->partition).had_position) {
-            begins(reset->client, reset->partition,
-                   std::min(log_starts_[reset->partition], reset->to.value), Why::deleted);
-            why = Why::skipped;
+            reason = Why::passed;
+        } else if (received_by(reset->client, reset->partition).had_position) {
+            skip_to(reset->client, reset->partition,
+                    std::min(log_starts_[reset->partition], reset->to.value), Why::deleted);
+            reason = Why::skipped;
         }
-        begins(reset->client, reset->partition, reset->to.value, why);
-    } else if (auto const* segment = get_if<SegmentDeleted>(&fact)) {
+        skip_to(reset->client, reset->partition, reset->to.value, reason);
+    } else if (auto const* segment = get_if<SegmentDeleted>(&observation)) {
         std::int64_t& start = log_starts_[segment->partition];
         start = std::max(start, segment->to.value);
-    } else if (auto const* raised = get_if<LogStartRaised>(&fact)) {
+    } else if (auto const* raised = get_if<LogStartRaised>(&observation)) {
         std::int64_t& start = log_starts_[raised->partition];
         start = std::max(start, raised->to.value);
-    } else if (auto const* committed = get_if<PositionFromCommitted>(&fact)) {
-        begins(committed->client, committed->partition, committed->offset.value, Why::passed);
-    } else if (auto const* moved = get_if<PositionMoved>(&fact)) {
-        begins(moved->client, moved->partition, moved->to.value, Why::passed);
+    } else if (auto const* committed = get_if<PositionFromCommitted>(&observation)) {
+        skip_to(committed->client, committed->partition, committed->offset.value, Why::passed);
+    } else if (auto const* moved = get_if<PositionMoved>(&observation)) {
+        skip_to(moved->client, moved->partition, moved->to.value, Why::passed);
     }
 }
 
@@ -72,7 +72,7 @@ std::int64_t Receipts::received(Reader const& reader, TopicPartition partition, 
 }
 
 std::optional<ReceiptResult::Why> Receipts::missed(Reader const& reader, TopicPartition partition,
-                                                   std::int64_t offset, Now now) const
+                                                   std::int64_t offset, RecordStatus status) const
 {
     using Why = ReceiptResult::Why;
     Received const* const known = find(reader, partition);
@@ -81,10 +81,10 @@ std::optional<ReceiptResult::Why> Receipts::missed(Reader const& reader, TopicPa
     if (known != nullptr)
         for (Skipped const& skipped : known->skipped)
             if (offset >= skipped.from && offset < skipped.to)
-                return skipped.why;
-    return now == Now::deleted     ? Why::deleted
-           : now == Now::compacted ? Why::compacted
-                                   : Why::not_yet;
+                return skipped.reason;
+    return status == RecordStatus::deleted     ? Why::deleted
+           : status == RecordStatus::compacted ? Why::compacted
+                                               : Why::not_yet;
 }
 
 }  // namespace odradek::kafka

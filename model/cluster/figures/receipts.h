@@ -18,14 +18,14 @@ namespace odradek::kafka {
 
 class Receipts {
 public:
-    void see(Observation const& fact);
+    void observe(Observation const& observation);
 
     using Reader = check::ReaderName;
     // The current state of an acknowledged record.
-    enum class Now : std::uint8_t { there, deleted, compacted };
+    enum class RecordStatus : std::uint8_t { present, deleted, compacted };
     // Returns nullopt if the record was received.
     std::optional<ReceiptResult::Why> missed(Reader const& reader, TopicPartition partition,
-                                             std::int64_t offset, Now now) const;
+                                             std::int64_t offset, RecordStatus status) const;
     std::int64_t received(Reader const& reader, TopicPartition partition, std::int64_t from,
                           std::int64_t to) const;
 
@@ -34,7 +34,7 @@ private:
     struct Skipped {
         std::int64_t from{0};
         std::int64_t to{0};
-        ReceiptResult::Why why{};
+        ReceiptResult::Why reason{};
     };
     struct Received {
         check::OffsetRanges offsets;
@@ -43,9 +43,9 @@ private:
         std::vector<Skipped> skipped;
     };
 
-    Received& of(std::uint32_t client, TopicPartition partition);
-    void begins(std::uint32_t client, TopicPartition partition, std::int64_t at,
-                ReceiptResult::Why why);
+    Received& received_by(std::uint32_t client, TopicPartition partition);
+    void skip_to(std::uint32_t client, TopicPartition partition, std::int64_t position,
+                 ReceiptResult::Why reason);
     Received const* find(Reader const& reader, TopicPartition partition) const;
 
     check::Readers<check::ByPartition<Received>> received_;

@@ -13,7 +13,7 @@ namespace odradek::kafka {
 
 class ThrottleFigures {
 public:
-    struct Waited {
+    struct Throttling {
         std::map<std::string, sim::Duration> by_quota;
 
         sim::Duration all() const
@@ -33,16 +33,16 @@ public:
         }
     };
 
-    void see(Observation const& fact)
+    void observe(Observation const& observation)
     {
-        if (auto const* const told = get_if<ClientThrottled>(&fact))
-            clients_[told->client].by_quota[told->quota] += told->throttle_time;
+        if (auto const* const throttled = get_if<ClientThrottled>(&observation))
+            clients_[throttled->client].by_quota[throttled->quota] += throttled->throttle_time;
     }
     // Contains only clients that were throttled.
-    std::map<std::uint32_t, Waited> const& clients() const { return clients_; }
+    std::map<std::uint32_t, Throttling> const& clients() const { return clients_; }
 
 private:
-    std::map<std::uint32_t, Waited> clients_;
+    std::map<std::uint32_t, Throttling> clients_;
 };
 
 }  // namespace odradek::kafka

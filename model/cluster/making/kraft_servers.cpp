@@ -160,31 +160,32 @@ Process make_broker(Scenario const& scenario, BrokerId id, QuorumPlan const& quo
     ConfigMap const server = config.server;
     NodeId const node = controller ? quorum.controllers[static_cast<std::size_t>(*controller)]
                                    : NodeId{static_cast<std::uint16_t>(id.value)};
-    std::optional<Controller> inside;
+    std::optional<Controller> controller_role;
     if (controller)
-        inside = make_controller_role(scenario, id, server);
+        controller_role = make_controller_role(scenario, id, server);
     return with_listener(
         scenario, Process(KafkaRaftServer(RaftClient(raft_config(scenario, id, node, server, quorum,
                                                                  controller.has_value())),
-                                          std::move(inside), Broker(std::move(config)))));
+                                          std::move(controller_role), Broker(std::move(config)))));
 }
 
 // Copies the scenario with another Kafka version and that version's protocol switches. Keeps the
 // scenario's switch overrides and initial feature levels.
 Scenario with_kafka(Scenario const& scenario, KafkaVersion version)
 {
-    Scenario other = scenario;
-    other.run.kafka = version;
-    ProtocolSwitches const usual = default_switches(scenario.run.kafka);
-    other.protocol = default_switches(version);
-    for (Switch const& each : all_switches())
-        if (std::size_t const value = each.get(scenario.protocol); value != each.get(usual))
-            each.set(other.protocol, value);
+    Scenario copy = scenario;
+    copy.run.kafka = version;
+    ProtocolSwitches const defaults = default_switches(scenario.run.kafka);
+    copy.protocol = default_switches(version);
+    for (Switch const& protocol_switch : all_switches())
+        if (std::size_t const value = protocol_switch.get(scenario.protocol);
+            value != protocol_switch.get(defaults))
+            protocol_switch.set(copy.protocol, value);
     for (auto const& [name, level] : feature_levels(scenario.run.kafka, scenario.cluster.features))
-        other.cluster.features[name] = name == metadata_version_feature
-                                           ? to_string(MetadataVersion{level})
-                                           : std::to_string(level);
-    return other;
+        copy.cluster.features[name] = name == metadata_version_feature
+                                          ? to_string(MetadataVersion{level})
+                                          : std::to_string(level);
+    return copy;
 }
 
 void add_controllers(Engine& engine, Scenario const& scenario, QuorumPlan const& quorum,
@@ -206,10 +207,10 @@ void add_controllers(Engine& engine, Scenario const& scenario, QuorumPlan const&
 // Copies the scenario as a KRaft cluster with that many controllers.
 Scenario in_kraft_mode(Scenario const& scenario, std::int32_t controllers)
 {
-    Scenario other = scenario;
-    other.cluster.controllers.mode = ControllerMode::kraft;
-    other.cluster.controllers.count = controllers;
-    return other;
+    Scenario copy = scenario;
+    copy.cluster.controllers.mode = ControllerMode::kraft;
+    copy.cluster.controllers.count = controllers;
+    return copy;
 }
 
 // The target quorum of a migration. Its controllers must already be in the roster.
@@ -293,17 +294,17 @@ void add_kraft_servers(Engine& engine, Scenario const& scenario, std::uint64_t s
 Process kraft_server(NodeId node, KafkaVersion version, Scenario const& scenario,
                      std::uint64_t seed, Roster const& roster)
 {
-    Scenario const other = with_kafka(scenario, version);
+    Scenario const copy = with_kafka(scenario, version);
     std::vector<NodeId> const& controllers = roster.controllers();
-    QuorumPlan const quorum = plan_quorum(other, seed, controllers.front());
+    QuorumPlan const quorum = plan_quorum(copy, seed, controllers.front());
     std::optional<std::int32_t> controller;
     if (auto const at = std::find(controllers.begin(), controllers.end(), node);
         at != controllers.end())
         controller = static_cast<std::int32_t>(at - controllers.begin());
     BrokerConfigs configs(version);
     BrokerId const id = roster.broker_id(node);
-    return id == no_broker ? make_controller(other, controller.value(), quorum)
-                           : make_broker(other, id, quorum, configs, controller);
+    return id == no_broker ? make_controller(copy, controller.value(), quorum)
+                           : make_broker(copy, id, quorum, configs, controller);
 }
 
 // -- Migration from ZooKeeper ---------------------------------------------------------------------
@@ -312,10 +313,10 @@ void add_migration_controllers(Engine& engine, Scenario const& scenario, std::ui
                                zookeeper::Client::Config const& zookeeper, std::int32_t count,
                                sim::Storage* storage, Roster& roster)
 {
-    Scenario const other = in_kraft_mode(scenario, count);
+    Scenario const copy = in_kraft_mode(scenario, count);
     QuorumPlan const quorum =
-        plan_quorum(other, seed, NodeId{static_cast<std::uint16_t>(engine.node_count())});
-    add_controllers(engine, other, quorum, storage, roster, zookeeper);
+        plan_quorum(copy, seed, NodeId{static_cast<std::uint16_t>(engine.node_count())});
+    add_controllers(engine, copy, quorum, storage, roster, zookeeper);
 }
 
 KRaftRegistration kraft_registration(Scenario const& scenario, std::uint64_t seed,

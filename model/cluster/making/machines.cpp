@@ -32,18 +32,19 @@ std::int64_t median_value_size(SizeSpec const& size)
 }
 
 // The kernel caps the requested buffer size; -1 selects its autotuning.
-std::uint64_t socket_buffer(std::int32_t asked, std::int64_t most, std::uint64_t of_kernel)
+std::uint64_t socket_buffer(std::int32_t requested, std::int64_t maximum, std::uint64_t autotuned)
 {
-    return asked < 0 ? of_kernel : static_cast<std::uint64_t>(std::min<std::int64_t>(asked, most));
+    return requested < 0 ? autotuned
+                         : static_cast<std::uint64_t>(std::min<std::int64_t>(requested, maximum));
 }
 
 sim::SocketBuffers socket_buffers(Sysctl const& sysctl, std::int32_t send, std::int32_t receive)
 {
     // Linux's autotuning limits (tcp_wmem, tcp_rmem).
-    constexpr std::uint64_t sends = 4 << 20;
-    constexpr std::uint64_t receives = 6 << 20;
-    return {socket_buffer(send, sysctl.wmem_max, sends),
-            socket_buffer(receive, sysctl.rmem_max, receives)};
+    constexpr std::uint64_t max_send_buffer = 4 << 20;
+    constexpr std::uint64_t max_receive_buffer = 6 << 20;
+    return {socket_buffer(send, sysctl.wmem_max, max_send_buffer),
+            socket_buffer(receive, sysctl.rmem_max, max_receive_buffer)};
 }
 
 // Configures the host's shared resources: the network card, and the non-heap memory as page cache.
@@ -77,9 +78,9 @@ void configure_server_machine(Engine& engine, Scenario const& scenario, NodeId n
 sim::Duration work_of_send(ProducerConfig const& config, ValueSpec const& value,
                            sim::Duration processing)
 {
-    constexpr std::int64_t beside_value = 10;  // Lengths, deltas, no key.
+    constexpr std::int64_t record_overhead = 10;  // Lengths, deltas, no key.
     return processing + time_of_send(config.compression,
-                                     median_value_size(value.size) + beside_value,
+                                     median_value_size(value.size) + record_overhead,
                                      config.batch_size);
 }
 
@@ -157,8 +158,8 @@ void configure_client_machine(Engine& engine, Scenario const& scenario, NodeId n
 
 }  // namespace
 
-void give_machines(Engine& engine, Scenario const& scenario, std::uint64_t seed,
-                   Roster const& roster)
+void assign_machines(Engine& engine, Scenario const& scenario, std::uint64_t seed,
+                     Roster const& roster)
 {
     ClusterSpec const& cluster = scenario.cluster;
     for (NodeId const node : roster.brokers()) {
@@ -217,12 +218,13 @@ std::optional<sim::Duration> time_of_send(Scenario const& scenario, Workload con
     std::int64_t busy = machine.warm ? 2 : 3;
     ClusterSpec::Brokers const& brokers = scenario.cluster.brokers;
     for (std::int32_t id = brokers.first_id; id < brokers.first_id + brokers.count; ++id) {
-        MachineSpec const* const its = scenario.cluster.machine_of_broker(id);
-        busy += !machine.host.empty() && its != nullptr && its->host == machine.host;
+        MachineSpec const* const broker_machine = scenario.cluster.machine_of_broker(id);
+        busy += !machine.host.empty() && broker_machine != nullptr &&
+                broker_machine->host == machine.host;
     }
-    std::int64_t const takes = work.ns * 1'000 / machine.speed_thousandths *
-                               std::max<std::int64_t>(busy, machine.cores) / machine.cores;
-    return sim::Duration{std::max<std::int64_t>(takes, 1)};
+    std::int64_t const duration_ns = work.ns * 1'000 / machine.speed_thousandths *
+                                     std::max<std::int64_t>(busy, machine.cores) / machine.cores;
+    return sim::Duration{std::max<std::int64_t>(duration_ns, 1)};
 }
 
 }  // namespace odradek::kafka

@@ -17,8 +17,8 @@ namespace odradek::kafka {
 inline constexpr std::int64_t idle_files = 135;
 
 // Call after all processes are added, and before any is started.
-void give_machines(Engine& engine, Scenario const& scenario, std::uint64_t seed,
-                   Roster const& roster);
+void assign_machines(Engine& engine, Scenario const& scenario, std::uint64_t seed,
+                     Roster const& roster);
 // Adds the machine's limits on open files and memory maps to a broker's configuration.
 sim::Ref<BrokerConfig> with_limits(sim::Ref<BrokerConfig> const& config, Scenario const& scenario,
                                    MachineSpec const* machine);

@@ -45,7 +45,7 @@ Roster populate(Engine& engine, Names& names, Scenario const& scenario, std::uin
         roster.set_remote_store(store);
         engine.start(store);
     }
-    give_machines(engine, scenario, seed, roster);
+    assign_machines(engine, scenario, seed, roster);
     engine.introduce(make_process_names(engine, roster));
     return roster;
 }

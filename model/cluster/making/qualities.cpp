@@ -16,7 +16,7 @@ sim::Ratio ratio(Probability probability)
     return {static_cast<std::uint64_t>(probability.ppb), 1'000'000'000};
 }
 
-void lay_over(DiskSettings const& settings, sim::DiskQuality& quality)
+void apply_disk_settings(DiskSettings const& settings, sim::DiskQuality& quality)
 {
     if (settings.read)
         quality.read = settings.read->distribution();
@@ -51,15 +51,15 @@ sim::PowerLoss power_loss(PowerLoss model)
 }
 
 sim::DiskQuality disk_quality(Scenario const& scenario,
-                              std::map<std::int32_t, DiskSettings> const& own, std::int32_t id,
-                              MachineSpec const* machine)
+                              std::map<std::int32_t, DiskSettings> const& overrides,
+                              std::int32_t id, MachineSpec const* machine)
 {
     sim::DiskQuality quality;
-    lay_over(scenario.storage.by_default, quality);
+    apply_disk_settings(scenario.storage.by_default, quality);
     if (machine != nullptr && scenario.storage.by_default.write == usual_disk().write)
         quality.write = sim::Constant{0};
-    if (auto const found = own.find(id); found != own.end())
-        lay_over(found->second, quality);
+    if (auto const found = overrides.find(id); found != overrides.end())
+        apply_disk_settings(found->second, quality);
     return quality;
 }
 
@@ -71,13 +71,13 @@ void mount_directories(sim::Disk& disk, Scenario const& scenario, std::int32_t b
         resolve_broker_config(scenario.run.kafka, scenario.cluster.config_of_broker(broker));
     std::int32_t index = 0;
     for (std::string const& path : config.log_dirs) {
-        std::vector<DiskSettings> const own = scenario.storage.of_directory(broker, index++);
-        if (own.empty())
+        std::vector<DiskSettings> const overrides = scenario.storage.of_directory(broker, index++);
+        if (overrides.empty())
             continue;
         sim::DiskQuality quality = disk_quality(scenario, scenario.storage.brokers, broker,
                                                 scenario.cluster.machine_of_broker(broker));
-        for (DiskSettings const& settings : own)
-            lay_over(settings, quality);
+        for (DiskSettings const& settings : overrides)
+            apply_disk_settings(settings, quality);
         disk.mount(path, quality);
     }
 }

@@ -10,11 +10,11 @@
 
 namespace odradek::kafka {
 
-// `own` contains the overrides by node number. A `machine` already accounts for writes to the page
-// cache, so the default write latency then becomes zero.
+// `overrides` contains the overrides by node number. A `machine` already accounts for writes to the
+// page cache, so the default write latency then becomes zero.
 sim::DiskQuality disk_quality(Scenario const& scenario,
-                              std::map<std::int32_t, DiskSettings> const& own, std::int32_t id,
-                              MachineSpec const* machine = nullptr);
+                              std::map<std::int32_t, DiskSettings> const& overrides,
+                              std::int32_t id, MachineSpec const* machine = nullptr);
 // Adds the separate disks of storage.directories.
 void mount_directories(sim::Disk& disk, Scenario const& scenario, std::int32_t broker);
 // Unset fields keep their values from `base`.

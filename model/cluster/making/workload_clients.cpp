@@ -24,20 +24,21 @@ constexpr sim::Instant begin_of_run;
 sim::DiskQuality const any_disk;
 
 // "{member}" in a configuration is the client's number in its workload.
-std::string for_member(std::string text, std::string const& client)
+std::string substitute_member(std::string text, std::string const& client)
 {
-    constexpr std::string_view place = "{member}";
-    auto const at = text.find(place);
+    constexpr std::string_view placeholder = "{member}";
+    auto const at = text.find(placeholder);
     auto const bracket = client.rfind('[');
     if (at != std::string::npos && bracket != std::string::npos)
-        text.replace(at, place.size(), client.substr(bracket + 1, client.size() - bracket - 2));
+        text.replace(at, placeholder.size(),
+                     client.substr(bracket + 1, client.size() - bracket - 2));
     return text;
 }
 
 // An exclusive upper bound on the topic's key numbers; 0 if some records have no key.
 std::int64_t key_cardinality(Scenario const& scenario, std::string const& topic, int depth = 0)
 {
-    std::int64_t most = 0;
+    std::int64_t largest = 0;
     for (Workload const& workload : scenario.workloads) {
         std::int64_t cardinality = 0;
         if (auto const* producer = std::get_if<ProducerWorkload>(&workload.is)) {
@@ -54,28 +55,28 @@ std::int64_t key_cardinality(Scenario const& scenario, std::string const& topic,
         }
         if (cardinality == 0)
             return 0;
-        most = std::max(most, cardinality);
+        largest = std::max(largest, cardinality);
     }
-    return most;
+    return largest;
 }
 
 // A client asks for the creation of deleted topics, and of undefined ones if the scenario sets
 // auto.create.topics.enable. It waits for the first creation of every other topic.
-TopicsByAsking created_by_asking(Scenario const& scenario, std::vector<std::string> const& topics)
+TopicsByAsking auto_creation_rules(Scenario const& scenario, std::vector<std::string> const& topics)
 {
     TopicsByAsking creates;
     bool const creates_undefined = scenario.cluster.config.contains("auto.create.topics.enable");
-    auto const is_made = [&](std::string const& name) {
+    auto const is_defined = [&](std::string const& name) {
         return std::any_of(scenario.topics.begin(), scenario.topics.end(),
                            [&](Topic const& topic) { return topic.name == name; }) ||
                std::any_of(
                    scenario.timeline.begin(), scenario.timeline.end(), [&](Step const& step) {
-                       auto const* made = std::get_if<CreateTopicDetails>(&step.action.with);
-                       return made != nullptr && made->topic.name == name;
+                       auto const* creation = std::get_if<CreateTopicDetails>(&step.action.with);
+                       return creation != nullptr && creation->topic.name == name;
                    });
     };
     for (std::string const& name : topics)
-        creates.unseen.push_back({name, creates_undefined && !is_made(name)});
+        creates.unseen.push_back({name, creates_undefined && !is_defined(name)});
     creates.once_seen = true;
     return creates;
 }
@@ -109,44 +110,44 @@ Transformer make_transformer(Scenario const& scenario, Workload const& workload,
                              std::vector<NodeId> const& bootstrap)
 {
     using Pattern = TransformWorkload::Pattern;
-    auto const& is = std::get<TransformWorkload>(workload.is);
+    auto const& spec = std::get<TransformWorkload>(workload.is);
     sim::Instant const start = begin_of_run + workload.start;
     sim::Instant const stop = workload.stop ? begin_of_run + *workload.stop : sim::Instant::never();
-    ConsumerConfig consumer = resolve_consumer_config(scenario.run.kafka, is.consumer_config);
-    if (!is.consumer_config.contains("client.rack"))
+    ConsumerConfig consumer = resolve_consumer_config(scenario.run.kafka, spec.consumer_config);
+    if (!spec.consumer_config.contains("client.rack"))
         consumer.client_rack = workload.rack;
-    consumer.group_instance_id = for_member(consumer.group_instance_id, name);
-    ProducerConfig producer = resolve_producer_config(scenario.run.kafka, is.producer_config);
-    producer.transactional_id = for_member(producer.transactional_id, name);
-    producer.send_call = time_of_send(scenario, workload, producer, is.value);
-    consumer.creates = created_by_asking(scenario, is.topics);
-    producer.creates = created_by_asking(scenario, is.to);
+    consumer.group_instance_id = substitute_member(consumer.group_instance_id, name);
+    ProducerConfig producer = resolve_producer_config(scenario.run.kafka, spec.producer_config);
+    producer.transactional_id = substitute_member(producer.transactional_id, name);
+    producer.send_call = time_of_send(scenario, workload, producer, spec.value);
+    consumer.creates = auto_creation_rules(scenario, spec.topics);
+    producer.creates = auto_creation_rules(scenario, spec.to);
     ReaderWorkload reads;
-    reads.topics = is.topics;
-    reads.processing = is.processing;
-    reads.per_record = is.per_record;
-    reads.poll_timeout = is.poll_timeout;
+    reads.topics = spec.topics;
+    reads.processing = spec.processing;
+    reads.per_record = spec.per_record;
+    reads.poll_timeout = spec.poll_timeout;
     reads.group =
-        GroupSpec{is.group,
-                  is.pattern == Pattern::exactly_once ? GroupSpec::Commit::none
-                                                      : GroupSpec::Commit::synchronous,
-                  is.pattern == Pattern::at_most_once ? GroupSpec::Pattern::at_most_once
-                                                      : GroupSpec::Pattern::at_least_once};
+        GroupSpec{spec.group,
+                  spec.pattern == Pattern::exactly_once ? GroupSpec::Commit::none
+                                                        : GroupSpec::Commit::synchronous,
+                  spec.pattern == Pattern::at_most_once ? GroupSpec::Pattern::at_most_once
+                                                        : GroupSpec::Pattern::at_least_once};
     ProducerWorkload writes;
     writes.rate = std::nullopt;  // Output is sent as soon as input arrives.
-    writes.topics = is.to;
-    writes.value = is.value;
+    writes.topics = spec.to;
+    writes.value = spec.value;
     std::int64_t keys = std::numeric_limits<std::int64_t>::max();
-    for (std::string const& topic : is.topics)
+    for (std::string const& topic : spec.topics)
         keys = std::min(keys, key_cardinality(scenario, topic));
     if (keys > 0)
-        for (std::string const& topic : is.topics) {
+        for (std::string const& topic : spec.topics) {
             writes.key.gen = KeySpec::Gen::uniform;
             writes.key.cardinality =
                 std::max(writes.key.cardinality, key_cardinality(scenario, topic));
         }
     return Transformer(
-        {client, is.pattern, is.abort, is.rewinds},
+        {client, spec.pattern, spec.abort, spec.rewinds},
         Reader(client, name, consumer, reads, start, stop, bootstrap, scenario.protocol),
         Producer(client, name, producer, bind_template(writes, scenario, workload, 0), start,
                  sim::Instant::never(), bootstrap, scenario.protocol));
@@ -165,7 +166,7 @@ Process make_client(Scenario const& scenario, Workload const& workload, std::uin
             !producer->transactions.shared_id)
             config.transactional_id += "-" + std::to_string(index_in_workload);
         config.send_call = time_of_send(scenario, workload, config, producer->value);
-        config.creates = created_by_asking(scenario, producer->topics);
+        config.creates = auto_creation_rules(scenario, producer->topics);
         return Process(Producer(client, name, config,
                                 bind_template(*producer, scenario, workload, index_in_workload),
                                 start, stop, bootstrap, scenario.protocol));
@@ -179,8 +180,8 @@ Process make_client(Scenario const& scenario, Workload const& workload, std::uin
     ConsumerConfig config = resolve_consumer_config(scenario.run.kafka, reader.config);
     if (!reader.config.contains("client.rack"))
         config.client_rack = workload.rack;
-    config.group_instance_id = for_member(config.group_instance_id, name);
-    config.creates = created_by_asking(scenario, reader.topics);
+    config.group_instance_id = substitute_member(config.group_instance_id, name);
+    config.creates = auto_creation_rules(scenario, reader.topics);
     if (reader.share)
         return Process(make_share_consumer({client, index_in_workload, name, config, reader, stop,
                                             begin_of_run + scenario.run.duration, bootstrap,
@@ -251,11 +252,12 @@ sim::Ref<ClientDirectory> client_directory(Scenario const& scenario)
                                 : cluster.controllers.combined ? 0
                                                                : cluster.controllers.count;
     sim::Ref<ClientDirectory> directory;
-    ClientDirectory& made = sim::own(directory);
-    made.first = NodeId{static_cast<std::uint16_t>(others + cluster.brokers.count)};
+    ClientDirectory& contents = sim::own(directory);
+    contents.first = NodeId{static_cast<std::uint16_t>(others + cluster.brokers.count)};
     for (Workload const& workload : scenario.workloads)
         for (std::int32_t i = 0; i < workload.count + workload.later; ++i)
-            made.clients.push_back({workload.user, workload.producer_id(), workload.consumer_id()});
+            contents.clients.push_back(
+                {workload.user, workload.producer_id(), workload.consumer_id()});
     return directory;
 }
 

@@ -54,10 +54,10 @@ std::vector<Movable> movable(MoveReplicaDetails const& details, std::vector<Node
                 replica->empty())
                 continue;
             std::uint32_t const source = replica->files().directory;
-            Movable one{id, broker, destinations_of(details, *broker, source)};
-            if (!one.destinations.empty() &&
+            Movable candidate{id, broker, destinations_of(details, *broker, source)};
+            if (!candidate.destinations.empty() &&
                 (!details.from || std::cmp_equal(*details.from, source)))
-                replicas.push_back(std::move(one));
+                replicas.push_back(std::move(candidate));
         }
     });
     return replicas;
@@ -70,14 +70,14 @@ MoveReplicaDetails draw_move(std::vector<Movable> replicas, Names const& names, 
         return list[chance.below(move_site, 0, list.size())];
     };
     std::vector<TopicId> topics;
-    for (Movable const& one : replicas)
-        if (topics.empty() || topics.back() != one.id.topic)
-            topics.push_back(one.id.topic);
+    for (Movable const& candidate : replicas)
+        if (topics.empty() || topics.back() != candidate.id.topic)
+            topics.push_back(candidate.id.topic);
     TopicId const topic = pick(topics);
-    std::erase_if(replicas, [&](Movable const& one) { return one.id.topic != topic; });
-    Movable const one = pick(replicas);
-    return {names.topic(topic), one.id.partition, one.broker->config().id.value,
-            static_cast<std::int32_t>(pick(one.destinations)), std::nullopt};
+    std::erase_if(replicas, [&](Movable const& candidate) { return candidate.id.topic != topic; });
+    Movable const candidate = pick(replicas);
+    return {names.topic(topic), candidate.id.partition, candidate.broker->config().id.value,
+            static_cast<std::int32_t>(pick(candidate.destinations)), std::nullopt};
 }
 
 }  // namespace
@@ -107,12 +107,15 @@ void plan_replica_move(Action const& action, std::vector<NodeId> const& targets,
         if (!details.from)
             plan.drawn = details = moves::draw_move(replicas, cluster.names, chance);
         else
-            for (moves::Movable const& one : replicas) {
+            for (moves::Movable const& candidate : replicas) {
                 auto const earlier = std::count_if(
-                    order.replicas.begin(), order.replicas.end(),
-                    [&](auto const& other) { return other.broker == one.broker->config().id; });
-                add(*one.broker, cluster.names.topic(one.id.topic), one.id.partition,
-                    one.destinations[static_cast<std::size_t>(earlier) % one.destinations.size()]);
+                    order.replicas.begin(), order.replicas.end(), [&](auto const& other) {
+                        return other.broker == candidate.broker->config().id;
+                    });
+                add(*candidate.broker, cluster.names.topic(candidate.id.topic),
+                    candidate.id.partition,
+                    candidate.destinations[static_cast<std::size_t>(earlier) %
+                                           candidate.destinations.size()]);
             }
     }
     if (!details.from)

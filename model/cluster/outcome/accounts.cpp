@@ -115,13 +115,13 @@ void report_abandoned_records(check::Account const& group, sim::Instant end,
 {
     constexpr std::string_view loss = "lost-processing";
     check::Violation const* precursor = nullptr;
-    for (check::Violation const& one : verdicts.violations()) {
-        if (one.subject.group != group.name)
+    for (check::Violation const& violation : verdicts.violations()) {
+        if (violation.subject.group != group.name)
             continue;
-        if (one.name == loss)
+        if (violation.name == loss)
             return;
-        if (precursor == nullptr && covers_invariant(loss, one.name))
-            precursor = &one;
+        if (precursor == nullptr && covers_invariant(loss, violation.name))
+            precursor = &violation;
     }
     std::uint64_t const lost = group.inputs[InputOutcome::lost];
     if (lost == 0 || precursor == nullptr)

@@ -183,19 +183,19 @@ void add_throttle_notice(std::vector<Deed> const& steps, Situation const& cluste
 
 }  // namespace
 
-void add_capacity_notices(RunHistory const& past, Situation const& cluster,
+void add_capacity_notices(RunHistory const& history, Situation const& cluster,
                           std::vector<Notice>& notices)
 {
-    add_rejection_notices(past.limits, cluster, notices);
+    add_rejection_notices(history.limits, cluster, notices);
     auto const has_step = [&](auto const& matches) {
-        return std::ranges::any_of(past.steps.applied,
+        return std::ranges::any_of(history.steps.applied,
                                    [&](Deed const& step) { return matches(step.action); });
     };
     if (!has_step([](Action const& action) { return action.verb == Verb::disk_full; }))
-        for (NodeId const node : past.incidents.full_disks())
+        for (NodeId const node : history.incidents.full_disks())
             if (cluster.roster.is_broker(node))
-                add_disk_notice(node, past.limits, cluster, notices);
-    add_throttle_notice(past.steps.applied, cluster, notices);
+                add_disk_notice(node, history.limits, cluster, notices);
+    add_throttle_notice(history.steps.applied, cluster, notices);
 }
 
 }  // namespace odradek::kafka

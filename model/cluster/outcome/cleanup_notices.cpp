@@ -91,8 +91,8 @@ std::string compaction_obstacle(LeaderLog const& leader, ProtocolSwitches const&
 
 class CleanupReview {
 public:
-    CleanupReview(RunHistory const& past, Situation const& cluster)
-        : past_(past), cluster_(cluster), figures_(past.limits)
+    CleanupReview(RunHistory const& history, Situation const& cluster)
+        : history_(history), cluster_(cluster), figures_(history.limits)
     {
     }
 
@@ -169,7 +169,7 @@ private:
     void review_temporary_retention()
     {
         std::map<std::pair<std::string, std::string>, std::pair<sim::Instant, std::string>> limits;
-        for (Deed const& step : past_.steps.applied) {
+        for (Deed const& step : history_.steps.applied) {
             auto const* const change = std::get_if<ConfigDetails>(&step.action.with);
             if (change == nullptr || change->topic.empty() || step.chaos)
                 continue;
@@ -202,7 +202,7 @@ private:
                         words::brief(to - from), retention_check_text(leader->broker)));
     }
 
-    RunHistory const& past_;
+    RunHistory const& history_;
     Situation const& cluster_;
     TopicLimitFigures const& figures_;
     std::map<std::string, Kind> kinds_;
@@ -210,10 +210,10 @@ private:
 
 }  // namespace
 
-void add_cleanup_notices(RunHistory const& past, Situation const& cluster,
+void add_cleanup_notices(RunHistory const& history, Situation const& cluster,
                          std::vector<Notice>& notices)
 {
-    CleanupReview(past, cluster).add_notices(notices);
+    CleanupReview(history, cluster).add_notices(notices);
 }
 
 }  // namespace odradek::kafka

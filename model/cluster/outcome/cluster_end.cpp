@@ -21,8 +21,8 @@ constexpr sim::Duration silent_member_threshold{15'000'000'000};  // Five heartb
 // that timeout. `now` is on the coordinator's clock, like the session.
 bool awaits_session_expiry(ClassicGroup const& group, sim::Instant now)
 {
-    return std::any_of(group.members().begin(), group.members().end(), [&](auto const& one) {
-        ClassicMember const& member = one.second;
+    return std::any_of(group.members().begin(), group.members().end(), [&](auto const& entry) {
+        ClassicMember const& member = entry.second;
         return !member.heartbeat_satisfied() && member.expires != sim::Instant::never() &&
                member.expires > now &&
                now - (member.expires - member.session_timeout) > silent_member_threshold;
@@ -105,26 +105,27 @@ void describe_servers(Situation const& cluster, check::ClusterEnd& end)
         Process const& process = cluster.engine.process(node);
         if (process.image() == nullptr)
             continue;
-        check::NodeEnd& one = end.nodes.emplace_back();
-        one.name = cluster.name(node);
-        one.running = cluster.engine.running(node);
-        one.is_absent = cluster.is_absent(node);
-        one.is_in_probe_loop =
+        check::NodeEnd& server = end.nodes.emplace_back();
+        server.name = cluster.name(node);
+        server.running = cluster.engine.running(node);
+        server.is_absent = cluster.is_absent(node);
+        server.is_in_probe_loop =
             cluster.processes != nullptr && (*cluster.processes)[node].is_in_probe_loop;
-        one.image = *process.image();
-        one.reads_log = process.as<KafkaServer>() == nullptr;
+        server.image = *process.image();
+        server.reads_log = process.as<KafkaServer>() == nullptr;
         auto const* const broker = process.as<Broker>();
         if (broker == nullptr)
             continue;
-        one.broker = broker->id();
-        if (auto const* const life = process.as<BrokerLifecycle>())
-            one.state = fmt::format("is {} and {}, at metadata offset {}", to_string(life->state()),
-                                    life->is_fenced() ? "fenced" : "not fenced",
-                                    broker->image().end_offset().value);
+        server.broker = broker->id();
+        if (auto const* const lifecycle = process.as<BrokerLifecycle>())
+            server.state =
+                fmt::format("is {} and {}, at metadata offset {}", to_string(lifecycle->state()),
+                            lifecycle->is_fenced() ? "fenced" : "not fenced",
+                            broker->image().end_offset().value);
         else if (auto const* const client = process.as<zookeeper::Client>())
-            one.state = client->connected()
-                            ? fmt::format("has ZooKeeper session {:#x}", client->session())
-                            : "is not connected to ZooKeeper";
+            server.state = client->connected()
+                               ? fmt::format("has ZooKeeper session {:#x}", client->session())
+                               : "is not connected to ZooKeeper";
     }
     end.metadata_log = cluster.controllers().committed_log();
 }
@@ -149,12 +150,12 @@ sim::LongList<BatchRef> batches_read(Log const& log, sim::Disk const& disk)
 // For each partition, a replica with verified indexes. Most other replicas are identical to it.
 using VerifiedLogs = std::map<TopicPartition, Log const*>;
 
-std::string audit(Log const& log, check::ReplicaEnd& replica, VerifiedLogs& sound)
+std::string index_disagreement(Log const& log, check::ReplicaEnd& replica, VerifiedLogs& verified)
 {
-    constexpr std::size_t worth_a_search = 64;
-    if (replica.batches.size() < worth_a_search)
+    constexpr std::size_t min_batches_to_compare = 64;
+    if (replica.batches.size() < min_batches_to_compare)
         return log.disagreement(replica.index_entries);
-    Log const*& known = sound[replica.partition];
+    Log const*& known = verified[replica.partition];
     std::string found = log.disagreement(replica.index_entries, known);
     if (found.empty())
         known = &log;
@@ -170,7 +171,7 @@ void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
     for (NodeId const node : cluster.roster.brokers())
         hosted += engine.process(node).as<Broker>()->replicas().partitions().size();
     end.replicas.reserve(hosted);
-    VerifiedLogs sound;
+    VerifiedLogs verified;
     for (NodeId const node : cluster.roster.brokers()) {
         Broker const& broker = *engine.process(node).as<Broker>();
         PartitionTable const& table = broker.replicas().partitions();
@@ -192,7 +193,7 @@ void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
             replica.high_watermark = partition->log().high_watermark();
             replica.last_stable_offset = partition->log().last_stable_offset();
             replica.batches = batches_read(partition->log(), engine.disk(engine.host_of(node)));
-            replica.disagreement = audit(partition->log(), replica, sound);
+            replica.disagreement = index_disagreement(partition->log(), replica, verified);
             end.replicas.push_back(std::move(replica));
         }
     }
@@ -257,9 +258,9 @@ void describe_coordinators(Situation const& cluster, check::ClusterEnd& end)
         for (auto const& shard : broker.transactions().shards().entries()) {
             // An isolated coordinator may not know that it was replaced.
             auto const topic = committed.topic(transaction_state_topic_name);
-            PartitionRegistration const* const led =
+            PartitionRegistration const* const registration =
                 topic ? committed.partition({topic->id(), shard.partition}) : nullptr;
-            if (shard.loading || led == nullptr || led->leader != broker.id())
+            if (shard.loading || registration == nullptr || registration->leader != broker.id())
                 continue;
             for (auto const& [id, transaction] : shard.shard.transactions)
                 end.transactions.push_back(
@@ -268,9 +269,10 @@ void describe_coordinators(Situation const& cluster, check::ClusterEnd& end)
         for (auto const& shard : broker.groups().shards().entries()) {
             auto const topic = committed.topic(consumer_offsets_topic_name);
             TopicPartition const id{topic ? topic->id() : TopicId{}, shard.partition};
-            PartitionRegistration const* const led = topic ? committed.partition(id) : nullptr;
+            PartitionRegistration const* const registration =
+                topic ? committed.partition(id) : nullptr;
             Partition const* const log = broker.replicas().partition(id);
-            if (led == nullptr || led->leader != broker.id() || log == nullptr)
+            if (registration == nullptr || registration->leader != broker.id() || log == nullptr)
                 continue;
             std::vector<BatchRef> batches;
             log->log().for_each_batch([&](BatchRef const& batch) { batches.push_back(batch); });

@@ -69,17 +69,17 @@ sim::Duration consumer_recovery_timeout(ConsumerConfig const& config, sim::Durat
 FinalState::Lack unstable_member(Reader const& reader, bool has_died)
 {
     ConsumerCoordinator const& member = *reader.group();
-    std::string what =
+    std::string message =
         fmt::format("{} is not a stable member of group {}", reader.name(), member.group());
     if (has_died)
-        what +=
+        message +=
             fmt::format(": it failed with {}, and no other member is running",
                         member.failed() ? to_string(*member.failed()) : "an exception in poll()");
     else if (std::optional<Duration> const timeout = member.pending_join_timeout())
-        what += fmt::format(": it is waiting for a JoinGroup response, for up to {} (see "
-                            "max.poll.interval.ms)",
-                            to_string(*timeout));
-    return {what};
+        message += fmt::format(": it is waiting for a JoinGroup response, for up to {} (see "
+                               "max.poll.interval.ms)",
+                               to_string(*timeout));
+    return {message};
 }
 
 // Inspects the clients of one group, or one reader.

@@ -8,10 +8,10 @@
 namespace odradek::kafka {
 
 // Retention and compaction. Tiered topics have their own report.
-void add_cleanup_notices(RunHistory const& past, Situation const& cluster,
+void add_cleanup_notices(RunHistory const& history, Situation const& cluster,
                          std::vector<Notice>& notices);
 // Rejected writes, full disks and throttles without effect.
-void add_capacity_notices(RunHistory const& past, Situation const& cluster,
+void add_capacity_notices(RunHistory const& history, Situation const& cluster,
                           std::vector<Notice>& notices);
 // Consumers that cannot keep up.
 void add_overload_notices(std::vector<Deed> const& steps, RunResult const& result,

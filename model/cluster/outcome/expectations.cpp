@@ -52,15 +52,15 @@ void judge_expectations(Watches const& watches, std::vector<ExpectationResult> m
                         check::ClusterEnd const& end, Situation const& cluster,
                         check::Judges& checkers, RunResult& result)
 {
-    std::vector<std::uint64_t> seen;
+    std::vector<std::uint64_t> occurrences;
     for (std::size_t i = 0; i < cluster.scenario.expect.sometimes.size(); ++i)
-        seen.push_back(watches.seen(i));
-    judge_expectations(cluster.scenario, cluster.names, seen, std::move(metrics), end,
+        occurrences.push_back(watches.seen(i));
+    judge_expectations(cluster.scenario, cluster.names, occurrences, std::move(metrics), end,
                        *simulated_final_state(cluster, result), checkers, result);
 }
 
 void judge_expectations(Scenario const& scenario, Names const& names,
-                        std::vector<std::uint64_t> const& seen,
+                        std::vector<std::uint64_t> const& occurrences,
                         std::vector<ExpectationResult> metrics, check::ClusterEnd const& end,
                         FinalState const& cluster, check::Judges& checkers, RunResult& result)
 {
@@ -74,8 +74,8 @@ void judge_expectations(Scenario const& scenario, Names const& names,
         add_unchecked_notices(checks, expect, result);
     }
     weigh(result.notices, expect);
-    auto const about = [&](check::Violation const& violation, std::string const& name,
-                           std::string const& topic) {
+    auto const matches = [&](check::Violation const& violation, std::string const& name,
+                             std::string const& topic) {
         return covers_invariant(name, violation.name) &&
                (topic.empty() || names.topic(violation.partition.topic) == topic);
     };
@@ -83,7 +83,7 @@ void judge_expectations(Scenario const& scenario, Names const& names,
     auto const tally = [&](std::string const& name, std::string const& topic) {
         std::uint64_t found = 0;
         for (std::size_t i = 0; i < result.violations.size(); ++i)
-            if (about(result.violations[i], name, topic)) {
+            if (matches(result.violations[i], name, topic)) {
                 found += result.violations[i].name == name ? result.violations[i].count : 0;
                 result.expected[i] = true;
             }
@@ -110,8 +110,8 @@ void judge_expectations(Scenario const& scenario, Names const& names,
     for (std::size_t i = 0; i < expect.sometimes.size(); ++i)
         result.expectations.push_back(
             {Kind::sometimes, expect.sometimes[i].name,
-             seen[i] >= static_cast<std::uint64_t>(expect.sometimes[i].min),
-             fmt::format("seen {}", seen[i])});
+             occurrences[i] >= static_cast<std::uint64_t>(expect.sometimes[i].min),
+             fmt::format("seen {}", occurrences[i])});
     std::move(checks.begin(), checks.end(), std::back_inserter(result.expectations));
     decide_verdict(result);
 }
@@ -129,7 +129,7 @@ void decide_verdict(RunResult& result)
         result.verdict = RunResult::Verdict::violated;
     else if (!result.inconclusive_because.empty() ||
              std::any_of(result.notices.begin(), result.notices.end(),
-                         [](Notice const& one) { return one.untried && !one.expected; }))
+                         [](Notice const& notice) { return notice.untried && !notice.expected; }))
         result.verdict = RunResult::Verdict::inconclusive;
 }
 

@@ -13,10 +13,10 @@
 
 namespace odradek::kafka {
 
-// `seen` counts the occurrences of each `sometimes` condition, and `metrics` has the result of each
-// bound. `result` must be otherwise complete, and receives the verdict.
+// `occurrences` counts the occurrences of each `sometimes` condition, and `metrics` has the result
+// of each bound. `result` must be otherwise complete, and receives the verdict.
 void judge_expectations(Scenario const& scenario, Names const& names,
-                        std::vector<std::uint64_t> const& seen,
+                        std::vector<std::uint64_t> const& occurrences,
                         std::vector<ExpectationResult> metrics, check::ClusterEnd const& end,
                         FinalState const& cluster, check::Judges& checkers, RunResult& result);
 

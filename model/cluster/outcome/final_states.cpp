@@ -21,18 +21,20 @@ bool waits_for_external_timeout(check::ReplicaEnd const& leader, check::ClusterE
     for (BatchRef const& batch : leader.batches.one_by_one())
         if (batch->end_offset() > leader.last_stable_offset)
             return batch->external() &&
-                   std::any_of(
-                       end.transactions.begin(), end.transactions.end(), [&](auto const& one) {
-                           return one.is.producer_id == batch->producer_id &&
-                                  std::binary_search(one.is.partitions.begin(),
-                                                     one.is.partitions.end(), leader.partition);
-                       });
+                   std::any_of(end.transactions.begin(), end.transactions.end(),
+                               [&](auto const& transaction) {
+                                   return transaction.is.producer_id == batch->producer_id &&
+                                          std::binary_search(transaction.is.partitions.begin(),
+                                                             transaction.is.partitions.end(),
+                                                             leader.partition);
+                               });
     return false;
 }
 
 // The reason that a partition has not reached the state.
-std::optional<std::string> missing_in(check::PartitionEnd const& partition,
-                                      std::string const& final_state, FinishedRun const& run)
+std::optional<std::string> partition_shortfall(check::PartitionEnd const& partition,
+                                               std::string const& final_state,
+                                               FinishedRun const& run)
 {
     check::ClusterEnd const& end = run.end;
     auto const name = [&] { return run.names.partition(partition.partition); };
@@ -45,12 +47,13 @@ std::optional<std::string> missing_in(check::PartitionEnd const& partition,
         return fmt::format("{} is under-replicated: ISR {}, replicas {}", name(),
                            sim::print(partition.isr), sim::print(partition.replicas));
     if (final_state == "reassignments-complete") {
-        PartitionRegistration const* const now = run.cluster.image().partition(partition.partition);
-        if (now != nullptr && now->reassigning())
+        PartitionRegistration const* const registration =
+            run.cluster.image().partition(partition.partition);
+        if (registration != nullptr && registration->reassigning())
             return fmt::format(
                 "{} is still being reassigned: replicas {}, adding {}, removing {}, ISR {}", name(),
-                sim::print(now->replicas), sim::print(now->adding), sim::print(now->removing),
-                sim::print(now->isr));
+                sim::print(registration->replicas), sim::print(registration->adding),
+                sim::print(registration->removing), sim::print(registration->isr));
     }
     if (final_state == "preferred-leaders" && partition.leader != partition.replicas.front())
         return fmt::format("{} is led by broker-{}, not by its preferred leader broker-{}", name(),
@@ -128,10 +131,10 @@ std::optional<FinalState::Lack> find_shortfalls(std::string const& state, Finish
         places.emplace_back();
     }
     for (check::PartitionEnd const& partition : run.end.partitions)
-        if (auto const what = missing_in(partition, state, run)) {
+        if (auto const reason = partition_shortfall(partition, state, run)) {
             places.push_back({run.names.partition(partition.partition), {}});
             if (!first)
-                first = {*what, places.back().partition};
+                first = {*reason, places.back().partition};
         }
     return first;
 }
@@ -192,10 +195,10 @@ std::string missing_subject(std::string const& state, FinishedRun const& run)
 ExpectationResult check_final_state(std::string const& state, FinishedRun const& run)
 {
     ExpectationResult result{ExpectationResult::Kind::final_state, state, true, "reached"};
-    if (auto const lack = find_shortfalls(state, run, result.shortfalls)) {
+    if (auto const unmet = find_shortfalls(state, run, result.shortfalls)) {
         result.held = false;
-        result.detail = lack->what;
-        result.partition = lack->partition;
+        result.detail = unmet->what;
+        result.partition = unmet->partition;
     } else if (std::string const reason = missing_subject(state, run); !reason.empty()) {
         result.vacuous = true;
         result.detail = reason;

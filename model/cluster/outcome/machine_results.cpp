@@ -60,7 +60,7 @@ MachineResult result_of(Situation const& cluster, NodeId node, MachineSpec const
 
 }  // namespace
 
-std::vector<MachineResult::Part> work_of_broker(Situation const& cluster, NodeId node)
+std::vector<MachineResult::Part> broker_resource_work(Situation const& cluster, NodeId node)
 {
     MachineSpec const* const spec =
         cluster.scenario.cluster.machine_of_broker(cluster.roster.broker_id(node).value);

@@ -12,6 +12,6 @@ namespace odradek::kafka {
 std::vector<MachineResult> machine_results(Situation const& cluster, sim::Instant settle_begin);
 // For each resource of a broker, its work so far in thousandths of a second at full load. Empty
 // without a machine.
-std::vector<MachineResult::Part> work_of_broker(Situation const& cluster, NodeId node);
+std::vector<MachineResult::Part> broker_resource_work(Situation const& cluster, NodeId node);
 
 }  // namespace odradek::kafka

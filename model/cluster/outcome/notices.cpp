@@ -35,9 +35,11 @@ static std::vector<std::string> protocol_overrides(Scenario const& scenario)
 {
     std::vector<std::string> overrides;
     ProtocolSwitches const released = default_switches(scenario.run.kafka);
-    for (Switch const& one : all_switches())
-        if (std::size_t const value = one.get(scenario.protocol); value != one.get(released))
-            overrides.push_back(fmt::format("{}={}", one.name, one.values[value].name));
+    for (Switch const& protocol_switch : all_switches())
+        if (std::size_t const value = protocol_switch.get(scenario.protocol);
+            value != protocol_switch.get(released))
+            overrides.push_back(
+                fmt::format("{}={}", protocol_switch.name, protocol_switch.values[value].name));
     return overrides;
 }
 
@@ -50,17 +52,17 @@ namespace {
 
 class Notices {
 public:
-    Notices(RunHistory const& past, RunResult const& result, Situation const& cluster)
-        : past_(past), result_(result), cluster_(cluster)
+    Notices(RunHistory const& history, RunResult const& result, Situation const& cluster)
+        : history_(history), result_(result), cluster_(cluster)
     {
     }
 
     std::vector<Notice> all();
 
 private:
-    void notice(std::string name, std::string about, std::string what, bool untried)
+    void notice(std::string name, std::string about, std::string message, bool inconclusive)
     {
-        notices_.push_back({std::move(name), std::move(about), std::move(what), untried});
+        notices_.push_back({std::move(name), std::move(about), std::move(message), inconclusive});
     }
     void notice_topics();
     void notice_refusals();
@@ -68,7 +70,7 @@ private:
     void notice_lowered_replication();
     void notice_protocol();
 
-    RunHistory const& past_;
+    RunHistory const& history_;
     RunResult const& result_;
     Situation const& cluster_;
     std::vector<Notice> notices_;
@@ -119,28 +121,28 @@ bool was_recreated_as_requested(Action const& action, Situation const& cluster)
 
 void Notices::notice_refusals()
 {
-    auto const add = [&](Asked const& asked, std::string const& what) {
-        notice("step-refused", "", step_label(past_.steps.script, asked) + " " + what, true);
+    auto const add = [&](Asked const& origin, std::string const& message) {
+        notice("step-refused", "", step_label(history_.steps.script, origin) + " " + message, true);
     };
     std::vector<AdminResult> const& results =
         cluster_.engine.process(cluster_.roster.admin()).as<Admin>()->results();
-    for (auto const& [number, asked] : past_.asked.requests()) {
+    for (auto const& [number, origin] : history_.operators.requests()) {
         if (number >= results.size()) {
-            add(asked, "received no response before the run ended");
+            add(origin, "received no response before the run ended");
             continue;
         }
         AdminResult const& result = results[number];
         if (result.error == Error::topic_already_exists &&
-            was_recreated_as_requested(past_.steps.script.action(asked.step), cluster_))
+            was_recreated_as_requested(history_.steps.script.action(origin.step), cluster_))
             continue;
         if (result.error == Error::request_timed_out)
-            add(asked, "timed out, so its outcome is unknown");
+            add(origin, "timed out, so its outcome is unknown");
         // ELECTION_NOT_NEEDED means that the desired replica already leads.
         else if (result.error != Error::none && result.error != Error::election_not_needed)
-            add(asked, "was rejected: " + refusal_text(result.error, result.message));
+            add(origin, "was rejected: " + refusal_text(result.error, result.message));
     }
-    for (auto const& [asked, why] : past_.asked.refused())
-        add(asked, "was rejected: " + why);
+    for (auto const& [origin, reason] : history_.operators.refused())
+        add(origin, "was rejected: " + reason);
 }
 
 void Notices::notice_unfinished_steps()
@@ -152,25 +154,24 @@ void Notices::notice_unfinished_steps()
                 if (partition.controller.isr.size() < partition.controller.replicas.size())
                     restart.shortfalls.push_back({partition.name, {}});
     for (NodeId const node : cluster_.roster.servers())
-        if (past_.steps.processes[node].stopping && cluster_.engine.running(node))
+        if (history_.steps.processes[node].stopping && cluster_.engine.running(node))
             notice(
                 "step-unfinished", "",
                 fmt::format("{} was still shutting down when the run ended", cluster_.name(node)),
                 true);
     std::vector<std::string> moving;
-    cluster_.image().for_each_partition([&](TopicPartition id, PartitionRegistration const& one) {
-        if (one.reassigning())
+    cluster_.image().for_each_partition([&](TopicPartition id, PartitionRegistration const& state) {
+        if (state.reassigning())
             moving.push_back(fmt::format("{} (adding {}, removing {}, ISR {})",
-                                         cluster_.names.partition(id), sim::print(one.adding),
-                                         sim::print(one.removing), sim::print(one.isr)));
+                                         cluster_.names.partition(id), sim::print(state.adding),
+                                         sim::print(state.removing), sim::print(state.isr)));
     });
     if (moving.empty())
         return;
     // The scenario did not ask for a move that chaos drew.
-    bool const requested =
-        std::any_of(past_.steps.applied.begin(), past_.steps.applied.end(), [](Deed const& one) {
-            return !one.chaos && one.action.verb == Verb::reassign;
-        });
+    bool const requested = std::any_of(
+        history_.steps.applied.begin(), history_.steps.applied.end(),
+        [](Deed const& step) { return !step.chaos && step.action.verb == Verb::reassign; });
     notice("step-unfinished", "",
            fmt::format("the reassignment of {}{} was not complete when the run ended", moving[0],
                        moving.size() == 1 ? "" : fmt::format(" and {} more", moving.size() - 1)),
@@ -180,7 +181,7 @@ void Notices::notice_unfinished_steps()
 // Kafka accepts a plan that omits replicas, and then reports the partition as fully replicated.
 void Notices::notice_lowered_replication()
 {
-    for (auto const& [id, initial] : past_.limits.initial_replication_factors) {
+    for (auto const& [id, initial] : history_.limits.initial_replication_factors) {
         auto const topic = cluster_.image().topic(id);
         std::int64_t partitions = 0;
         std::size_t fewest = initial;
@@ -212,21 +213,21 @@ std::vector<Notice> Notices::all()
 {
     notice_topics();
     notice_refusals();
-    add_step_notices(past_.steps, cluster_, notices_);
+    add_step_notices(history_.steps, cluster_, notices_);
     notice_unfinished_steps();
-    add_unfired_fault_notices(past_.steps.script, past_.request_faults, notices_);
+    add_unfired_fault_notices(history_.steps.script, history_.request_faults, notices_);
     notice_lowered_replication();
     notice_protocol();
     add_workload_notices(result_, cluster_, notices_);
-    add_connection_notices(past_.steps.applied, cluster_, notices_);
-    for (auto const& more : {past_.incidents.notices(), past_.saturation.notices(cluster_),
-                             difference_notices(past_, cluster_)})
+    add_connection_notices(history_.steps.applied, cluster_, notices_);
+    for (auto const& more : {history_.incidents.notices(), history_.saturation.notices(cluster_),
+                             difference_notices(history_, cluster_)})
         notices_.insert(notices_.end(), more.begin(), more.end());
     for (Notice& notice : notices_of_records(
-             {cluster_.scenario, cluster_.names, cluster_.image(), past_.judges}, result_))
+             {cluster_.scenario, cluster_.names, cluster_.image(), history_.judges}, result_))
         notices_.push_back(std::move(notice));
-    add_capacity_notices(past_, cluster_, notices_);
-    add_cleanup_notices(past_, cluster_, notices_);
+    add_capacity_notices(history_, cluster_, notices_);
+    add_cleanup_notices(history_, cluster_, notices_);
     return std::move(notices_);
 }
 
@@ -256,54 +257,57 @@ void add_unfired_fault_notices(Script const& script, RequestFaults const& faults
 void add_step_notices(TimelineState const& steps, Situation const& layout,
                       std::vector<Notice>& notices)
 {
-    std::map<std::uint32_t, Deed const*> done;
-    std::set<std::uint32_t> met;
-    for (Deed const& deed : steps.applied) {
-        done.try_emplace(deed.step, &deed);
-        auto const& sides = deed.action.between;
-        if (!deed.action.target.empty() ||
+    std::map<std::uint32_t, Deed const*> first_runs;
+    std::set<std::uint32_t> had_target;
+    for (Deed const& applied : steps.applied) {
+        first_runs.try_emplace(applied.step, &applied);
+        auto const& sides = applied.action.between;
+        if (!applied.action.target.empty() ||
             (!sides.empty() &&
              std::ranges::none_of(sides, [](Selector const& side) { return side.empty(); })))
-            met.insert(deed.step);
+            had_target.insert(applied.step);
     }
-    steps.script.for_each_step([&](std::uint32_t number, Step const& one) {
-        std::string const name = fmt::format("the {} step{}", to_string(one.action.verb),
-                                             one.id.empty() ? "" : fmt::format(" \"{}\"", one.id));
-        bool const waits =
-            std::holds_alternative<When>(one.trigger) || std::holds_alternative<After>(one.trigger);
-        auto const first = done.find(number);
-        if (first == done.end()) {
+    steps.script.for_each_step([&](std::uint32_t number, Step const& step) {
+        std::string const name =
+            fmt::format("the {} step{}", to_string(step.action.verb),
+                        step.id.empty() ? "" : fmt::format(" \"{}\"", step.id));
+        bool const waits = std::holds_alternative<When>(step.trigger) ||
+                           std::holds_alternative<After>(step.trigger);
+        auto const first = first_runs.find(number);
+        if (first == first_runs.end()) {
             if (waits)
-                notices.push_back({"step-never-came", one.id,
+                notices.push_back({"step-never-came", step.id,
                                    name + " never ran because its trigger did not fire", false});
             else if (layout.scenario.external)
                 notices.push_back(
-                    {"step-unfinished", one.id,
+                    {"step-unfinished", step.id,
                      name + (layout.scenario.has_program_workload()
                                  ? " never ran because the programs ended before its time"
                                  : " never ran because the server stopped before its time"),
                      true});
-        } else if ((!one.action.target.empty() || !one.action.between.empty()) &&
-                   !met.contains(number)) {
+        } else if ((!step.action.target.empty() || !step.action.between.empty()) &&
+                   !had_target.contains(number)) {
             notices.push_back(
-                {"step-met-nobody", one.id,
+                {"step-met-nobody", step.id,
                  fmt::format("{} at {} found no target: no process matched {}", name,
                              to_string(first->second->at),
-                             one.action.target.empty() ? "one side of \"between\""
-                                                       : to_string(one.action.target)),
+                             step.action.target.empty() ? "one side of \"between\""
+                                                        : to_string(step.action.target)),
                  true});
         }
     });
-    for (Restarts::Unfinished const& one : steps.restarts.unfinished())
-        notices.push_back({"step-unfinished", "",
-                           step_label(steps.script, one.by) + one.text(layout.name(one.node)),
-                           one.skips_work});
-    for (Scaling const& one : steps.scalings.all())
-        if (!one.is_over())
-            notices.push_back({"step-unfinished", "",
-                               fmt::format("{} was still {} when the run ended",
-                                           step_label(steps.script, one.by), progress_text(one)),
-                               true});
+    for (Restarts::Unfinished const& restart : steps.restarts.unfinished())
+        notices.push_back(
+            {"step-unfinished", "",
+             step_label(steps.script, restart.by) + restart.text(layout.name(restart.node)),
+             restart.skips_work});
+    for (Scaling const& scaling : steps.scalings.all())
+        if (!scaling.is_over())
+            notices.push_back(
+                {"step-unfinished", "",
+                 fmt::format("{} was still {} when the run ended",
+                             step_label(steps.script, scaling.by), progress_text(scaling)),
+                 true});
     for (Restarts::Round const& round : steps.restarts.rounds())
         if (!round.reconciliation.first_failure.empty())
             notices.push_back({"reconciliation-failed", "",
@@ -312,10 +316,10 @@ void add_step_notices(TimelineState const& steps, Situation const& layout,
                                false});
 }
 
-std::vector<Notice> notices_of(RunHistory const& past, RunResult const& result,
+std::vector<Notice> notices_of(RunHistory const& history, RunResult const& result,
                                Situation const& cluster)
 {
-    std::vector<Notice> notices = Notices(past, result, cluster).all();
+    std::vector<Notice> notices = Notices(history, result, cluster).all();
     // These two are not among known_notices(), so no scenario can allow them.
     if (auto const& setup = cluster.scenario.external; setup && !setup->recording_gap.empty())
         notices.insert(notices.begin(), {"recording-incomplete", "", setup->recording_gap, true});

@@ -21,14 +21,14 @@ namespace odradek::kafka {
 struct RunHistory {
     TimelineState const& steps;
     RequestFaults const& request_faults;
-    Operator const& asked;
+    Operator const& operators;
     ServerIncidents const& incidents;
     Saturation const& saturation;
     check::Judges const& judges;
     TopicLimitFigures const& limits;
 };
 // Notices that affect the verdict come first. `result` must have its clients, groups and receipts.
-std::vector<Notice> notices_of(RunHistory const& past, RunResult const& result,
+std::vector<Notice> notices_of(RunHistory const& history, RunResult const& result,
                                Situation const& cluster);
 
 // "the reassign step at 20 s"
@@ -48,13 +48,13 @@ bool has_topics(std::vector<std::string> const& topics, Scenario const& scenario
                 MetadataImage const& image);
 
 // -- Notices about records, for both simulated and real clusters.
-struct RecordsPast {
+struct RecordNoticeInputs {
     Scenario const& scenario;
     Names const& names;
     MetadataImage const& image;
     check::Judges const& judges;
 };
-std::vector<Notice> notices_of_records(RecordsPast const& past, RunResult const& result);
+std::vector<Notice> notices_of_records(RecordNoticeInputs const& inputs, RunResult const& result);
 // Moves the notices that affect the verdict to the front, and marks the expected ones.
 void weigh(std::vector<Notice>& notices, Expect const& expect);
 

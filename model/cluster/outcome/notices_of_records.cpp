@@ -18,11 +18,12 @@ std::string records(std::uint64_t count)
     return fmt::format("{} record{}", count, count == 1 ? "" : "s");
 }
 
-std::string why_text(ReceiptResult::Why why, std::uint64_t count, std::string const& reset)
+std::string missed_reason_text(ReceiptResult::Why reason, std::uint64_t count,
+                               std::string const& reset)
 {
     using Why = ReceiptResult::Why;
     std::string const were = fmt::format("{} {}", count, count == 1 ? "was" : "were");
-    switch (why) {
+    switch (reason) {
     case Why::reset:
         return fmt::format("{} written before it started consuming (auto.offset.reset={})", were,
                            reset);
@@ -48,23 +49,24 @@ std::string call_noun(std::string const& call)
 bool deletes(Scenario const& scenario, std::string const& topic)
 {
     return std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [&](Step const& step) {
-        auto const* gone = std::get_if<DeleteTopicDetails>(&step.action.with);
-        return gone != nullptr && gone->topic == topic;
+        auto const* deletion = std::get_if<DeleteTopicDetails>(&step.action.with);
+        return deletion != nullptr && deletion->topic == topic;
     });
 }
 
 std::string most_frequent_error(RunResult const& result, std::string const& workload,
                                 std::string_view call)
 {
-    for (ClientErrorResult const& one : result.client_errors)
-        if (one.workload == workload && one.call == call)
-            return one.error;
+    for (ClientErrorResult const& error : result.client_errors)
+        if (error.workload == workload && error.call == call)
+            return error.error;
     return {};
 }
 
 class RecordNotices {
 public:
-    RecordNotices(RecordsPast const& past, RunResult const& result) : past_(past), result_(result)
+    RecordNotices(RecordNoticeInputs const& inputs, RunResult const& result)
+        : inputs_(inputs), result_(result)
     {
     }
 
@@ -74,15 +76,15 @@ public:
         notice_errors();
         notice_readers();
         notice_deliveries();
-        notice_asides();
+        notice_optional_invariants();
         return std::move(notices_);
     }
 
 private:
-    void notice(std::string name, std::string about, std::string what, bool untried)
+    void notice(std::string name, std::string about, std::string message, bool inconclusive)
     {
-        notices_.push_back({std::move(name), std::move(about), std::move(what), untried});
-        if (untried)
+        notices_.push_back({std::move(name), std::move(about), std::move(message), inconclusive});
+        if (inconclusive)
             notices_.back().shortfalls.push_back({{}, notices_.back().about});
     }
     void notice_producers();
@@ -90,16 +92,16 @@ private:
     bool has_read_deleted_topic(ReceiptResult const& receipt) const;
     void notice_readers();
     void notice_deliveries();
-    void notice_asides();
+    void notice_optional_invariants();
 
-    RecordsPast const& past_;
+    RecordNoticeInputs const& inputs_;
     RunResult const& result_;
     std::vector<Notice> notices_;
 };
 
 void RecordNotices::notice_producers()
 {
-    for (Workload const& workload : past_.scenario.workloads) {
+    for (Workload const& workload : inputs_.scenario.workloads) {
         auto const* const producer = std::get_if<ProducerWorkload>(&workload.is);
         ClientResult sum;
         for (std::uint32_t i = 0; i < result_.clients.size(); ++i) {
@@ -112,16 +114,17 @@ void RecordNotices::notice_producers()
             sum.records_unsettled += client.records_unsettled;
         }
         if (producer != nullptr && sum.records_sent != 0 && sum.records_acknowledged == 0 &&
-            has_topics(producer->topics, past_.scenario, past_.image)) {
-            std::string const told = most_frequent_error(result_, workload.name, "send");
-            std::string const answered = most_frequent_error(result_, workload.name, "attempt");
-            std::string why = told.empty() ? "" : ": " + told;
-            if (!answered.empty() && answered != told)
-                why +=
-                    fmt::format("{}brokers responded with {}", why.empty() ? ": " : ", ", answered);
+            has_topics(producer->topics, inputs_.scenario, inputs_.image)) {
+            std::string const send_error = most_frequent_error(result_, workload.name, "send");
+            std::string const attempt_error =
+                most_frequent_error(result_, workload.name, "attempt");
+            std::string explanation = send_error.empty() ? "" : ": " + send_error;
+            if (!attempt_error.empty() && attempt_error != send_error)
+                explanation += fmt::format("{}brokers responded with {}",
+                                           explanation.empty() ? ": " : ", ", attempt_error);
             notice("nothing-acknowledged", workload.name,
                    fmt::format("none of the {} that {} sent was acknowledged{}",
-                               records(sum.records_sent), workload.name, why),
+                               records(sum.records_sent), workload.name, explanation),
                    true);
         } else if (sum.records_unsettled != 0 &&
                    std::holds_alternative<ExternalWorkload>(workload.is)) {
@@ -149,14 +152,14 @@ void RecordNotices::notice_producers()
 
 void RecordNotices::notice_errors()
 {
-    for (Workload const& workload : past_.scenario.workloads) {
+    for (Workload const& workload : inputs_.scenario.workloads) {
         std::string list;
-        for (ClientErrorResult const& one : result_.client_errors)
-            if (one.workload == workload.name && one.call != "attempt")
-                list += fmt::format("{}{} {}{} {} with {}{}", list.empty() ? "" : ", ", one.count,
-                                    call_noun(one.call), one.count == 1 ? "" : "s",
-                                    one.call == "send" ? "ended" : "failed", one.error,
-                                    one.fatal ? " (fatal)" : "");
+        for (ClientErrorResult const& error : result_.client_errors)
+            if (error.workload == workload.name && error.call != "attempt")
+                list += fmt::format("{}{} {}{} {} with {}{}", list.empty() ? "" : ", ", error.count,
+                                    call_noun(error.call), error.count == 1 ? "" : "s",
+                                    error.call == "send" ? "ended" : "failed", error.error,
+                                    error.fatal ? " (fatal)" : "");
         // A send that timed out does not show the error that was retried until then.
         std::string const sends = most_frequent_error(result_, workload.name, "send");
         std::string const attempts = most_frequent_error(result_, workload.name, "attempt");
@@ -171,9 +174,9 @@ void RecordNotices::notice_errors()
 bool RecordNotices::has_read_deleted_topic(ReceiptResult const& receipt) const
 {
     bool any_deleted = false;
-    for (std::uint32_t id = 1; id < past_.names.topics().size(); ++id)
-        any_deleted = any_deleted || !past_.image.topic(TopicId{id});
-    auto const& workloads = past_.scenario.workloads;
+    for (std::uint32_t id = 1; id < inputs_.names.topics().size(); ++id)
+        any_deleted = any_deleted || !inputs_.image.topic(TopicId{id});
+    auto const& workloads = inputs_.scenario.workloads;
     return any_deleted && std::ranges::any_of(result_.clients, [&](ClientResult const& client) {
                auto const workload = std::ranges::find(workloads, client.workload, &Workload::name);
                return client.records_consumed != 0 && workload != workloads.end() &&
@@ -187,36 +190,38 @@ void RecordNotices::notice_readers()
         if (receipt.received == receipt.acknowledged)
             continue;
         Workload const* workload = nullptr;
-        for (Workload const& one : past_.scenario.workloads)
-            if (receipt.group ? group_of(one) == receipt.name
-                              : receipt.name.starts_with(one.name + "["))
-                workload = &one;
+        for (Workload const& candidate : inputs_.scenario.workloads)
+            if (receipt.group ? group_of(candidate) == receipt.name
+                              : receipt.name.starts_with(candidate.name + "["))
+                workload = &candidate;
         std::string const reset = offset_reset_of(*workload);
-        std::string why;
+        std::string explanation;
         for (auto const& [reason, count] : receipt.missed)
-            why += (why.empty() ? "" : ", ") + why_text(reason, count, reset);
+            explanation +=
+                (explanation.empty() ? "" : ", ") + missed_reason_text(reason, count, reset);
         if (receipt.missed_tombstones != 0)
-            why += fmt::format("; missed tombstones: {}", receipt.missed_tombstones);
+            explanation += fmt::format("; missed tombstones: {}", receipt.missed_tombstones);
         if (receipt.stale_keys != 0)
-            why +=
+            explanation +=
                 fmt::format("; deleted keys that it still has a value for: {}", receipt.stale_keys);
         bool const nothing = receipt.received == 0 && !has_read_deleted_topic(receipt);
         bool const no_coordinator =
-            receipt.group && nothing && !past_.image.topic(consumer_offsets_topic_name);
+            receipt.group && nothing && !inputs_.image.topic(consumer_offsets_topic_name);
         if (no_coordinator)
-            why = fmt::format("it has no coordinator because topic {} does not exist",
-                              consumer_offsets_topic_name);
-        std::string const who = (receipt.group ? "group " : "") + receipt.name;
+            explanation = fmt::format("it has no coordinator because topic {} does not exist",
+                                      consumer_offsets_topic_name);
+        std::string const reader_name = (receipt.group ? "group " : "") + receipt.name;
         if (nothing)
             notice("nothing-received", receipt.name,
-                   fmt::format("{} received none of {} acknowledged {}: {}", who,
+                   fmt::format("{} received none of {} acknowledged {}: {}", reader_name,
                                receipt.acknowledged,
-                               receipt.acknowledged == 1 ? "record" : "records", why),
+                               receipt.acknowledged == 1 ? "record" : "records", explanation),
                    true);
         else
             notice("not-received", receipt.name,
-                   fmt::format("{} never received {} of {} acknowledged records: {}", who,
-                               receipt.acknowledged - receipt.received, receipt.acknowledged, why),
+                   fmt::format("{} never received {} of {} acknowledged records: {}", reader_name,
+                               receipt.acknowledged - receipt.received, receipt.acknowledged,
+                               explanation),
                    false);
     }
 }
@@ -255,27 +260,28 @@ void RecordNotices::notice_deliveries()
 }
 
 // Reports the first breach and the count for each optional invariant that Kafka does not guarantee.
-void RecordNotices::notice_asides()
+void RecordNotices::notice_optional_invariants()
 {
-    std::vector<check::Violation> laws;
+    std::vector<check::Violation> violations;
     std::map<std::string, std::size_t> partitions;
-    for (check::Violation const& aside : past_.judges.asides()) {
-        auto const known = std::find_if(laws.begin(), laws.end(), [&](check::Violation const& law) {
-            return law.name == aside.name;
-        });
-        ++partitions[aside.name];
-        if (known == laws.end())
-            laws.push_back(aside);
+    for (check::Violation const& occurrence : inputs_.judges.asides()) {
+        auto const known = std::find_if(
+            violations.begin(), violations.end(),
+            [&](check::Violation const& violation) { return violation.name == occurrence.name; });
+        ++partitions[occurrence.name];
+        if (known == violations.end())
+            violations.push_back(occurrence);
         else
-            known->count += aside.count;
+            known->count += occurrence.count;
     }
-    for (check::Violation const& law : laws) {
+    for (check::Violation const& violation : violations) {
         std::string all;
-        if (law.count > 1)
-            all = fmt::format("; {} {}s in total", law.count, law.unit);
-        if (std::size_t const where = partitions[law.name]; where > 1)
-            all += fmt::format(", in {} partitions", where);
-        notice(law.name, past_.names.partition(law.partition), law.what + all, false);
+        if (violation.count > 1)
+            all = fmt::format("; {} {}s in total", violation.count, violation.unit);
+        if (std::size_t const partition_count = partitions[violation.name]; partition_count > 1)
+            all += fmt::format(", in {} partitions", partition_count);
+        notice(violation.name, inputs_.names.partition(violation.partition), violation.what + all,
+               false);
     }
 }
 
@@ -289,9 +295,9 @@ bool has_topics(std::vector<std::string> const& topics, Scenario const& scenario
     });
 }
 
-std::vector<Notice> notices_of_records(RecordsPast const& past, RunResult const& result)
+std::vector<Notice> notices_of_records(RecordNoticeInputs const& inputs, RunResult const& result)
 {
-    return RecordNotices(past, result).all();
+    return RecordNotices(inputs, result).all();
 }
 
 void weigh(std::vector<Notice>& notices, Expect const& expect)
@@ -299,11 +305,12 @@ void weigh(std::vector<Notice>& notices, Expect const& expect)
     std::stable_sort(notices.begin(), notices.end(),
                      [](Notice const& a, Notice const& b) { return a.untried && !b.untried; });
     for (Notice& notice : notices) {
-        auto const is_it = [&](auto const& one) {
-            return one.violation == notice.name && (one.topic.empty() || one.topic == notice.about);
+        auto const matches = [&](auto const& rule) {
+            return rule.violation == notice.name &&
+                   (rule.topic.empty() || rule.topic == notice.about);
         };
-        notice.expected = std::any_of(expect.allow.begin(), expect.allow.end(), is_it) ||
-                          std::any_of(expect.require.begin(), expect.require.end(), is_it) ||
+        notice.expected = std::any_of(expect.allow.begin(), expect.allow.end(), matches) ||
+                          std::any_of(expect.require.begin(), expect.require.end(), matches) ||
                           std::count(expect.skip.begin(), expect.skip.end(), notice.name) != 0;
     }
 }

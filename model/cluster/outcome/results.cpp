@@ -14,10 +14,10 @@
 
 namespace odradek::kafka {
 
-std::string_view to_string(ReceiptResult::Why why)
+std::string_view to_string(ReceiptResult::Why reason)
 {
     using Why = ReceiptResult::Why;
-    switch (why) {
+    switch (reason) {
     case Why::reset:
         return "reset";
     case Why::passed:
@@ -54,8 +54,8 @@ std::string group_of(Workload const& workload)
 std::string offset_reset_of(Workload const& workload)
 {
     ConfigMap const& config = *consumer_config(workload);
-    auto const said = config.find("auto.offset.reset");
-    return said == config.end() ? "latest" : said->second;
+    auto const setting = config.find("auto.offset.reset");
+    return setting == config.end() ? "latest" : setting->second;
 }
 
 std::vector<std::string> topics_read(Workload const& workload, MetadataImage const& image)
@@ -124,11 +124,11 @@ std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigure
 {
     std::vector<ClientResult> results;
     for (std::uint32_t i = 0; i < cluster.roster.plans().size(); ++i) {
-        Roster::Client const& life = cluster.roster.plans()[i];
-        Process const& process = cluster.engine.process(life.node);
+        Roster::Client const& plan = cluster.roster.plans()[i];
+        Process const& process = cluster.engine.process(plan.node);
         ClientResult client;
-        client.name = cluster.name(life.node);
-        client.workload = cluster.workload(life).name;
+        client.name = cluster.name(plan.node);
+        client.workload = cluster.workload(plan).name;
         client.external = cluster.names.is_external(i);
         if (Producer const* producer = process.as<Producer>()) {
             ProducerStatistics const& statistics = producer->statistics();
@@ -136,7 +136,7 @@ std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigure
             client.records_sent = statistics.records_accepted + statistics.records_thrown;
             client.records_acknowledged = statistics.records_acknowledged;
             client.records_failed = statistics.records_failed;
-            client.records_abandoned = abandoned_records(life.node, cluster);
+            client.records_abandoned = abandoned_records(plan.node, cluster);
             client.records_unknown = statistics.records_unknown + client.records_abandoned;
             client.records_unsettled = client.records_sent - client.records_acknowledged -
                                        client.records_failed - client.records_unknown;
@@ -162,10 +162,10 @@ std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigure
     return results;
 }
 
-check::RecordAccount record_account(check::Judges const& judges,
+check::RecordAccount record_account(check::Judges const& checkers,
                                     std::vector<ClientResult> const& clients)
 {
-    check::RecordAccount account = judges.account();
+    check::RecordAccount account = checkers.account();
     std::uint64_t sent = 0;
     std::uint64_t unsettled = 0;
     for (ClientResult const& client : clients) {
@@ -181,14 +181,14 @@ namespace {
 // Finds the keys of which a consumer has a value, and whose deletion it can no longer learn of.
 class StaleKeys {
 public:
-    void add(TopicPartition id, RecordBatch const& batch, std::int32_t place, std::int64_t offset,
+    void add(TopicPartition id, RecordBatch const& batch, std::int32_t index, std::int64_t offset,
              std::optional<ReceiptResult::Why> missed)
     {
-        std::optional<CompactionKey> const key = compaction_key(batch, place);
+        std::optional<CompactionKey> const key = compaction_key(batch, index);
         if (!key)
             return;
         History& history = keys_[{id, *key}];
-        bool const tombstone = batch.tombstone(place);
+        bool const tombstone = batch.tombstone(index);
         history.deletion_missed =
             std::max(history.deletion_missed,
                      {offset, tombstone && missed && missed != ReceiptResult::Why::not_yet});
@@ -231,7 +231,7 @@ std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Nam
     return results;
 }
 
-std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& judges,
+std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& checkers,
                                            check::ClusterEnd const& end, Situation const& cluster)
 {
     std::vector<StartedClient> started;
@@ -239,10 +239,10 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
         if (Roster::Client const& client = cluster.roster.plans()[i];
             cluster.engine.incarnation(client.node) != 0)
             started.push_back({i, &cluster.workload(client), cluster.name(client.node)});
-    return receipt_results(receipts, judges, end, started, cluster.image());
+    return receipt_results(receipts, checkers, end, started, cluster.image());
 }
 
-std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& judges,
+std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& checkers,
                                            check::ClusterEnd const& end,
                                            std::vector<StartedClient> const& clients,
                                            MetadataImage const& image)
@@ -261,8 +261,9 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
             continue;
         std::string const group = group_of(workload);
         Receipts::Reader const reader{group, group.empty() ? client.number : 0};
-        auto known = std::find_if(readings.begin(), readings.end(),
-                                  [&](Reading const& one) { return one.reader == reader; });
+        auto known = std::find_if(readings.begin(), readings.end(), [&](Reading const& candidate) {
+            return candidate.reader == reader;
+        });
         if (known == readings.end()) {
             known = readings.insert(readings.end(), Reading{reader, false, {}});
             known->earliest = offset_reset_of(workload) == "earliest";
@@ -296,14 +297,14 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
             for (BatchRef const& batch : leader->batches.one_by_one())
                 check::add_records(log.records, *batch, leader->log_start, leader->log_end);
         }
-    judges.for_each_written([&](TopicPartition id, Offset base, RecordBatch const& batch,
-                                bool compacted) {
+    checkers.for_each_written([&](TopicPartition id, Offset base, RecordBatch const& batch,
+                                  bool compacted) {
         std::int32_t const count = batch.record_count;
-        auto const who = readers.find(id);
-        if (who == readers.end())
+        auto const partition_readers = readers.find(id);
+        if (partition_readers == readers.end())
             return;
         Log const& log = logs[id];
-        for (std::size_t const number : who->second) {
+        for (std::size_t const number : partition_readers->second) {
             Reading& reading = readings[number];
             ReceiptResult& result = reading.result;
             std::int64_t const from = base.value;
@@ -314,23 +315,25 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
                 continue;
             }
             for (std::int64_t offset = from; offset < from + count; ++offset) {
-                using Now = Receipts::Now;
-                bool const there = !log.known || log.records.has(offset);
-                Now const now = there                              ? Now::there
-                                : offset < log.start || !compacted ? Now::deleted
-                                                                   : Now::compacted;
-                auto why = receipts.missed(reading.reader, id, offset, now);
-                if (why == ReceiptResult::Why::reset && now == Now::deleted && reading.earliest)
-                    why = ReceiptResult::Why::deleted;
-                auto const place = static_cast<std::int32_t>(offset - from);
+                using RecordStatus = Receipts::RecordStatus;
+                bool const present = !log.known || log.records.has(offset);
+                RecordStatus const status = present ? RecordStatus::present
+                                            : offset < log.start || !compacted
+                                                ? RecordStatus::deleted
+                                                : RecordStatus::compacted;
+                auto reason = receipts.missed(reading.reader, id, offset, status);
+                if (reason == ReceiptResult::Why::reset && status == RecordStatus::deleted &&
+                    reading.earliest)
+                    reason = ReceiptResult::Why::deleted;
+                auto const index = static_cast<std::int32_t>(offset - from);
                 if (compacted)
-                    reading.stale.add(id, batch, place, offset, why);
-                if (why == ReceiptResult::Why::compacted && (batch.shape || batch.external()) &&
-                    batch.tombstone(place))
+                    reading.stale.add(id, batch, index, offset, reason);
+                if (reason == ReceiptResult::Why::compacted && (batch.shape || batch.external()) &&
+                    batch.tombstone(index))
                     ++result.missed_tombstones;
                 ++result.acknowledged;
-                if (why)
-                    ++result.missed[*why];
+                if (reason)
+                    ++result.missed[*reason];
                 else
                     ++result.received;
             }
@@ -344,7 +347,7 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
             if (numbers.contains(results.size()))
                 partitions.insert(id);
         if (reading.result.group)
-            reading.result.account = judges.account(reading.result.name, partitions);
+            reading.result.account = checkers.account(reading.result.name, partitions);
         results.push_back(std::move(reading.result));
     }
     return results;

@@ -20,12 +20,12 @@ void add_external_clients(ExternalFigures const& figures, Situation const& clust
                           std::vector<ClientResult>& results);
 // The checkers' account, and as unknown the records that never left a producer's buffer. Only
 // records without a callback can be such, so a larger shortfall stays visible in the total.
-check::RecordAccount record_account(check::Judges const& judges,
+check::RecordAccount record_account(check::Judges const& checkers,
                                     std::vector<ClientResult> const& clients);
 std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Names const& names);
 // For each group or standalone consumer, accounts for the records written to its topics, whether
 // they were deleted, compacted or are still in the log.
-std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& judges,
+std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& checkers,
                                            check::ClusterEnd const& end, Situation const& cluster);
 // Input for the overload below, which also supports real clusters. List only started clients.
 struct StartedClient {
@@ -33,7 +33,7 @@ struct StartedClient {
     Workload const* workload{nullptr};
     std::string name;  // "audit[0]"
 };
-std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& judges,
+std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& checkers,
                                            check::ClusterEnd const& end,
                                            std::vector<StartedClient> const& clients,
                                            MetadataImage const& image);

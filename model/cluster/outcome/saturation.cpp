@@ -19,7 +19,7 @@ void Saturation::sample(sim::Instant now, Situation const& cluster)
 {
     std::int64_t const elapsed_ms = (now - sampled_at_).ms();
     for (NodeId const node : cluster.roster.brokers())
-        for (MachineResult::Part const& part : work_of_broker(cluster, node)) {
+        for (MachineResult::Part const& part : broker_resource_work(cluster, node)) {
             Server& server = servers_[node];
             Resource& resource =
                 server.resources.try_emplace(part.name, Resource{0, sampled_at_}).first->second;

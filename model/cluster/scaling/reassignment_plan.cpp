@@ -100,9 +100,10 @@ void plan_scale_out(std::vector<PlannedPartition>& partitions, BrokerRacks const
 {
     std::vector<std::span<PlannedPartition>> topics;
     for (auto first = partitions.begin(); first != partitions.end();) {
-        auto const end = std::find_if(first, partitions.end(), [&](PlannedPartition const& one) {
-            return one.id.topic != first->id.topic;
-        });
+        auto const end =
+            std::find_if(first, partitions.end(), [&](PlannedPartition const& partition) {
+                return partition.id.topic != first->id.topic;
+            });
         topics.emplace_back(std::exchange(first, end), end);
     }
     // Small topics come last, because they can even out the totals.

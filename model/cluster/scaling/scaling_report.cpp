@@ -26,7 +26,8 @@ std::int64_t moved_replica_count(Scaling const& step)
 
 std::int64_t offline_count(Scaling const& step)
 {
-    return std::ranges::count_if(step.stranded, [](auto const& one) { return one.to.empty(); });
+    return std::ranges::count_if(step.stranded,
+                                 [](auto const& partition) { return partition.to.empty(); });
 }
 
 // "2 partitions without any replica (t-0, t-3)"
@@ -37,9 +38,9 @@ std::string stranded_partitions_text(Scaling const& step)
     for (bool const is_offline : {true, false}) {
         std::int64_t count = 0;
         std::string names;
-        for (PlannedPartition const& one : step.stranded)
-            if (one.to.empty() == is_offline && std::cmp_less_equal(++count, max_names))
-                names += (names.empty() ? "" : ", ") + one.name();
+        for (PlannedPartition const& partition : step.stranded)
+            if (partition.to.empty() == is_offline && std::cmp_less_equal(++count, max_names))
+                names += (names.empty() ? "" : ", ") + partition.name();
         if (count != 0)
             text += fmt::format("{}{} {} ({}{})", text.empty() ? "" : " and ",
                                 count_text(count, "partition"),
@@ -122,8 +123,9 @@ std::vector<ResultCell> scaling_step_row(Scaling const& step, ScalingDetail deta
 void add_partition_rows(ResultTable& table, std::int64_t step,
                         std::vector<PlannedPartition> const& partitions)
 {
-    for (PlannedPartition const& one : partitions)
-        table.rows.push_back({step, one.name(), sim::print(one.from), sim::print(one.to)});
+    for (PlannedPartition const& partition : partitions)
+        table.rows.push_back(
+            {step, partition.name(), sim::print(partition.from), sim::print(partition.to)});
 }
 
 }  // namespace

@@ -92,9 +92,9 @@ void add_reassignments(std::vector<PlannedPartition> const& moves, std::vector<A
 
 }  // namespace
 
-void ScalingSteps::begin(Action const& action, std::vector<NodeId> const& targets, Asked by)
+void ScalingSteps::begin(Action const& action, std::vector<NodeId> const& targets, Asked origin)
 {
-    Scaling step{by, action.verb, std::get<ScalingDetails>(action.with), {}};
+    Scaling step{origin, action.verb, std::get<ScalingDetails>(action.with), {}};
     for (NodeId const node : targets)
         if (layout.roster.is_broker(node))
             step.brokers.insert(layout.roster.broker_id(node));
@@ -192,7 +192,8 @@ void ScalingSteps::plan(Scaling& step)
         find_stranded(step, partitions);
     if (!step.stranded.empty() && !step.details.force)
         return refuse(step, stranding_text(step));
-    std::erase_if(partitions, [](PlannedPartition const& one) { return one.to == one.from; });
+    std::erase_if(partitions,
+                  [](PlannedPartition const& partition) { return partition.to == partition.from; });
     step.moves = std::move(partitions);
     step.moves_left = step.moves.size();
     if (step.moves.empty())

@@ -23,7 +23,7 @@ struct ScalingSteps {
     StepDriver& driver;
     RestartDriver& metadata;
 
-    void begin(Action const& action, std::vector<NodeId> const& targets, Asked by);
+    void begin(Action const& action, std::vector<NodeId> const& targets, Asked origin);
     void poll();  // Handles TickKind::scaling.
 
 private:

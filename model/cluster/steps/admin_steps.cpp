@@ -73,9 +73,9 @@ AdminRequest alter_request(ConfigDetails const& details)
 bool names_share_group(Situation const& cluster, std::string const& group)
 {
     for (NodeId const node : cluster.roster.brokers())
-        for (auto const& in :
+        for (auto const& shard_entry :
              cluster.engine.process(node).as<Broker>()->groups().shards().entries())
-            if (in.shard.share && in.shard.share->view(group) != nullptr)
+            if (shard_entry.shard.share && shard_entry.shard.share->view(group) != nullptr)
                 return true;
     return is_share_group(cluster.scenario, group);
 }
@@ -84,12 +84,13 @@ std::vector<GroupReset::Partition> listed_partitions(std::vector<PartitionsOfTop
                                                      MetadataImage const& image)
 {
     std::vector<GroupReset::Partition> partitions;
-    for (PartitionsOfTopic const& one : topics) {
-        auto const topic = image.topic(std::string_view(one.topic));
+    for (PartitionsOfTopic const& entry : topics) {
+        auto const topic = image.topic(std::string_view(entry.topic));
         for (std::int32_t p = 0; topic && p < topic->partition_count(); ++p)
-            if (one.partitions.empty() ||
-                std::find(one.partitions.begin(), one.partitions.end(), p) != one.partitions.end())
-                partitions.push_back({one.topic, {topic->id(), p}});
+            if (entry.partitions.empty() ||
+                std::find(entry.partitions.begin(), entry.partitions.end(), p) !=
+                    entry.partitions.end())
+                partitions.push_back({entry.topic, {topic->id(), p}});
     }
     return partitions;
 }
@@ -98,24 +99,24 @@ namespace {
 
 // kafka-metadata-quorum add-controller and remove-controller (KIP-853).
 void change_voters(Verb verb, std::vector<NodeId> const& targets, Situation const& cluster,
-                   AdminPlan& asking)
+                   AdminPlan& plan)
 {
     for (NodeId const node : targets)
         if (verb == Verb::add_controller) {
             AddRaftVoterRequest request;
             request.voter = cluster.controllers().key_of(node);
             request.node = node;
-            asking.requests.emplace_back(request);
+            plan.requests.emplace_back(request);
         } else {
             RemoveRaftVoterRequest request;
             request.voter = cluster.controllers().key_of(node);
-            asking.requests.emplace_back(request);
+            plan.requests.emplace_back(request);
         }
 }
 
 // The forwarding broker validates a change first. That is the target broker, or any broker for a
 // cluster-wide default (ConfigAdminManager.validateBrokerConfigChange).
-std::string objection_to(ConfigDetails const& details, Situation const& cluster)
+std::string config_change_error(ConfigDetails const& details, Situation const& cluster)
 {
     if (!details.topic.empty() || !details.group.empty() || !details.user.empty() ||
         !details.client_id.empty())
@@ -125,16 +126,17 @@ std::string objection_to(ConfigDetails const& details, Situation const& cluster)
         if (!cluster.engine.running(node) || details.broker.value_or(id) != id)
             continue;
         Broker const& broker = *cluster.engine.process(node).as<Broker>();
-        ConfigMap of_all = broker.image().configs("broker ");
-        ConfigMap own = broker.image().configs(fmt::format("broker {}", id));
-        ConfigMap& altered = details.broker ? own : of_all;
+        ConfigMap cluster_defaults = broker.image().configs("broker ");
+        ConfigMap broker_overrides = broker.image().configs(fmt::format("broker {}", id));
+        ConfigMap& altered = details.broker ? broker_overrides : cluster_defaults;
         for (auto const& [key, value] : details.set)
             altered[key] = value;
         for (std::string const& key : details.remove)
             altered.erase(key);
         KafkaVersion const version = broker.config().version;
-        return objection_to_change(version, broker.told(),
-                                   with_dynamic(version, broker.config().server, of_all, own));
+        return objection_to_change(
+            version, broker.told(),
+            with_dynamic(version, broker.config().server, cluster_defaults, broker_overrides));
     }
     return {};
 }
@@ -152,23 +154,22 @@ AdminRequest elect_leaders(ElectLeadersDetails const& details, Situation const& 
 }
 
 // The admin client sends these requests to the partition leaders.
-void delete_records(DeleteRecordsDetails const& details, Situation const& cluster,
-                    AdminPlan& asking)
+void delete_records(DeleteRecordsDetails const& details, Situation const& cluster, AdminPlan& plan)
 {
     DeleteRecordsOrder order;
-    for (DeleteRecordsDetails::Partition const& one : details.list)
-        order.partitions.push_back({one.topic, one.partition, Offset{one.before}});
-    std::vector<std::int32_t> of_topic = details.partitions;
+    for (DeleteRecordsDetails::Partition const& entry : details.list)
+        order.partitions.push_back({entry.topic, entry.partition, Offset{entry.before}});
+    std::vector<std::int32_t> partitions = details.partitions;
     if (std::optional<TopicView> const topic = cluster.image().topic(details.topic);
-        topic && of_topic.empty())
+        topic && partitions.empty())
         for (std::int32_t p = 0; p < static_cast<std::int32_t>(topic->partition_count()); ++p)
-            of_topic.push_back(p);
-    for (std::int32_t const p : of_topic)
+            partitions.push_back(p);
+    for (std::int32_t const p : partitions)
         order.partitions.push_back({details.topic, p, Offset{details.before}});
     if (order.partitions.empty())
-        asking.refusals.push_back(fmt::format("topic {} does not exist", details.topic));
+        plan.refusals.push_back(fmt::format("topic {} does not exist", details.topic));
     else
-        asking.requests.emplace_back(BrokerOrder(std::move(order)));
+        plan.requests.emplace_back(BrokerOrder(std::move(order)));
 }
 
 AdminRequest add_partitions(AddPartitionsDetails const& details)
@@ -189,17 +190,17 @@ std::vector<BrokerId> draw_replicas(TopicPartition partition, std::size_t count,
                                     MetadataImage const& image, sim::Chance& chance)
 {
     static constexpr sim::Site site("timeline.reassign");
-    std::vector<BrokerId> left;
+    std::vector<BrokerId> candidates;
     for (BrokerRegistration const& broker : image.brokers())
-        left.push_back(broker.id);
+        candidates.push_back(broker.id);
     std::vector<BrokerId> drawn;
     std::uint64_t const actor = (std::uint64_t{partition.topic.value} << 32U) |
                                 static_cast<std::uint32_t>(partition.partition);
-    while (drawn.size() < count && !left.empty()) {
-        auto const at =
-            left.begin() + static_cast<std::ptrdiff_t>(chance.below(site, actor, left.size()));
+    while (drawn.size() < count && !candidates.empty()) {
+        auto const at = candidates.begin() +
+                        static_cast<std::ptrdiff_t>(chance.below(site, actor, candidates.size()));
         drawn.push_back(*at);
-        left.erase(at);
+        candidates.erase(at);
     }
     return drawn;
 }
@@ -218,27 +219,27 @@ ReassignDetails explicit_reassignment(AlterPartitionReassignmentsRequest const& 
 }
 
 void reassign(ReassignDetails const& details, Situation const& cluster, sim::Chance& chance,
-              AdminPlan& asking)
+              AdminPlan& plan)
 {
     MetadataImage const& image = cluster.image();
     AlterPartitionReassignmentsRequest request;
     AlterReplicaLogDirsOrder directories{{}, true};
-    for (ReassignDetails::Partition const& one : details.partitions) {
-        std::optional<TopicView> const topic = image.topic(one.topic);
+    for (ReassignDetails::Partition const& entry : details.partitions) {
+        std::optional<TopicView> const topic = image.topic(entry.topic);
         if (!topic) {
-            asking.refusals.push_back(fmt::format("topic {} does not exist", one.topic));
+            plan.refusals.push_back(fmt::format("topic {} does not exist", entry.topic));
             continue;
         }
         std::vector<BrokerId> replicas;
-        for (std::int32_t const id : one.replicas)
+        for (std::int32_t const id : entry.replicas)
             replicas.push_back(BrokerId{id});
-        for (std::size_t i = 0; i < std::min(one.log_dirs.size(), replicas.size()); ++i)
-            if (one.log_dirs[i] != "any")
+        for (std::size_t i = 0; i < std::min(entry.log_dirs.size(), replicas.size()); ++i)
+            if (entry.log_dirs[i] != "any")
                 directories.replicas.push_back(
-                    {replicas[i], {one.topic, one.partition, on_own_disk(one.log_dirs[i])}});
-        request.partitions.push_back({{topic->id(), one.partition}, std::move(replicas)});
+                    {replicas[i], {entry.topic, entry.partition, on_own_disk(entry.log_dirs[i])}});
+        request.partitions.push_back({{topic->id(), entry.partition}, std::move(replicas)});
     }
-    auto const take = [&](TopicPartition id, PartitionRegistration const& partition) {
+    auto const add_partition = [&](TopicPartition id, PartitionRegistration const& partition) {
         bool const named = details.topic.empty() || cluster.names.topic(id.topic) == details.topic;
         if (!named || (details.partition && *details.partition != id.partition))
             return;
@@ -251,22 +252,23 @@ void reassign(ReassignDetails const& details, Situation const& cluster, sim::Cha
         }
     };
     if (details.partitions.empty())
-        image.for_each_partition(take);
+        image.for_each_partition(add_partition);
     if (request.partitions.empty())
         return;
     if (details.partitions.empty() && !details.cancel)
-        asking.drawn = explicit_reassignment(request, cluster.names);
-    asking.requests.emplace_back(std::move(request));
+        plan.drawn = explicit_reassignment(request, cluster.names);
+    plan.requests.emplace_back(std::move(request));
     if (!directories.replicas.empty())
-        asking.requests.emplace_back(BrokerOrder(std::move(directories)));
+        plan.requests.emplace_back(BrokerOrder(std::move(directories)));
 }
 
 void update_features(UpdateFeaturesDetails const& details, Situation const& cluster,
-                     AdminPlan& asking)
+                     AdminPlan& plan)
 {
     for (auto const& [feature, level] : details.levels)
-        if (std::string why = cluster.controllers().objection_to(feature, level); !why.empty()) {
-            asking.refusals.push_back(std::move(why));
+        if (std::string error = cluster.controllers().unsupported_feature_error(feature, level);
+            !error.empty()) {
+            plan.refusals.push_back(std::move(error));
             return;
         }
     UpdateFeaturesRequest request;
@@ -275,22 +277,22 @@ void update_features(UpdateFeaturesDetails const& details, Situation const& clus
                                                                 : UpgradeType::unsafe_downgrade;
     for (auto const& [feature, level] : details.levels)
         request.updates.push_back({feature, level, type});
-    asking.requests.emplace_back(std::move(request));
+    plan.requests.emplace_back(std::move(request));
 }
 
 AdminRequest delete_offsets(DeleteOffsetsDetails const& details, Situation const& cluster)
 {
     if (names_share_group(cluster, details.group)) {
         ShareGroupAdminRequest share{ShareAdminOperation::delete_offsets, details.group};
-        for (PartitionsOfTopic const& one : details.topics)
-            share.offsets.push_back({one.topic});
+        for (PartitionsOfTopic const& entry : details.topics)
+            share.offsets.push_back({entry.topic});
         return GroupOrder{details.group, std::move(share)};
     }
     MetadataImage const& image = cluster.image();
     OffsetDeleteRequest request;
     request.group = details.group;
-    for (GroupReset::Partition const& one : listed_partitions(details.topics, image))
-        request.partitions.push_back(one.id);
+    for (GroupReset::Partition const& entry : listed_partitions(details.topics, image))
+        request.partitions.push_back(entry.id);
     return GroupOrder{details.group, std::move(request)};
 }
 
@@ -299,8 +301,8 @@ AdminRequest delete_offsets(DeleteOffsetsDetails const& details, Situation const
 AdminPlan admin_plan(Action const& action, std::vector<NodeId> const& targets,
                      Situation const& cluster, sim::Chance& chance)
 {
-    AdminPlan asking;
-    std::vector<AdminRequest>& requests = asking.requests;
+    AdminPlan plan;
+    std::vector<AdminRequest>& requests = plan.requests;
     switch (action.verb) {
     case Verb::create_topic:
         requests.emplace_back(create_request(std::get<CreateTopicDetails>(action.with).topic));
@@ -309,15 +311,15 @@ AdminPlan admin_plan(Action const& action, std::vector<NodeId> const& targets,
         requests.emplace_back(DeleteTopicsRequest{std::get<DeleteTopicDetails>(action.with).topic});
         break;
     case Verb::delete_records:
-        delete_records(std::get<DeleteRecordsDetails>(action.with), cluster, asking);
+        delete_records(std::get<DeleteRecordsDetails>(action.with), cluster, plan);
         break;
     case Verb::add_partitions:
         requests.push_back(add_partitions(std::get<AddPartitionsDetails>(action.with)));
         break;
     case Verb::config: {
         auto const& details = std::get<ConfigDetails>(action.with);
-        if (std::string why = objection_to(details, cluster); !why.empty())
-            asking.refusals.push_back(std::move(why));
+        if (std::string error = config_change_error(details, cluster); !error.empty())
+            plan.refusals.push_back(std::move(error));
         else
             requests.emplace_back(alter_request(details));
         break;
@@ -327,18 +329,18 @@ AdminPlan admin_plan(Action const& action, std::vector<NodeId> const& targets,
         if (auto const& details = std::get<ElectLeadersDetails>(action.with);
             cluster.scenario.external && !details.topic.empty() &&
             !cluster.image().topic(details.topic))
-            asking.refusals.push_back(fmt::format("topic {} does not exist", details.topic));
+            plan.refusals.push_back(fmt::format("topic {} does not exist", details.topic));
         else
             requests.push_back(elect_leaders(details, cluster));
         break;
     case Verb::reassign:
-        reassign(std::get<ReassignDetails>(action.with), cluster, chance, asking);
+        reassign(std::get<ReassignDetails>(action.with), cluster, chance, plan);
         break;
     case Verb::move_replica:
-        plan_replica_move(action, targets, cluster, chance, asking);
+        plan_replica_move(action, targets, cluster, chance, plan);
         break;
     case Verb::update_features:
-        update_features(std::get<UpdateFeaturesDetails>(action.with), cluster, asking);
+        update_features(std::get<UpdateFeaturesDetails>(action.with), cluster, plan);
         break;
     case Verb::unregister_broker:
         requests.emplace_back(UnregisterBrokerRequest{
@@ -346,7 +348,7 @@ AdminPlan admin_plan(Action const& action, std::vector<NodeId> const& targets,
         break;
     case Verb::add_controller:
     case Verb::remove_controller:
-        change_voters(action.verb, targets, cluster, asking);
+        change_voters(action.verb, targets, cluster, plan);
         break;
     case Verb::delete_offsets:
         requests.push_back(delete_offsets(std::get<DeleteOffsetsDetails>(action.with), cluster));
@@ -359,7 +361,7 @@ AdminPlan admin_plan(Action const& action, std::vector<NodeId> const& targets,
     default:
         ENSURE(false, "every admin action has a case here");
     }
-    return asking;
+    return plan;
 }
 
 }  // namespace odradek::kafka

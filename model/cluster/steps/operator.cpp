@@ -6,20 +6,20 @@
 
 namespace odradek::kafka {
 
-void Operator::asked(std::uint32_t request)
+void Operator::record_request(std::uint32_t request)
 {
     if (step_)
         requests_.emplace(request, *step_);
 }
 
-void Operator::reject(std::string why)
+void Operator::reject(std::string reason)
 {
     if (step_)
-        refused_.emplace_back(*step_, std::move(why));
+        refused_.emplace_back(*step_, std::move(reason));
 }
 
 std::optional<AdminRequest> Operator::next_request(Admin const& admin, Names const& names,
-                                                   std::vector<GroupReset>& over)
+                                                   std::vector<GroupReset>& finished)
 {
     std::vector<AdminResult> const& results = admin.results();
     for (; !resets_.empty(); resets_.pop_front()) {
@@ -29,7 +29,9 @@ std::optional<AdminRequest> Operator::next_request(Admin const& admin, Names con
         if (awaited_)
             reset.take(
                 results[*awaited_],
-                [](void const* of, TopicId id) { return static_cast<Names const*>(of)->topic(id); },
+                [](void const* source, TopicId id) {
+                    return static_cast<Names const*>(source)->topic(id);
+                },
                 &names);
         awaited_.reset();
         if (auto request = reset.next()) {
@@ -39,7 +41,7 @@ std::optional<AdminRequest> Operator::next_request(Admin const& admin, Names con
         }
         if (!reset.refusal().empty() && step)
             refused_.emplace_back(*step, reset.refusal());
-        over.push_back(std::move(reset));
+        finished.push_back(std::move(reset));
     }
     return std::nullopt;
 }

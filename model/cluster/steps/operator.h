@@ -27,17 +27,17 @@ public:
     }
     std::optional<Asked> const& step() const { return step_; }
     // Records that the admin client accepted a request under this number.
-    void asked(std::uint32_t request);
+    void record_request(std::uint32_t request);
     // Records an error that Kafka's tool reports without sending a request.
-    void reject(std::string why);
+    void reject(std::string reason);
 
     // Queues an offset reset. Resets run in order, with one request in flight at a time.
     void begin(GroupReset reset) { resets_.emplace_back(std::move(reset), step_); }
     auto const& resets() const { return resets_; }
-    bool resets_any() const { return !resets_.empty(); }
-    // Returns the next request of a reset, if one is due. Appends finished resets to `over`.
+    bool has_pending_resets() const { return !resets_.empty(); }
+    // Returns the next request of a reset, if one is due. Appends finished resets to `finished`.
     std::optional<AdminRequest> next_request(Admin const& admin, Names const& names,
-                                             std::vector<GroupReset>& over);
+                                             std::vector<GroupReset>& finished);
 
     // The step behind each request, and the steps that were rejected without a request.
     std::map<std::uint32_t, Asked> const& requests() const { return requests_; }

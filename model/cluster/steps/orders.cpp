@@ -5,12 +5,12 @@
 
 namespace odradek::kafka {
 
-bool deliver_order(Engine& engine, NodeId node, Order const& order,
-                   std::optional<std::uint32_t>& request)
+bool deliver_command(Engine& engine, NodeId node, Order const& order,
+                     std::optional<std::uint32_t>& request)
 {
-    if (auto const* const wish = std::get_if<AdminRequest>(&order))
+    if (auto const* const admin_request = std::get_if<AdminRequest>(&order))
         return engine.call(node, "admin", [&](Process& process, Env const& env, Out& out) {
-            request = process.as<Admin>()->ask(env, *wish, out);
+            request = process.as<Admin>()->ask(env, *admin_request, out);
         });
     auto const* const consumer = std::get_if<ConsumerOrder>(&order);
     bool const seeks = consumer != nullptr && consumer->seek;
@@ -32,14 +32,14 @@ bool deliver_order(Engine& engine, NodeId node, Order const& order,
         });
 }
 
-std::vector<WaitingOrders::One> WaitingOrders::take(NodeId node)
+std::vector<QueuedCommands::Entry> QueuedCommands::take(NodeId node)
 {
-    auto const others = std::stable_partition(orders_.begin(), orders_.end(),
-                                              [&](One const& one) { return one.node == node; });
-    std::vector<One> mine(std::make_move_iterator(orders_.begin()),
-                          std::make_move_iterator(others));
+    auto const others = std::stable_partition(
+        orders_.begin(), orders_.end(), [&](Entry const& entry) { return entry.node == node; });
+    std::vector<Entry> taken(std::make_move_iterator(orders_.begin()),
+                             std::make_move_iterator(others));
     orders_.erase(orders_.begin(), others);
-    return mine;
+    return taken;
 }
 
 }  // namespace odradek::kafka

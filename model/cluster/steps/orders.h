@@ -35,29 +35,30 @@ struct Asked {
 };
 
 // Returns whether the command was delivered. `request` receives the number of an admin request.
-bool deliver_order(Engine& engine, NodeId node, Order const& order,
-                   std::optional<std::uint32_t>& request);
+bool deliver_command(Engine& engine, NodeId node, Order const& order,
+                     std::optional<std::uint32_t>& request);
 
 // Commands that could not be delivered yet.
-class WaitingOrders {
+class QueuedCommands {
 public:
-    struct One {
+    struct Entry {
         NodeId node;
         Order order;
-        std::optional<Asked> asked;
+        std::optional<Asked> origin;
     };
 
-    void add(One one) { orders_.push_back(std::move(one)); }
+    void add(Entry entry) { orders_.push_back(std::move(entry)); }
     bool any_for(NodeId node) const
     {
-        return !orders_.empty() && std::any_of(orders_.begin(), orders_.end(),
-                                               [&](One const& one) { return one.node == node; });
+        return !orders_.empty() &&
+               std::any_of(orders_.begin(), orders_.end(),
+                           [&](Entry const& entry) { return entry.node == node; });
     }
-    std::vector<One> take(NodeId node);
+    std::vector<Entry> take(NodeId node);
     std::size_t size() const { return orders_.size(); }
 
 private:
-    std::vector<One> orders_;
+    std::vector<Entry> orders_;
 };
 
 }  // namespace odradek::kafka

@@ -4,11 +4,11 @@
 
 namespace odradek::kafka {
 
-std::size_t Restarts::add(Action const& action, std::vector<NodeId> const& servers, Asked by)
+std::size_t Restarts::add(Action const& action, std::vector<NodeId> const& servers, Asked origin)
 {
     std::size_t const first = rounds_.size();
-    auto const* given = std::get_if<CleanRestartDetails>(&action.with);
-    Round round{by, servers, given != nullptr ? *given : CleanRestartDetails{}};
+    auto const* specified = std::get_if<CleanRestartDetails>(&action.with);
+    Round round{origin, servers, specified != nullptr ? *specified : CleanRestartDetails{}};
     if (action.verb == Verb::rolling_restart) {
         rounds_.push_back(std::move(round));
         return first;
@@ -72,25 +72,25 @@ void Restarts::stop()
     for (Round& round : rounds_) {
         if (std::exchange(round.outlasts_faults, false))
             continue;
-        std::vector<NodeId> const left = std::exchange(round.left, {});
-        if (left.empty())
+        std::vector<NodeId> const remaining = std::exchange(round.left, {});
+        if (remaining.empty())
             continue;
         // Healing restarts a stopped server, but without its upgrade or migration step.
-        bool const comes_back =
-            round.phase != Round::Phase::due && !round.how.kafka && !round.migrates;
+        bool const restarts_on_healing =
+            round.phase != Round::Phase::due && !round.details.kafka && !round.migrates;
         if (!round.reconciliation.obstacle.empty())
             unfinished_.push_back(
-                {round.by, left[0], Wait::restart, true, round.reconciliation.obstacle});
-        else if (round.how.policy == RestartPolicy::strimzi && round.phase != Round::Phase::due)
-            unfinished_.push_back({round.by, left[0], Wait::readiness});
+                {round.by, remaining[0], Wait::restart, true, round.reconciliation.obstacle});
+        else if (round.details.policy == RestartPolicy::strimzi && round.phase != Round::Phase::due)
+            unfinished_.push_back({round.by, remaining[0], Wait::readiness});
         else if (round.phase == Round::Phase::joining)
+            unfinished_.push_back({round.by, remaining[0], Wait::rejoin,
+                                   remaining.size() > 1 || round.migrates.has_value()});
+        else if (!restarts_on_healing)
             unfinished_.push_back(
-                {round.by, left[0], Wait::rejoin, left.size() > 1 || round.migrates.has_value()});
-        else if (!comes_back)
-            unfinished_.push_back(
-                {round.by, left[0], round.waits ? Wait::migration : Wait::restart});
-        else if (left.size() > 1)
-            unfinished_.push_back({round.by, left[1], Wait::restart});
+                {round.by, remaining[0], round.awaits_migration ? Wait::migration : Wait::restart});
+        else if (remaining.size() > 1)
+            unfinished_.push_back({round.by, remaining[1], Wait::restart});
     }
 }
 

@@ -40,12 +40,12 @@ public:
     struct Round {
         enum class Phase : std::uint8_t { due, stopping, down, joining };
 
-        Asked by;
-        std::vector<NodeId> left;  // The first is being restarted.
-        CleanRestartDetails how;
+        Asked by;                  // The step that started the round.
+        std::vector<NodeId> left;  // The remaining servers. The first is being restarted.
+        CleanRestartDetails details;
         // The migration step whose configuration the servers restart with.
         std::optional<MigrationStep> migrates{};
-        bool waits{false};  // Waits until the migration is ready for this step.
+        bool awaits_migration{false};  // Waits until the migration is ready for this step.
         Phase phase{Phase::due};
         Offset metadata{0};  // The metadata offset that a restarted server must reach.
         Reconciliation reconciliation{};
@@ -53,7 +53,7 @@ public:
     };
 
     // Adds one round for a rolling restart, or else one per server. Returns the first index.
-    std::size_t add(Action const& action, std::vector<NodeId> const& servers, Asked by);
+    std::size_t add(Action const& action, std::vector<NodeId> const& servers, Asked origin);
     std::size_t add(Round round);
     std::size_t size() const { return rounds_.size(); }
     std::vector<Round> const& rounds() const { return rounds_; }

@@ -40,13 +40,13 @@ public:
             visit(first_added() + i, *added_[i]);
     }
 
-    // Schedules the steps that `longer` appends to the timeline. Returns the first one's number.
-    std::uint32_t lengthen(std::shared_ptr<Scenario const> const& longer, sim::Agenda& agenda,
+    // Schedules the steps that `extended` appends to the timeline. Returns the first one's number.
+    std::uint32_t lengthen(std::shared_ptr<Scenario const> const& extended, sim::Agenda& agenda,
                            sim::Chance& chance);
 
     // Schedules a step whose condition has become true. `source` is the triggering process, if any.
     void condition_met(sim::Agenda& agenda, std::uint32_t step, TriggerSource source,
-                       sim::Duration later = {});
+                       sim::Duration delay = {});
     TriggerSource source(std::uint32_t step) const;
 
 private:

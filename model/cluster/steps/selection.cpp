@@ -109,7 +109,7 @@ void Selection::split_servers(bool third, Situation const& cluster, sim::Chance&
     chance.shuffle(pick_site, 1'000'000 + step_, order);
     std::size_t const brokers_max =
         third ? std::max<std::size_t>(order.size() / 3, 1) : (order.size() - 1) / 2;
-    std::size_t const controllers_max = cluster.controllers().expendable();
+    std::size_t const controllers_max = cluster.controllers().tolerated_failures();
     std::size_t brokers = 0;
     std::size_t controllers = 0;
     for (NodeId const node : order) {
@@ -134,16 +134,16 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
 {
     Roster const& roster = cluster.roster;
     std::vector<NodeId> nodes;
-    auto const add_all = [&](std::vector<NodeId> const& of) {
-        for (NodeId const node : of)
+    auto const add_all = [&](std::vector<NodeId> const& candidates) {
+        for (NodeId const node : candidates)
             add_node_if_absent(nodes, node);
     };
-    auto const add_numbered = [&](std::vector<NodeId> const& of) {
-        for (std::size_t i = 0; i < of.size(); ++i)
+    auto const add_numbered = [&](std::vector<NodeId> const& candidates) {
+        for (std::size_t i = 0; i < candidates.size(); ++i)
             if (in_range(term, static_cast<std::int32_t>(i)))
-                nodes.push_back(of[i]);
+                nodes.push_back(candidates[i]);
     };
-    std::size_t take = SIZE_MAX;
+    std::size_t limit = SIZE_MAX;
     switch (term.kind) {
     case SelectorKind::all:
         add_all(roster.servers());
@@ -255,17 +255,17 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
             nodes.push_back(roster.clients()[*requester_]);
         break;
     case SelectorKind::there:
-        if (there_)
-            nodes.push_back(*there_);
+        if (trigger_node_)
+            nodes.push_back(*trigger_node_);
         break;
     }
     if (term.count) {
-        take = static_cast<std::size_t>(*term.count);
+        limit = static_cast<std::size_t>(*term.count);
         nodes = cluster.present(std::move(nodes));
     }
-    if (take < nodes.size()) {
+    if (limit < nodes.size()) {
         chance.shuffle(pick_site, step_, nodes);
-        nodes.resize(take);
+        nodes.resize(limit);
     }
     return nodes;
 }
@@ -275,13 +275,13 @@ std::vector<NodeId> Selection::resolve(Selector const& selector, Situation const
 {
     std::vector<NodeId> nodes;
     for (SelectorTerm const& term : selector.terms) {
-        std::vector<NodeId> const meant = resolve_term(term, cluster, chance);
+        std::vector<NodeId> const selected = resolve_term(term, cluster, chance);
         if (term.negated)
             std::erase_if(nodes, [&](NodeId node) {
-                return std::find(meant.begin(), meant.end(), node) != meant.end();
+                return std::find(selected.begin(), selected.end(), node) != selected.end();
             });
         else
-            for (NodeId const node : meant)
+            for (NodeId const node : selected)
                 add_node_if_absent(nodes, node);
     }
     return nodes;
@@ -297,16 +297,16 @@ Selector selector_of(std::vector<NodeId> const& nodes, Situation const& cluster)
         return all.size() > 1 && nodes.size() - at >= all.size() &&
                std::equal(all.begin(), all.end(), nodes.begin() + static_cast<std::ptrdiff_t>(at));
     };
-    auto const name = [&](SelectorKind kind, std::int32_t number, std::string of = {}) {
+    auto const name = [&](SelectorKind kind, std::int32_t number, std::string workload_name = {}) {
         SelectorTerm& term = selector.terms.emplace_back();
         term.kind = kind;
         term.first = term.last = number;
-        term.name = std::move(of);
+        term.name = std::move(workload_name);
     };
     for (std::size_t i = 0; i < nodes.size(); ++i) {
-        auto const all = [&](SelectorKind kind, std::vector<NodeId> const& of) {
+        auto const all = [&](SelectorKind kind, std::vector<NodeId> const& members) {
             selector.terms.emplace_back().kind = kind;
-            i += of.size() - 1;
+            i += members.size() - 1;
         };
         if (begins_at(i, roster.brokers()))
             all(SelectorKind::brokers, roster.brokers());
@@ -322,11 +322,11 @@ Selector selector_of(std::vector<NodeId> const& nodes, Situation const& cluster)
             name(SelectorKind::zookeeper, *zookeeper);
         else if (auto const client = roster.client_number(nodes[i])) {
             std::uint32_t const workload = roster.plans()[*client].workload;
-            roster.for_each_of(workload, [&](Roster::Client const& one, std::int32_t number) {
-                Workload const& of = cluster.scenario.workloads[workload];
-                if (one.node == nodes[i])
-                    name(of.service() != nullptr ? SelectorKind::service : SelectorKind::client,
-                         number, of.name);
+            roster.for_each_of(workload, [&](Roster::Client const& member, std::int32_t number) {
+                Workload const& spec = cluster.scenario.workloads[workload];
+                if (member.node == nodes[i])
+                    name(spec.service() != nullptr ? SelectorKind::service : SelectorKind::client,
+                         number, spec.name);
             });
         }  // The built-in admin client has no selector.
     }

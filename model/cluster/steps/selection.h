@@ -15,10 +15,10 @@ namespace odradek::kafka {
 class Selection {
 public:
     Selection() = default;  // Before the first step.
-    // `there` is the node on which the step's trigger occurred.
-    Selection(std::uint32_t step, std::optional<NodeId> there,
+    // `trigger_node` is the node on which the step's trigger occurred.
+    Selection(std::uint32_t step, std::optional<NodeId> trigger_node,
               std::optional<std::uint32_t> requester = {})
-        : step_(step), there_(there), requester_(requester)
+        : step_(step), trigger_node_(trigger_node), requester_(requester)
     {
     }
 
@@ -31,7 +31,7 @@ private:
     void split_servers(bool third, Situation const& cluster, sim::Chance& chance);
 
     std::uint32_t step_{0};
-    std::optional<NodeId> there_;
+    std::optional<NodeId> trigger_node_;
     std::optional<std::uint32_t> requester_;
     std::vector<NodeId> minority_;  // A minority of the brokers, and one of the quorum.
     std::vector<NodeId> majority_;  // The remaining servers.

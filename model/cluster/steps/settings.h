@@ -18,15 +18,16 @@ public:
     std::uint32_t unset(std::uint32_t setting);
 
     // The effective values.
-    std::optional<Rate> rate(std::uint32_t workload, ProducerWorkload const& is) const;
+    std::optional<Rate> rate(std::uint32_t workload, ProducerWorkload const& declared) const;
     std::int32_t members(std::uint32_t workload, std::int32_t count) const;
-    ConsumerOrder work(std::uint32_t workload, std::int32_t member, ReaderWorkload const& is) const;
+    ConsumerOrder work(std::uint32_t workload, std::int32_t member,
+                       ReaderWorkload const& declared) const;
 
 private:
     struct Setting {
         std::uint32_t number{0};
         std::uint32_t workload{0};
-        SetWorkloadDetails const* is{nullptr};
+        SetWorkloadDetails const* details{nullptr};
     };
     std::vector<Setting> settings_;
     std::uint32_t last_{0};

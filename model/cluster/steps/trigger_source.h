@@ -9,7 +9,7 @@
 namespace odradek::kafka {
 
 struct TriggerSource {
-    std::optional<sim::NodeId> there;
+    std::optional<sim::NodeId> there;        // The process on which the condition became true.
     std::optional<std::uint32_t> requester;  // An index into Cluster::clients().
 };
 

@@ -33,27 +33,27 @@ void Watches::remove(std::size_t number)
         counted_.pop_back();
 }
 
-void Watches::show(Observation const& fact, Names const& names)
+void Watches::update_conditions(Observation const& observation, Names const& names)
 {
     has_unchecked_event_ = true;
-    for (Awaited& one : awaited_)
-        one.condition.see(fact, names);
-    for (Counted& one : counted_)
-        if (!one.removed)
-            one.condition.see(fact, names);
+    for (Awaited& watch : awaited_)
+        watch.condition.see(observation, names);
+    for (Counted& watch : counted_)
+        if (!watch.removed)
+            watch.condition.see(observation, names);
 }
 
 void Watches::see(WorldEvent const& event)
 {
     has_unchecked_event_ = true;
-    for (Awaited& one : awaited_)
-        one.condition.see(event);
-    for (Counted& one : counted_)
-        if (!one.removed)
-            one.condition.see(event);
+    for (Awaited& watch : awaited_)
+        watch.condition.see(event);
+    for (Counted& watch : counted_)
+        if (!watch.removed)
+            watch.condition.see(event);
 }
 
-void Watches::check(sim::Agenda& agenda, Script& script, std::optional<NodeId> there,
+void Watches::check(sim::Agenda& agenda, Script& script, std::optional<NodeId> trigger_node,
                     MetricSource const& metrics)
 {
     if (is_quiet())
@@ -62,31 +62,31 @@ void Watches::check(sim::Agenda& agenda, Script& script, std::optional<NodeId> t
     sim::Instant const now = agenda.now();
     for (auto& [step, condition] : awaited_) {
         if (script.timeline().waits_for_condition(step) && condition.became_true(now, metrics))
-            script.condition_met(agenda, step, {there, condition.requester()});
+            script.condition_met(agenda, step, {trigger_node, condition.requester()});
         std::optional<sim::Instant> const due = condition.due();
         if (!due || *due <= now || due == recheck_at_)
             continue;
         recheck_at_ = due;
         schedule(agenda, *due, TickKind::recheck);
     }
-    look(now, metrics);
+    sample(now, metrics);
 }
 
-void Watches::look(sim::Instant time, MetricSource const& metrics)
+void Watches::sample(sim::Instant time, MetricSource const& metrics)
 {
-    look_at_ = std::nullopt;
-    for (Counted& one : counted_)
-        if (!one.removed)
-            sample_condition(one, time, metrics);
+    next_sample_ = std::nullopt;
+    for (Counted& watch : counted_)
+        if (!watch.removed)
+            sample_condition(watch, time, metrics);
 }
 
-void Watches::sample_condition(Counted& one, sim::Instant time, MetricSource const& metrics)
+void Watches::sample_condition(Counted& watch, sim::Instant time, MetricSource const& metrics)
 {
-    if (one.condition.became_true(time, metrics))
-        ++one.seen;
-    std::optional<sim::Instant> const due = one.condition.due();
-    if (due && *due > time && (!look_at_ || *due < *look_at_))
-        look_at_ = due;
+    if (watch.condition.became_true(time, metrics))
+        ++watch.seen;
+    std::optional<sim::Instant> const due = watch.condition.due();
+    if (due && *due > time && (!next_sample_ || *due < *next_sample_))
+        next_sample_ = due;
 }
 
 }  // namespace odradek::kafka

@@ -26,22 +26,22 @@ public:
     std::size_t counted() const { return counted_.size(); }
     std::uint64_t seen(std::size_t number) const { return counted_[number].seen; }
 
-    void see(Observation const& fact, Names const& names)
+    void see(Observation const& observation, Names const& names)
     {
-        if (fact.index() < kinds_.size() && kinds_[fact.index()])
-            show(fact, names);
+        if (observation.index() < kinds_.size() && kinds_[observation.index()])
+            update_conditions(observation, names);
     }
     void see(WorldEvent const& event);
     // check() would do nothing.
     bool is_quiet() const { return only_events_ && !has_unchecked_event_; }
-    // Reevaluates the conditions after a change. `there` is the process that caused it.
-    void check(sim::Agenda& agenda, Script& script, std::optional<NodeId> there,
+    // Reevaluates the conditions after a change. `trigger_node` is the process that caused it.
+    void check(sim::Agenda& agenda, Script& script, std::optional<NodeId> trigger_node,
                MetricSource const& metrics);
 
     // A metric condition can become true through elapsed time alone. A step trigger schedules an
-    // event for that time. A counted condition does not, so call look() before any later event.
-    std::optional<sim::Instant> next_look() const { return look_at_; }
-    void look(sim::Instant time, MetricSource const& metrics);
+    // event for that time. A counted condition does not, so call sample() before any later event.
+    std::optional<sim::Instant> next_sample() const { return next_sample_; }
+    void sample(sim::Instant time, MetricSource const& metrics);
 
 private:
     struct Awaited {
@@ -54,8 +54,8 @@ private:
         bool removed{false};
     };
 
-    void show(Observation const& fact, Names const& names);
-    void sample_condition(Counted& one, sim::Instant time, MetricSource const& metrics);
+    void update_conditions(Observation const& observation, Names const& names);
+    void sample_condition(Counted& watch, sim::Instant time, MetricSource const& metrics);
 
     std::vector<Awaited> awaited_;  // By step.
     std::vector<Counted> counted_;
@@ -65,7 +65,7 @@ private:
     bool only_events_{true};
     bool has_unchecked_event_{false};
     std::optional<sim::Instant> recheck_at_;  // The time of the scheduled recheck event.
-    std::optional<sim::Instant> look_at_;
+    std::optional<sim::Instant> next_sample_;
 };
 
 }  // namespace odradek::kafka

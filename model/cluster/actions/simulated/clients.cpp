@@ -5,10 +5,10 @@ namespace odradek::kafka {
 void SimulatedClients::send(NodeId client, Order command)
 {
     std::optional<std::uint32_t> request;
-    if (queued_.any_for(client) || !deliver_order(context_.engine, client, command, request))
+    if (queued_.any_for(client) || !deliver_command(context_.engine, client, command, request))
         return queued_.add({client, std::move(command), admin_.step()});
     if (request)
-        admin_.asked(*request);
+        admin_.record_request(*request);
     context_.observer.process_called();
 }
 
@@ -20,9 +20,9 @@ void SimulatedClients::member_changed(NodeId client, bool starts)
 void SimulatedClients::send_queued(NodeId client)
 {
     std::optional<Asked> const step = admin_.step();
-    for (WaitingOrders::One& one : queued_.take(client)) {
-        attribute_to(one.asked);
-        send(client, std::move(one.order));
+    for (QueuedCommands::Entry& entry : queued_.take(client)) {
+        attribute_to(entry.origin);
+        send(client, std::move(entry.order));
     }
     attribute_to(step);
 }
@@ -34,7 +34,7 @@ void SimulatedClients::submit(AdminPlan plan)
         context_.notes.emplace_back(std::move(reason));
     }
     if (plan.requests.empty() && context_.notes.empty())
-        context_.note(words::NothingToAsk{});
+        context_.note(words::NoRequestNeeded{});
     for (AdminRequest& request : plan.requests)
         send(context_.cluster.roster.admin(), std::move(request));
 }

@@ -10,7 +10,7 @@ namespace odradek::kafka {
 
 class SimulatedClients final : public ClientDriver {
 public:
-    SimulatedClients(ActionContext const& context, Operator& admin, WaitingOrders& queued)
+    SimulatedClients(ActionContext const& context, Operator& admin, QueuedCommands& queued)
         : context_(context), admin_(admin), queued_(queued)
     {
     }
@@ -34,7 +34,7 @@ public:
 private:
     ActionContext const& context_;
     Operator& admin_;
-    WaitingOrders& queued_;
+    QueuedCommands& queued_;
 };
 
 }  // namespace odradek::kafka

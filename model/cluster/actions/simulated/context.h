@@ -35,15 +35,15 @@ struct ActionContext {
     ActionObserver& observer;
     std::vector<sim::Note>& notes;  // The immediate effects of the current step.
 
-    template <class Fact>
-    void note(Fact const& fact) const
+    template <class Event>
+    void note(Event const& payload) const
     {
-        notes.push_back(words_of(fact, engine.who()));
+        notes.push_back(words_of(payload, engine.who()));
     }
-    template <class Fact>
-    void trace(std::string event, Fact const& fact) const
+    template <class Event>
+    void trace(std::string event, Event const& payload) const
     {
-        observer.trace("", std::move(event), {words_of(fact, engine.who())});
+        observer.trace("", std::move(event), {words_of(payload, engine.who())});
     }
 };
 

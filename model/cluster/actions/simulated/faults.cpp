@@ -33,7 +33,9 @@ void SimulatedFaults::inject_on_addresses(ResolvedStep& step)
 void SimulatedFaults::inject_on_host(Action const& action, NodeId node, std::vector<Undo>& undo)
 {
     Engine& engine = context.engine;
-    auto const keep = [&](auto const& all) { undo.insert(undo.end(), all.begin(), all.end()); };
+    auto const add_undo = [&](auto const& changes) {
+        undo.insert(undo.end(), changes.begin(), changes.end());
+    };
     switch (action.verb) {
     case Verb::restart:
         return processes.restart(node);
@@ -49,16 +51,16 @@ void SimulatedFaults::inject_on_host(Action const& action, NodeId node, std::vec
         undo.emplace_back(PowerOn{node});
         break;
     case Verb::disk_corrupt:
-        for (words::BitTurned const& bit : corrupt_disk(engine, action, node, context.cluster))
+        for (words::BitFlipped const& bit : corrupt_disk(engine, action, node, context.cluster))
             context.note(bit);
         break;
     case Verb::disk:
     case Verb::disk_full:
     case Verb::disk_fail:
-        return keep(add_disk_faults(engine, action, node, context.cluster));
+        return add_undo(add_disk_faults(engine, action, node, context.cluster));
     case Verb::clock:
         processes.before_clock_change(node);
-        return keep(add_clock_faults(engine, std::get<ClockDetails>(action.with), node));
+        return add_undo(add_clock_faults(engine, std::get<ClockDetails>(action.with), node));
     default:
         ENSURE(false, "every host action has a case here");
     }

@@ -50,7 +50,7 @@ bool SimulatedSteps::admits(ResolvedStep const& step)
                                  admission_.timeline.active_faults, context_.cluster))
         return true;
     ++admission_.skipped;
-    context_.trace(step_heading(step, context_.cluster), words::FaultLeftOut{});
+    context_.trace(step_heading(step, context_.cluster), words::FaultSkipped{});
     return false;
 }
 
@@ -108,10 +108,11 @@ void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
         context_.notes.emplace_back(std::get<NoteDetails>(action.with).text);
         return;
     case Verb::snapshot:
-        cluster.image().for_each_partition([&](TopicPartition id, PartitionRegistration const& is) {
-            context_.notes.emplace_back(fmt::format("{}: leader {} epoch {} isr {}",
-                                                    cluster.names.partition(id), is.leader.value,
-                                                    is.leader_epoch.value, sim::print(is.isr)));
+        cluster.image().for_each_partition([&](TopicPartition id,
+                                               PartitionRegistration const& partition) {
+            context_.notes.emplace_back(fmt::format(
+                "{}: leader {} epoch {} isr {}", cluster.names.partition(id),
+                partition.leader.value, partition.leader_epoch.value, sim::print(partition.isr)));
         });
         return;
     default:
@@ -177,7 +178,7 @@ void SimulatedSteps::fault_expired(ActiveFault const& fault, Deed const& record)
 {
     admission_.budget.ended(fault.impact, context_.engine.now(), context_.cluster.roster);
     context_.observer.before_change();
-    words::DeedOver ended{record.action.verb, fault.impact.touched};
+    words::StepEffectEnded ended{record.action.verb, fault.impact.touched};
     std::vector<sim::Note> notes;
     for (Undo const& change : fault.undo)
         if (auto const* const down = std::get_if<StartAgain>(&change);

@@ -86,7 +86,7 @@ bool StrimziRoller::is_ready(NodeId node) const
 {
     std::optional<sim::Instant> const started = states[node].supervision.started_at;
     if (context.engine.state(node) != sim::ProcessState::running || states[node].stopping ||
-        (started && context.engine.now() - *started < round.how.readiness_delay))
+        (started && context.engine.now() - *started < round.details.readiness_delay))
         return false;
     Process const& process = context.engine.process(node);
     if (auto const* const lifecycle = process.as<BrokerLifecycle>();
@@ -145,7 +145,7 @@ bool StrimziRoller::plan_attempts()
             if (std::ranges::count(round.left, node) > 0) {
                 state.queue.insert(is_ready(node) ? state.queue.end() : state.queue.begin(),
                                    {node, now});
-            } else if (round.how.new_revision && role != Role::zookeeper && is_stuck(node) &&
+            } else if (round.details.new_revision && role != Role::zookeeper && is_stuck(node) &&
                        std::ranges::count(state.restarted, node) == 0) {
                 abort_at_stuck_pod(node);  // Only a manual roll skips the other servers.
                 return false;
@@ -216,7 +216,7 @@ bool StrimziRoller::select_next()
     std::string const& name = context.cluster.name(attempt.node);
     // A stuck pod with an old revision is replaced without any check.
     bool const is_forced = !state.waiting_since && is_stuck(attempt.node);
-    if (is_forced && !round.how.new_revision) {
+    if (is_forced && !round.details.new_revision) {
         abort_at_stuck_pod(attempt.node);
         return false;
     }

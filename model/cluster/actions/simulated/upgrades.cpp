@@ -33,9 +33,10 @@ bool SimulatedUpgrades::await_readiness(Restarts::Round& round)
 void SimulatedUpgrades::restarted(NodeId server, Restarts::Round const& round, Verb verb)
 {
     auto const next = round.left.empty() ? std::nullopt : std::optional{round.left.front()};
-    if (round.migrates != MigrationStep::controllers && round.how.policy == RestartPolicy::in_sync)
+    if (round.migrates != MigrationStep::controllers &&
+        round.details.policy == RestartPolicy::in_sync)
         context_.trace(std::string{to_string(verb)},
-                       words::BackInSync{server, round.how.kafka, next});
+                       words::BackInSync{server, round.details.kafka, next});
 }
 
 void SimulatedUpgrades::all_restarted(Verb verb, sim::Duration took)

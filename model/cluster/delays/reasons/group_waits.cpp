@@ -71,8 +71,8 @@ Reason Inspector::awaited_member(ConsumerSet const& consumers, std::string const
         return {WaitKind::rebalance,
                 fmt::format("a rebalance of group {} waited for a member", consumers.group),
                 std::move(session)};
-    auto const client = std::ranges::find_if(consumers.clients, [&](std::uint32_t one) {
-        return is_consuming(one) && reader_of(one)->group()->member_id() == member;
+    auto const client = std::ranges::find_if(consumers.clients, [&](std::uint32_t candidate) {
+        return is_consuming(candidate) && reader_of(candidate)->group()->member_id() == member;
     });
     if (client == consumers.clients.end())
         return {WaitKind::rebalance, "the group waited for a member that was gone",

@@ -11,7 +11,7 @@ template <class Outages>
 auto first_ending_after(Outages& outages, sim::Instant time)
 {
     return std::partition_point(outages.begin(), outages.end(),
-                                [time](Outage const& one) { return one.to <= time; });
+                                [time](Outage const& outage) { return outage.to <= time; });
 }
 
 std::vector<Outage> union_of(std::vector<Outage> outages)
@@ -34,14 +34,14 @@ std::vector<Outage> combine_outages(std::vector<Outage> const& blocked, std::vec
     std::vector<Outage> outages = blocked;
     std::vector<Outage> separate;
     for (Outage& stall : stalls) {
-        auto const met = first_ending_after(blocked, stall.from);
-        if (met == blocked.end() || met->from >= stall.to) {
+        auto const overlapping = first_ending_after(blocked, stall.from);
+        if (overlapping == blocked.end() || overlapping->from >= stall.to) {
             separate.push_back(std::move(stall));
             continue;
         }
         // A write that was in flight when the fault struck does not move the start.
-        if (met->from - stall.from < shortest_stall)
-            stall.from = met->from;
+        if (overlapping->from - stall.from < shortest_stall)
+            stall.from = overlapping->from;
         outages.push_back(std::move(stall));
     }
     outages = union_of(std::move(outages));

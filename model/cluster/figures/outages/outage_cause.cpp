@@ -68,7 +68,7 @@ Relevance relevance_of_fault(Action const& action, Suspects const& suspects, Ros
 {
     auto const names_suspect = [&](Selector const& selector) {
         return std::any_of(suspects.brokers.begin(), suspects.brokers.end(),
-                           [&](BrokerId one) { return names_broker(selector, one, roster); });
+                           [&](BrokerId broker) { return names_broker(selector, broker, roster); });
     };
     auto const is_on_path = [&](Selector const& side) {
         return names_suspect(side) || names_broker(side, suspects.leader, roster) ||
@@ -94,41 +94,42 @@ Relevance relevance_of_fault(Action const& action, Suspects const& suspects, Ros
                : Relevance::none;
 }
 
-Relevance relevance_of(Deed const& deed, Outage const& outage, std::string const& topic,
+Relevance relevance_of(Deed const& step, Outage const& outage, std::string const& topic,
                        Roster const& roster)
 {
-    Action const& action = deed.action;
-    if (deed.undone && outage.from - *deed.undone > aftermath)
+    Action const& action = step.action;
+    if (step.undone && outage.from - *step.undone > aftermath)
         return Relevance::none;
     if (action.verb == Verb::migrate || action.verb == Verb::add_broker ||
         action.verb == Verb::decommission)
         return Relevance::slows;
     if (action.target.empty() && action.between.empty())
-        return relevance_of_request(action, topic, outage.from - deed.at);
+        return relevance_of_request(action, topic, outage.from - step.at);
     Relevance const lasting = relevance_of_fault(action, outage.suspects, roster);
-    if (deed.undone && *deed.undone <= outage.from)
+    if (step.undone && *step.undone <= outage.from)
         return std::min(lasting, Relevance::ended);
-    return lasting == Relevance::slows && outage.from - deed.at < shortest_stall ? Relevance::stops
+    return lasting == Relevance::slows && outage.from - step.at < shortest_stall ? Relevance::stops
                                                                                  : lasting;
 }
 
 }  // namespace
 
 std::optional<std::size_t> cause_of_outage(Outage const& outage, std::string const& topic,
-                                           std::vector<Deed> const& deeds, Roster const& roster)
+                                           std::vector<Deed> const& applied, Roster const& roster)
 {
     auto const count_until = [&](sim::Instant time) {
         return static_cast<std::size_t>(
-            std::partition_point(deeds.begin(), deeds.end(),
-                                 [time](Deed const& deed) { return deed.at <= time; }) -
-            deeds.begin());
+            std::partition_point(applied.begin(), applied.end(),
+                                 [time](Deed const& step) { return step.at <= time; }) -
+            applied.begin());
     };
     std::optional<std::size_t> cause;
     Relevance best = Relevance::none;
     auto const search = [&](std::size_t begin, std::size_t end) {
         for (std::size_t i = end; i-- > begin && best != Relevance::stops;)
-            if (Relevance const one = relevance_of(deeds[i], outage, topic, roster); one > best) {
-                best = one;
+            if (Relevance const relevance = relevance_of(applied[i], outage, topic, roster);
+                relevance > best) {
+                best = relevance;
                 cause = i;
             }
     };

@@ -12,10 +12,10 @@
 
 namespace odradek::kafka {
 
-// The index in `deeds` of the latest action that affects the outage's suspects or topic. An action
-// that stops a process or a link is preferred to one that slows it down, and that to one that has
-// ended. Returns nullopt if no action explains the outage.
+// The index in `applied` of the latest action that affects the outage's suspects or topic. An
+// action that stops a process or a link is preferred to one that slows it down, and that to one
+// that has ended. Returns nullopt if no action explains the outage.
 std::optional<std::size_t> cause_of_outage(Outage const& outage, std::string const& topic,
-                                           std::vector<Deed> const& deeds, Roster const& roster);
+                                           std::vector<Deed> const& applied, Roster const& roster);
 
 }  // namespace odradek::kafka

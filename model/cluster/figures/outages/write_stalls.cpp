@@ -15,24 +15,24 @@ bool means_no_response(Error error)
 }
 
 template <class Waits>
-auto place_of_client(Waits& waits, std::uint32_t client)
+auto position_of_client(Waits& waits, std::uint32_t client)
 {
     return std::partition_point(waits.begin(), waits.end(),
-                                [client](auto const& one) { return one.client < client; });
+                                [client](auto const& wait) { return wait.client < client; });
 }
 
 }  // namespace
 
 WriteStalls::ProducerWait* WriteStalls::find(std::uint32_t client)
 {
-    auto const wait = place_of_client(producers_, client);
+    auto const wait = position_of_client(producers_, client);
     return wait != producers_.end() && wait->client == client ? &*wait : nullptr;
 }
 
-void WriteStalls::end(std::optional<sim::Instant>& since, sim::Instant now, bool of_producer)
+void WriteStalls::end(std::optional<sim::Instant>& since, sim::Instant now, bool blocks_producer)
 {
     if (since && now - *since >= shortest_stall)
-        ended_.push_back({*since, now, {leader_, replicas_, of_producer}});
+        ended_.push_back({*since, now, {leader_, replicas_, blocks_producer}});
     since.reset();
 }
 
@@ -45,98 +45,99 @@ void WriteStalls::end_all(sim::Instant now)
 
 void WriteStalls::excuse(std::uint32_t client)
 {
-    std::erase_if(producers_, [client](ProducerWait const& one) { return one.client == client; });
+    std::erase_if(producers_, [client](ProducerWait const& wait) { return wait.client == client; });
 }
 
-void WriteStalls::see(sim::Instant now, BecameLeader const& fact)
+void WriteStalls::observe(sim::Instant now, BecameLeader const& observation)
 {
-    if (fact.leader_epoch < epoch_)
+    if (observation.leader_epoch < epoch_)
         return;
-    epoch_ = fact.leader_epoch;
-    log_end_ = fact.log_end;
-    if (fact.broker == leader_)
+    epoch_ = observation.leader_epoch;
+    log_end_ = observation.log_end;
+    if (observation.broker == leader_)
         return;
     end_all(now);
-    leader_ = fact.broker;
+    leader_ = observation.broker;
     replicas_ = {leader_};
 }
 
-void WriteStalls::see(sim::Instant now, LogRecovered const& fact)
+void WriteStalls::observe(sim::Instant now, LogRecovered const& observation)
 {
-    if (fact.broker == leader_)
+    if (observation.broker == leader_)
         end_all(now);
 }
 
-void WriteStalls::see(sim::Instant, MaximalIsr const& fact)
+void WriteStalls::observe(sim::Instant, MaximalIsr const& observation)
 {
-    if (fact.broker == leader_)
-        for (BrokerId const broker : fact.isr)
+    if (observation.broker == leader_)
+        for (BrokerId const broker : observation.isr)
             if (!contains(replicas_, broker))
                 replicas_.push_back(broker);
 }
 
-void WriteStalls::see(sim::Instant now, RecordsAppended const& fact)
+void WriteStalls::observe(sim::Instant now, RecordsAppended const& observation)
 {
-    if (fact.broker != leader_)
+    if (observation.broker != leader_)
         return;
-    log_end_ = fact.batch->end_offset();
+    log_end_ = observation.batch->end_offset();
     if (!uncommitted_since_)
         uncommitted_since_ = now;
 }
 
-void WriteStalls::see(sim::Instant now, HighWatermarkAdvanced const& fact)
+void WriteStalls::observe(sim::Instant now, HighWatermarkAdvanced const& observation)
 {
-    if (fact.broker != leader_)
+    if (observation.broker != leader_)
         return;
     end(uncommitted_since_, now, false);
-    if (fact.to < log_end_)
+    if (observation.to < log_end_)
         uncommitted_since_ = now;
 }
 
-void WriteStalls::see(sim::Instant now, RecordsSent const& fact)
+void WriteStalls::observe(sim::Instant now, RecordsSent const& observation)
 {
-    if (ProducerWait* const wait = find(fact.client)) {
-        wait->last_sent = fact.batch->first_number;
+    if (ProducerWait* const wait = find(observation.client)) {
+        wait->last_sent = observation.batch->first_number;
         if (!wait->since)
             wait->since = now;
     }
 }
 
-void WriteStalls::see(sim::Instant now, RecordsAcknowledged const& fact)
+void WriteStalls::observe(sim::Instant now, RecordsAcknowledged const& observation)
 {
-    ProducerWait* const wait = find(fact.client);
+    ProducerWait* const wait = find(observation.client);
     if (wait == nullptr) {
         if (leader_ != no_broker)
-            producers_.insert(place_of_client(producers_, fact.client), ProducerWait{fact.client});
+            producers_.insert(position_of_client(producers_, observation.client),
+                              ProducerWait{observation.client});
         return;
     }
-    bool const more_in_flight = wait->since && fact.batch->first_number < wait->last_sent;
+    bool const more_in_flight = wait->since && observation.batch->first_number < wait->last_sent;
     end(wait->since, now, true);
     if (more_in_flight)
         wait->since = now;
 }
 
-void WriteStalls::see(sim::Instant now, RecordsFailed const& fact)
+void WriteStalls::observe(sim::Instant now, RecordsFailed const& observation)
 {
-    ProducerWait* const wait = find(fact.client);
-    if (wait != nullptr &&
-        (!means_no_response(fact.error) || fact.batch->first_number >= wait->last_sent))
+    ProducerWait* const wait = find(observation.client);
+    if (wait != nullptr && (!means_no_response(observation.error) ||
+                            observation.batch->first_number >= wait->last_sent))
         end(wait->since, now, true);
 }
 
-void WriteStalls::see(sim::Instant now, ProduceError const& fact)
+void WriteStalls::observe(sim::Instant now, ProduceError const& observation)
 {
     // The backoff before a retry is the producer's choice.
-    if (!means_no_response(fact.error))
-        drop_producers(now, [&](std::uint32_t client) { return client == fact.client; });
+    if (!means_no_response(observation.error))
+        drop_producers(now, [&](std::uint32_t client) { return client == observation.client; });
 }
 
 std::vector<Outage> WriteStalls::until(sim::Instant now) const
 {
     std::vector<Outage> stalls = ended_;
-    auto const add = [&](std::optional<sim::Instant> since, bool of_producer) {
+    auto const add = [&](std::optional<sim::Instant> since, bool blocks_producer) {
         if (since && now - *since >= shortest_stall)
-            stalls.push_back({*since, now, {leader_, replicas_, of_producer}});
+            stalls.push_back({*since, now, {leader_, replicas_, blocks_producer}});
     };
     add(uncommitted_since_, false);
     for (ProducerWait const& wait : producers_)

@@ -17,26 +17,26 @@ namespace odradek::kafka {
 
 class WriteStalls {
 public:
-    void see(sim::Instant now, BecameLeader const& fact);
-    void see(sim::Instant now, LogRecovered const& fact);
-    void see(sim::Instant now, MaximalIsr const& fact);
-    void see(sim::Instant now, RecordsAppended const& fact);
-    void see(sim::Instant now, HighWatermarkAdvanced const& fact);
-    void see(sim::Instant now, RecordsSent const& fact);
-    void see(sim::Instant now, RecordsAcknowledged const& fact);
-    void see(sim::Instant now, RecordsFailed const& fact);
-    void see(sim::Instant now, ProduceError const& fact);
+    void observe(sim::Instant now, BecameLeader const& observation);
+    void observe(sim::Instant now, LogRecovered const& observation);
+    void observe(sim::Instant now, MaximalIsr const& observation);
+    void observe(sim::Instant now, RecordsAppended const& observation);
+    void observe(sim::Instant now, HighWatermarkAdvanced const& observation);
+    void observe(sim::Instant now, RecordsSent const& observation);
+    void observe(sim::Instant now, RecordsAcknowledged const& observation);
+    void observe(sim::Instant now, RecordsFailed const& observation);
+    void observe(sim::Instant now, ProduceError const& observation);
 
-    // Ends the waits of the producers for which gone(client) is true, and ignores these producers
-    // until their next acknowledgement.
+    // Ends the waits of the producers for which is_inactive(client) is true, and ignores these
+    // producers until their next acknowledgement.
     template <class Predicate>
-    void drop_producers(sim::Instant now, Predicate&& gone)
+    void drop_producers(sim::Instant now, Predicate&& is_inactive)
     {
         std::erase_if(producers_, [&](ProducerWait& wait) {
-            bool const is_gone = gone(wait.client);
-            if (is_gone)
+            bool const drops = is_inactive(wait.client);
+            if (drops)
                 end(wait.since, now, true);
-            return is_gone;
+            return drops;
         });
     }
     // The wait was imposed by a quota, so it is no outage.
@@ -56,7 +56,7 @@ private:
     };
 
     ProducerWait* find(std::uint32_t client);
-    void end(std::optional<sim::Instant>& since, sim::Instant now, bool of_producer);
+    void end(std::optional<sim::Instant>& since, sim::Instant now, bool blocks_producer);
 
     BrokerId leader_{no_broker};
     Epoch epoch_{no_epoch};
