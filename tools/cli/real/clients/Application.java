@@ -14,18 +14,18 @@ abstract class Application {
     static final InheritableThreadLocal<Application> CURRENT = new InheritableThreadLocal<>();
 
     protected final String name;
-    protected final JsonNode order;
-    protected final DurableState kept;
+    protected final JsonNode command;
+    protected final DurableState durable;
     protected volatile boolean stopping;
 
-    private final CompletableFuture<Void> over = new CompletableFuture<>();
+    private final CompletableFuture<Void> terminated = new CompletableFuture<>();
     private final Thread thread;
-    private volatile boolean silent;
+    private volatile boolean killed;
 
-    protected Application(JsonNode order, DurableState kept) {
-        this.order = order;
-        this.kept = kept;
-        name = order.get("client").asText();
+    protected Application(JsonNode command, DurableState durable) {
+        this.command = command;
+        this.durable = durable;
+        name = command.get("client").asText();
         thread = new Thread(this::run, name);
         thread.setDaemon(true);
     }
@@ -41,37 +41,37 @@ abstract class Application {
 
     // Emulates a crash: the application reports nothing further.
     void kill() {
-        silent = true;
+        killed = true;
         stopping = true;
         thread.interrupt();
     }
 
     // Completes when the application has terminated.
-    CompletableFuture<Void> over() {
-        return over;
+    CompletableFuture<Void> terminated() {
+        return terminated;
     }
 
-    protected boolean dead() {
-        return silent;
+    protected boolean isKilled() {
+        return killed;
     }
 
-    protected abstract void live() throws InterruptedException;
+    protected abstract void runClient() throws InterruptedException;
 
     // Receives a log message of its Kafka client, as a format string and its arguments.
-    protected abstract void hear(String message, Object[] places);
+    protected abstract void onClientLog(String message, Object[] arguments);
 
     // Applies new settings. Omitted settings are unchanged.
     protected abstract void set(JsonNode settings);
 
-    protected void seek(JsonNode where) {}
+    protected void seek(JsonNode target) {}
 
     protected void interrupt() {
         thread.interrupt();
     }
 
-    void say(Fact fact) {
-        if (!silent)
-            Output.say(fact);
+    void report(Fact fact) {
+        if (!killed)
+            Output.report(fact);
     }
 
     Fact fact(String kind) {
@@ -80,8 +80,8 @@ abstract class Application {
 
     // The scenario's Kafka configuration, plus this client's connection settings and id.
     protected Map<String, Object> config(String field) {
-        var config = new HashMap<String, Object>(Json.texts(order.path(field)));
-        config.putAll(Main.connection(order.path("user").asText()));
+        var config = new HashMap<String, Object>(Json.texts(command.path(field)));
+        config.putAll(Main.connection(command.path("user").asText()));
         config.put("client.id", name);
         config.put("metric.reporters", "");
         return config;
@@ -89,27 +89,28 @@ abstract class Application {
 
     // Reports a fatal error. A rejected configuration is flagged, because it is a mistake in the
     // scenario or in Odradek, not a runtime failure.
-    private void giveUp(RuntimeException error) {
+    private void reportFatalError(RuntimeException error) {
         Throwable cause = error.getCause() != null ? error.getCause() : error;
-        say(fact("GaveUp")
-                .with("why", Objects.toString(cause.getMessage(), cause.getClass().getSimpleName()))
-                .with("neverBegan", error instanceof ConfigException ||
-                                        cause instanceof ConfigException));
+        String reason = Objects.toString(cause.getMessage(), cause.getClass().getSimpleName());
+        report(fact("GaveUp")
+                   .with("why", reason)
+                   .with("neverBegan", error instanceof ConfigException ||
+                                           cause instanceof ConfigException));
     }
 
     private void run() {
         CURRENT.set(this);
         try {
-            Clock.sleepUntil(order.path("from").asLong());
-            live();
-        } catch (InterruptedException | InterruptException ended) {
+            Clock.sleepUntil(command.path("from").asLong());
+            runClient();
+        } catch (InterruptedException | InterruptException interrupted) {
             // The application was killed, or stopped with no work to finish.
         } catch (RuntimeException error) {
             ClientLog.write("ERROR", name + " stopped with an error", error);
-            giveUp(error);
+            reportFatalError(error);
         } finally {
-            say(fact("ClientFinished"));
-            over.complete(null);
+            report(fact("ClientFinished"));
+            terminated.complete(null);
         }
     }
 }

@@ -20,25 +20,25 @@ final class Arrivals {
     private long next;
     private long due;
     private long burst;
-    private long taken;
+    private long lastDueTime;
     private boolean stopped;
     private volatile Thread waiting;
 
-    Arrivals(JsonNode order, long next, Draws draws) {
+    Arrivals(JsonNode command, long next, Draws draws) {
         this.draws = draws;
         this.next = next;
-        kind = order.path("arrival").asText("steady");
-        limit = order.path("records").asLong(Long.MAX_VALUE);
-        until = order.path("until").asLong(Long.MAX_VALUE);
-        lay(Math.max(Clock.now(), order.path("from").asLong()), order.path("rate"));
-        due = drawn() ? base + gap() : base;
+        kind = command.path("arrival").asText("steady");
+        limit = command.path("records").asLong(Long.MAX_VALUE);
+        until = command.path("until").asLong(Long.MAX_VALUE);
+        restartAt(Math.max(Clock.now(), command.path("from").asLong()), command.path("rate"));
+        due = isRandom() ? base + gap() : base;
     }
 
-    private boolean drawn() {
+    private boolean isRandom() {
         return events > 0 && !kind.equals("steady");
     }
 
-    private void lay(long from, JsonNode rate) {
+    private void restartAt(long from, JsonNode rate) {
         events = rate.path("events").asLong();
         per = rate.path("per").asLong();
         base = from;
@@ -46,17 +46,17 @@ final class Arrivals {
     }
 
     // Restarts the schedule. Records that were due in the meantime are not made up for.
-    synchronized void beginAnew() {
+    synchronized void restart() {
         base = Clock.now();
         first = next;
-        due = drawn() ? base + gap() : base;
+        due = isRandom() ? base + gap() : base;
     }
 
     synchronized void setRate(JsonNode rate) {
-        lay(Clock.now(), rate);
-        if (events > 0 && !drawn())
+        restartAt(Clock.now(), rate);
+        if (events > 0 && !isRandom())
             base += per / events;
-        due = drawn() ? base + gap() : base;
+        due = isRandom() ? base + gap() : base;
         LockSupport.unpark(waiting);
     }
 
@@ -78,14 +78,14 @@ final class Arrivals {
         LockSupport.unpark(waiting);
     }
 
-    synchronized boolean over() {
+    synchronized boolean isFinished() {
         return stopped || next >= limit || due >= until || Clock.now() >= until;
     }
 
     // Waits for the next record. Returns false if none is left, or none is due by `latest`.
     boolean await(long latest) throws InterruptedException {
         waiting = Thread.currentThread();
-        while (!over()) {
+        while (!isFinished()) {
             long next = nextDue();
             if (next <= Clock.now())
                 return true;
@@ -102,10 +102,10 @@ final class Arrivals {
 
     // Takes the record that is due, and returns its number.
     synchronized long take() {
-        taken = events == 0 ? Clock.now() : due;
+        lastDueTime = events == 0 ? Clock.now() : due;
         long number = next++;
         long count = next - first;
-        if (drawn())
+        if (isRandom())
             due += gap();
         else
             due = events == 0 ? base : base + count / events * per + count % events * per / events;
@@ -113,7 +113,7 @@ final class Arrivals {
     }
 
     // The time at which the last taken record was due.
-    synchronized long taken() {
-        return taken;
+    synchronized long lastDueTime() {
+        return lastDueTime;
     }
 }

@@ -25,10 +25,10 @@ final class ClientLog extends MarkerIgnoringBase {
         }
     }
 
-    private void log(String level, String format, Object... places) {
+    private void log(String level, String format, Object... args) {
         if (name.endsWith("Config"))
             return;  // Skip each client's configuration dump.
-        FormattingTuple line = MessageFormatter.arrayFormat(format, places);
+        FormattingTuple line = MessageFormatter.arrayFormat(format, args);
         write(level, name.substring(name.lastIndexOf('.') + 1) + " " + line.getMessage(),
               line.getThrowable());
         // "[Consumer clientId=billing[0], groupId=billing] Resetting offset for ..."
@@ -37,25 +37,25 @@ final class ClientLog extends MarkerIgnoringBase {
         if (id < 0 || end < 0) {
             // ConsumerUtils logs the position from a committed offset without the client's ID.
             if (Application.CURRENT.get() != null)
-                Application.CURRENT.get().hear(format, places);
+                Application.CURRENT.get().onClientLog(format, args);
             return;
         }
         int comma = format.indexOf(", ", id);
         Application client = Main.client(
             format.substring(id + ID.length(), comma >= 0 && comma < end ? comma : end));
         if (client != null)
-            client.hear(format.substring(end + 2), places);
+            client.onClientLog(format.substring(end + 2), args);
     }
 
     @Override public boolean isTraceEnabled() { return false; }
 
     @Override public void trace(String text) {}
 
-    @Override public void trace(String format, Object place) {}
+    @Override public void trace(String format, Object argument) {}
 
     @Override public void trace(String format, Object first, Object second) {}
 
-    @Override public void trace(String format, Object... places) {}
+    @Override public void trace(String format, Object... args) {}
 
     @Override public void trace(String text, Throwable error) {}
 
@@ -63,11 +63,11 @@ final class ClientLog extends MarkerIgnoringBase {
 
     @Override public void debug(String text) {}
 
-    @Override public void debug(String format, Object place) {}
+    @Override public void debug(String format, Object argument) {}
 
     @Override public void debug(String format, Object first, Object second) {}
 
-    @Override public void debug(String format, Object... places) {}
+    @Override public void debug(String format, Object... args) {}
 
     @Override public void debug(String text, Throwable error) {}
 
@@ -75,13 +75,13 @@ final class ClientLog extends MarkerIgnoringBase {
 
     @Override public void info(String text) { log("INFO", text); }
 
-    @Override public void info(String format, Object place) { log("INFO", format, place); }
+    @Override public void info(String format, Object argument) { log("INFO", format, argument); }
 
     @Override public void info(String format, Object first, Object second) {
         log("INFO", format, first, second);
     }
 
-    @Override public void info(String format, Object... places) { log("INFO", format, places); }
+    @Override public void info(String format, Object... args) { log("INFO", format, args); }
 
     @Override public void info(String text, Throwable error) { log("INFO", text, error); }
 
@@ -89,13 +89,13 @@ final class ClientLog extends MarkerIgnoringBase {
 
     @Override public void warn(String text) { log("WARN", text); }
 
-    @Override public void warn(String format, Object place) { log("WARN", format, place); }
+    @Override public void warn(String format, Object argument) { log("WARN", format, argument); }
 
     @Override public void warn(String format, Object first, Object second) {
         log("WARN", format, first, second);
     }
 
-    @Override public void warn(String format, Object... places) { log("WARN", format, places); }
+    @Override public void warn(String format, Object... args) { log("WARN", format, args); }
 
     @Override public void warn(String text, Throwable error) { log("WARN", text, error); }
 
@@ -103,13 +103,13 @@ final class ClientLog extends MarkerIgnoringBase {
 
     @Override public void error(String text) { log("ERROR", text); }
 
-    @Override public void error(String format, Object place) { log("ERROR", format, place); }
+    @Override public void error(String format, Object argument) { log("ERROR", format, argument); }
 
     @Override public void error(String format, Object first, Object second) {
         log("ERROR", format, first, second);
     }
 
-    @Override public void error(String format, Object... places) { log("ERROR", format, places); }
+    @Override public void error(String format, Object... args) { log("ERROR", format, args); }
 
     @Override public void error(String text, Throwable error) { log("ERROR", text, error); }
 }

@@ -16,9 +16,9 @@ final class DirectorySteps {
     private DirectorySteps() {}
 
     // "moves": [{"topic": "orders", "partition": 0, "broker": 1, "path": "/data/b"}]
-    static void move(Admin admin, JsonNode order, Fact answer) throws Exception {
+    static void move(Admin admin, JsonNode command, Fact response) throws Exception {
         var moves = new HashMap<TopicPartitionReplica, String>();
-        for (JsonNode move : order.path("moves"))
+        for (JsonNode move : command.path("moves"))
             moves.put(new TopicPartitionReplica(move.get("topic").asText(),
                                                 move.get("partition").asInt(),
                                                 move.get("broker").asInt()),

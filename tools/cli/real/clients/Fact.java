@@ -21,8 +21,8 @@ final class Fact {
         return new Fact().with("at", at).with("is", kind).with("client", client);
     }
 
-    static Fact answer(long order) {
-        return new Fact().with("answer", order);
+    static Fact response(long commandId) {
+        return new Fact().with("answer", commandId);
     }
 
     // An object to nest in another Fact.
@@ -71,12 +71,12 @@ final class Fact {
 
     Fact with(String name, Collection<TopicPartition> partitions) {
         name(name).append('[');
-        String between = "";
+        String separator = "";
         for (TopicPartition partition : partitions) {
-            line.append(between);
+            line.append(separator);
             open(partition);
             line.append('}');
-            between = ",";
+            separator = ",";
         }
         line.append(']');
         return this;
@@ -84,12 +84,12 @@ final class Fact {
 
     Fact with(String name, Map<TopicPartition, OffsetAndMetadata> offsets) {
         name(name).append('[');
-        String between = "";
-        for (var one : offsets.entrySet()) {
-            line.append(between);
-            open(one.getKey());
-            line.append(",\"offset\":").append(one.getValue().offset()).append('}');
-            between = ",";
+        String separator = "";
+        for (var entry : offsets.entrySet()) {
+            line.append(separator);
+            open(entry.getKey());
+            line.append(",\"offset\":").append(entry.getValue().offset()).append('}');
+            separator = ",";
         }
         line.append(']');
         return this;
@@ -102,12 +102,12 @@ final class Fact {
     // Writes each record as [offset, sender, number].
     Fact with(String name, Iterable<PolledRecord> records) {
         name(name).append('[');
-        String between = "";
+        String separator = "";
         for (PolledRecord record : records) {
-            line.append(between).append('[').append(record.offset()).append(',');
+            line.append(separator).append('[').append(record.offset()).append(',');
             quote(record.sender(), line);
             line.append(',').append(record.number()).append(']');
-            between = ",";
+            separator = ",";
         }
         line.append(']');
         return this;

@@ -23,16 +23,16 @@ final class Failure {
     private Failure() {}
 
     static Errors of(Throwable error) {
-        for (Throwable one = error; one != null; one = one.getCause()) {
-            Errors known = Errors.forException(one);
+        for (Throwable current = error; current != null; current = current.getCause()) {
+            Errors known = Errors.forException(current);
             // The producer wraps a batch's retriable error. The simulator names that error.
-            boolean wraps = known == Errors.TRANSACTION_ABORTABLE && one.getCause() != null;
+            boolean wraps = known == Errors.TRANSACTION_ABORTABLE && current.getCause() != null;
             if (known != Errors.UNKNOWN_SERVER_ERROR && !wraps)
                 return known;
             // This exception has no error code, but ends with the text of the coordinator's error.
-            if (one instanceof CommitFailedException)
+            if (current instanceof CommitFailedException)
                 for (Errors cause : Errors.values())
-                    if (cause != Errors.NONE && one.getMessage().endsWith(cause.message()))
+                    if (cause != Errors.NONE && current.getMessage().endsWith(cause.message()))
                         return cause;
         }
         return Errors.UNKNOWN_SERVER_ERROR;

@@ -21,28 +21,28 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 final class GroupSteps {
     private GroupSteps() {}
 
-    static void deleteGroup(Admin admin, JsonNode order, Fact answer) throws Exception {
-        admin.deleteConsumerGroups(List.of(order.get("group").asText())).all().get();
+    static void deleteGroup(Admin admin, JsonNode command, Fact response) throws Exception {
+        admin.deleteConsumerGroups(List.of(command.get("group").asText())).all().get();
     }
 
-    static void deleteOffsets(Admin admin, JsonNode order, Fact answer) throws Exception {
-        admin.deleteConsumerGroupOffsets(order.get("group").asText(),
-                                         new HashSet<>(listed(admin, order.path("topics"))))
+    static void deleteOffsets(Admin admin, JsonNode command, Fact response) throws Exception {
+        admin.deleteConsumerGroupOffsets(command.get("group").asText(),
+                                         new HashSet<>(listed(admin, command.path("topics"))))
             .all().get();
     }
 
     // [{"topic": "orders", "partitions": [0, 1]}]. An empty partition list means all partitions.
     private static List<TopicPartition> listed(Admin admin, JsonNode topics) throws Exception {
         var names = new ArrayList<String>();
-        topics.forEach(one -> names.add(one.get("topic").asText()));
+        topics.forEach(entry -> names.add(entry.get("topic").asText()));
         var known = Steps.describe(admin, names);
         var partitions = new ArrayList<TopicPartition>();
         for (JsonNode topic : topics) {
             String name = topic.get("topic").asText();
-            List<Integer> only = Json.numbers(topic.path("partitions"));
-            for (var one : known.get(name).partitions())
-                if (only.isEmpty() || only.contains(one.partition()))
-                    partitions.add(new TopicPartition(name, one.partition()));
+            List<Integer> selected = Json.numbers(topic.path("partitions"));
+            for (var entry : known.get(name).partitions())
+                if (selected.isEmpty() || selected.contains(entry.partition()))
+                    partitions.add(new TopicPartition(name, entry.partition()));
         }
         return partitions;
     }
@@ -59,19 +59,19 @@ final class GroupSteps {
         throws Exception {
         var offsets = new HashMap<>(
             admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get());
-        offsets.values().removeIf(one -> one == null);
+        offsets.values().removeIf(entry -> entry == null);
         return offsets;
     }
 
     private static Map<TopicPartition, ListOffsetsResultInfo> offsets(
-        Admin admin, Collection<TopicPartition> partitions, OffsetSpec of) throws Exception {
-        var wanted = new HashMap<TopicPartition, OffsetSpec>();
-        partitions.forEach(one -> wanted.put(one, of));
-        return admin.listOffsets(wanted).all().get();
+        Admin admin, Collection<TopicPartition> partitions, OffsetSpec spec) throws Exception {
+        var request = new HashMap<TopicPartition, OffsetSpec>();
+        partitions.forEach(entry -> request.put(entry, spec));
+        return admin.listOffsets(request).all().get();
     }
 
-    static void resetOffsets(Admin admin, JsonNode order, Fact answer) throws Exception {
-        String group = order.get("group").asText();
+    static void resetOffsets(Admin admin, JsonNode command, Fact response) throws Exception {
+        String group = command.get("group").asText();
         String state = "DEAD";
         try {
             state = state(admin.describeConsumerGroups(List.of(group)).all().get().get(group));
@@ -82,68 +82,68 @@ final class GroupSteps {
             throw new GroupNotEmptyException("Assignments can only be reset if the group '" +
                                              group + "' is inactive, but the current state is " +
                                              state + ".");
-        var wanted = resetTargets(admin, order, committed(admin, group));
-        if (wanted.isEmpty())
+        var request = resetTargets(admin, command, committed(admin, group));
+        if (request.isEmpty())
             return;
-        admin.alterConsumerGroupOffsets(group, wanted).all().get();
-        answer.with("offsets", wanted);
+        admin.alterConsumerGroupOffsets(group, request).all().get();
+        response.with("offsets", request);
     }
 
     static Map<TopicPartition, OffsetAndMetadata> resetTargets(
-        Admin admin, JsonNode order, Map<TopicPartition, OffsetAndMetadata> committed)
+        Admin admin, JsonNode command, Map<TopicPartition, OffsetAndMetadata> committed)
         throws Exception {
         Collection<TopicPartition> partitions =
-            order.path("topics").isEmpty() ? committed.keySet()
-                                           : listed(admin, order.get("topics"));
+            command.path("topics").isEmpty() ? committed.keySet()
+                                             : listed(admin, command.get("topics"));
         if (partitions.isEmpty())
             return Map.of();
         var starts = offsets(admin, partitions, OffsetSpec.earliest());
         var ends = offsets(admin, partitions, OffsetSpec.latest());
-        String kind = order.get("to").asText();
-        long value = order.path("value").asLong();
+        String kind = command.get("to").asText();
+        long value = command.path("value").asLong();
         long time = kind.equals("ago") ? System.currentTimeMillis() - value : value;
         var times = kind.equals("time") || kind.equals("ago")
                         ? offsets(admin, partitions, OffsetSpec.forTimestamp(Math.max(time, 0)))
                         : Map.<TopicPartition, ListOffsetsResultInfo>of();
-        var wanted = new HashMap<TopicPartition, OffsetAndMetadata>();
-        for (TopicPartition one : partitions) {
-            long start = starts.get(one).offset();
-            long end = ends.get(one).offset();
-            OffsetAndMetadata now = committed.get(one);
-            if (kind.equals("shift-by") && now == null)
-                throw new InvalidRequestException("Cannot shift offset for partition " + one +
+        var request = new HashMap<TopicPartition, OffsetAndMetadata>();
+        for (TopicPartition entry : partitions) {
+            long start = starts.get(entry).offset();
+            long end = ends.get(entry).offset();
+            OffsetAndMetadata current = committed.get(entry);
+            if (kind.equals("shift-by") && current == null)
+                throw new InvalidRequestException("Cannot shift offset for partition " + entry +
                                                    " since there is no current committed offset");
             long to = switch (kind) {
                 case "earliest" -> start;
                 case "latest" -> end;
-                case "current" -> now == null ? end : now.offset();
-                case "shift-by" -> Math.min(Math.max(now.offset() + value, start), end);
+                case "current" -> current == null ? end : current.offset();
+                case "shift-by" -> Math.min(Math.max(current.offset() + value, start), end);
                 case "offset" -> Math.min(Math.max(value, start), end);
-                default -> times.get(one).offset() < 0 ? end : times.get(one).offset();
+                default -> times.get(entry).offset() < 0 ? end : times.get(entry).offset();
             };
-            wanted.put(one, new OffsetAndMetadata(to));
+            request.put(entry, new OffsetAndMetadata(to));
         }
-        return wanted;
+        return request;
     }
 
     // Queries the final state that cannot be read from disk.
-    static void describe(Admin admin, JsonNode order, Fact answer) throws Exception {
+    static void describe(Admin admin, JsonNode command, Fact response) throws Exception {
         var partitions = new ArrayList<TopicPartition>();
         for (var topic : Steps.describe(admin, admin.listTopics().names().get()).values())
-            for (var one : topic.partitions())
-                if (one.leader() != null && !one.leader().isEmpty())
-                    partitions.add(new TopicPartition(topic.name(), one.partition()));
+            for (var entry : topic.partitions())
+                if (entry.leader() != null && !entry.leader().isEmpty())
+                    partitions.add(new TopicPartition(topic.name(), entry.partition()));
         var ends = new StringBuilder("[");
-        for (var one : offsets(admin, partitions, OffsetSpec.latest()).entrySet())
+        for (var entry : offsets(admin, partitions, OffsetSpec.latest()).entrySet())
             ends.append(ends.length() > 1 ? "," : "")
-                .append(Fact.part().at(one.getKey())
-                            .with("highWatermark", one.getValue().offset()).json());
-        answer.withJson("partitions", ends.append("]"));
+                .append(Fact.part().at(entry.getKey())
+                            .with("highWatermark", entry.getValue().offset()).json());
+        response.withJson("partitions", ends.append("]"));
         var groups = new StringBuilder("[");
-        for (JsonNode name : order.path("groups"))
+        for (JsonNode name : command.path("groups"))
             groups.append(groups.length() > 1 ? "," : "")
                 .append(group(admin, name.asText()).json());
-        answer.withJson("groups", groups.append("]"));
+        response.withJson("groups", groups.append("]"));
     }
 
     private static Fact group(Admin admin, String name) throws Exception {

@@ -18,13 +18,13 @@ final class Json {
 
     static List<String> strings(JsonNode list) {
         var strings = new ArrayList<String>();
-        list.forEach(one -> strings.add(one.asText()));
+        list.forEach(entry -> strings.add(entry.asText()));
         return strings;
     }
 
     static List<Integer> numbers(JsonNode list) {
         var numbers = new ArrayList<Integer>();
-        list.forEach(one -> numbers.add(one.asInt()));
+        list.forEach(entry -> numbers.add(entry.asInt()));
         return numbers;
     }
 }

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 // exits at the end of its input. Argument: bootstrap.servers.
 public final class Main {
     private static final Map<String, Application> CLIENTS = new ConcurrentHashMap<>();
-    private static final Map<String, DurableState> KEPT = new ConcurrentHashMap<>();
-    private static final List<String> ABOUT_THE_ORDER = List.of("id", "do", "client");
+    private static final Map<String, DurableState> DURABLE_STATES = new ConcurrentHashMap<>();
+    private static final List<String> ENVELOPE_FIELDS = List.of("id", "do", "client");
     private static String bootstrap;
 
     private Main() {}
@@ -50,75 +50,75 @@ public final class Main {
         Output.begin();
         var admin = new Operator();
         var mapper = new ObjectMapper();
-        var orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = orders.readLine(); line != null; line = orders.readLine()) {
-            JsonNode order = mapper.readTree(line);
+        var commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String line = commands.readLine(); line != null; line = commands.readLine()) {
+            JsonNode command = mapper.readTree(line);
             try {
-                take(order, admin);
+                handle(command, admin);
             } catch (RuntimeException error) {
                 ClientLog.write("ERROR", line, error);
-                Output.say(answer(order).with("error", Failure.of(error).name())
-                               .with("message", String.valueOf(error.getMessage())));
+                Output.report(response(command).with("error", Failure.of(error).name())
+                                  .with("message", String.valueOf(error.getMessage())));
             }
         }
         Runtime.getRuntime().halt(0);  // Exit without sending anything more to the brokers.
     }
 
-    private static Fact answer(JsonNode order) {
-        return Fact.answer(order.path("id").asLong());
+    private static Fact response(JsonNode command) {
+        return Fact.response(command.path("id").asLong());
     }
 
-    private static void take(JsonNode order, Operator admin) {
-        String name = order.path("client").asText();
+    private static void handle(JsonNode command, Operator admin) {
+        String name = command.path("client").asText();
         Application client = CLIENTS.get(name);
-        switch (order.get("do").asText()) {
-            case "begin" -> Clock.begin(order.get("zero").asLong());
-            case "start" -> start(order, name);
+        switch (command.get("do").asText()) {
+            case "begin" -> Clock.begin(command.get("zero").asLong());
+            case "start" -> start(command, name);
             case "stop", "kill" -> {
                 if (client == null)
                     break;
-                if (order.get("do").asText().equals("kill"))
+                if (command.get("do").asText().equals("kill"))
                     client.kill();
                 else
                     client.stop();
-                client.over().thenRun(() -> Output.say(answer(order)));
+                client.terminated().thenRun(() -> Output.report(response(command)));
                 return;
             }
             case "set" -> {
                 // A stopped client applies the settings when it restarts.
-                kept(name).settings = ((ObjectNode) order).deepCopy().without(ABOUT_THE_ORDER);
+                durable(name).settings = ((ObjectNode) command).deepCopy().without(ENVELOPE_FIELDS);
                 if (client != null)
-                    client.set(order);
+                    client.set(command);
             }
             case "seek" -> {
                 if (client != null)
-                    client.seek(order);
+                    client.seek(command);
             }
             default -> {
-                admin.take(order);
+                admin.handle(command);
                 return;
             }
         }
-        Output.say(answer(order));
+        Output.report(response(command));
     }
 
-    private static DurableState kept(String client) {
-        return KEPT.computeIfAbsent(client, DurableState::new);
+    private static DurableState durable(String client) {
+        return DURABLE_STATES.computeIfAbsent(client, DurableState::new);
     }
 
-    private static void start(JsonNode order, String name) {
-        DurableState kept = kept(name);
-        if (kept.settings != null) {
-            ((ObjectNode) order).remove("processing");
-            ((ObjectNode) order).setAll(kept.settings);
+    private static void start(JsonNode command, String name) {
+        DurableState durable = durable(name);
+        if (durable.settings != null) {
+            ((ObjectNode) command).remove("processing");
+            ((ObjectNode) command).setAll(durable.settings);
         }
-        Application life = switch (order.get("is").asText()) {
-            case "producer" -> new ProducerApp(order, kept);
-            case "reader" -> new ConsumerApp(order, kept);
-            case "share-group" -> (Application) shareClass("ShareApp", order, kept);
-            default -> new TransformApp(order, kept);
+        Application app = switch (command.get("is").asText()) {
+            case "producer" -> new ProducerApp(command, durable);
+            case "reader" -> new ConsumerApp(command, durable);
+            case "share-group" -> (Application) shareClass("ShareApp", command, durable);
+            default -> new TransformApp(command, durable);
         };
-        CLIENTS.put(name, life);
-        life.begin();
+        CLIENTS.put(name, app);
+        app.begin();
     }
 }

@@ -20,29 +20,30 @@ import org.apache.kafka.common.protocol.Errors;
 // successful response wins.
 final class Operator {
     private static final int ADMINS = 5;
-    private static final long PATIENCE_MS = 500;
+    private static final long HEDGE_DELAY_MS = 500;
     private static final int REQUEST_TIMEOUT_MS = 10_000;
     private static final int API_TIMEOUT_MS = 60_000;
     private static final long RETRY_BACKOFF_MS = 100;
     private static final long RETRY_BACKOFF_MAX_MS = 1_000;
     // Errors that indicate success if an earlier attempt got no response.
-    private static final Map<String, Errors> DONE =
+    private static final Map<String, Errors> ALREADY_APPLIED =
         Map.of("create-topic", Errors.TOPIC_ALREADY_EXISTS, "delete-topic",
                Errors.UNKNOWN_TOPIC_OR_PARTITION, "add-partitions", Errors.INVALID_PARTITIONS,
                "delete-group", Errors.GROUP_ID_NOT_FOUND);
 
-    // Executes a command, and adds its results to `answer`.
+    // Executes a command, and adds its results to `response`.
     interface Step {
-        void ask(Admin admin, JsonNode order, Fact answer) throws Exception;
+        void execute(Admin admin, JsonNode command, Fact response) throws Exception;
     }
 
-    private record Attempt(Fact answer, Errors error) {}
+    private record Attempt(Fact response, Errors error) {}
 
     // `inDoubt`: a request without a response may have been carried out.
     private record Round(Attempt last, boolean inDoubt) {}
 
     private final List<Admin> admins = new ArrayList<>();
-    private final ExecutorService turns = Executors.newSingleThreadExecutor(Operator::thread);
+    private final ExecutorService serialExecutor =
+        Executors.newSingleThreadExecutor(Operator::thread);
     private final ExecutorService attempts = Executors.newCachedThreadPool(Operator::thread);
 
     // Creates the Admin on first use.
@@ -67,38 +68,39 @@ final class Operator {
         return thread;
     }
 
-    void take(JsonNode order) {
-        Step step = order.has("shareGroup") ? (Step) Main.shareClass("ShareSteps")
-                                            : Steps.of(order.get("do").asText());
+    void handle(JsonNode command) {
+        Step step = command.has("shareGroup") ? (Step) Main.shareClass("ShareSteps")
+                                              : Steps.of(command.get("do").asText());
         if (step == null)
-            throw new IllegalArgumentException("unknown command: " + order.get("do"));
+            throw new IllegalArgumentException("unknown command: " + command.get("do"));
         // Read-only commands need not wait for earlier commands.
-        (order.get("do").asText().equals("describe") ? attempts : turns)
-            .execute(() -> Output.say(perform(step, order)));
+        (command.get("do").asText().equals("describe") ? attempts : serialExecutor)
+            .execute(() -> Output.report(perform(step, command)));
     }
 
-    // Retries on the same errors as the simulated operator (model/client/admin/admin.cpp). Kafka's Admin
-    // does so for most requests, but not for all: electLeaders gives up on NOT_CONTROLLER.
-    private Fact perform(Step step, JsonNode order) {
+    // Retries on the same errors as the simulated operator (model/client/admin/admin.cpp). Kafka's
+    // Admin does so for most requests, but not for all: electLeaders gives up on NOT_CONTROLLER.
+    private Fact perform(Step step, JsonNode command) {
         long deadline = System.nanoTime() + API_TIMEOUT_MS * 1_000_000L;
         boolean inDoubt = false;
         try {
             for (long wait = RETRY_BACKOFF_MS;; wait = Math.min(2 * wait, RETRY_BACKOFF_MAX_MS)) {
-                Round round = round(step, order, inDoubt);
-                if (!isRetriable(order, round.last().error()) || System.nanoTime() - deadline >= 0)
-                    return round.last().answer();
+                Round round = round(step, command, inDoubt);
+                if (!isRetriable(command, round.last().error()) ||
+                    System.nanoTime() - deadline >= 0)
+                    return round.last().response();
                 inDoubt = round.inDoubt();
                 closeAdmins();
                 Thread.sleep(wait);
             }
-        } catch (InterruptedException over) {
-            return answerTo(order).with("error", Errors.REQUEST_TIMED_OUT.name());
+        } catch (InterruptedException interrupted) {
+            return responseTo(command).with("error", Errors.REQUEST_TIMED_OUT.name());
         }
     }
 
-    private static boolean isRetriable(JsonNode order, Errors error) {
+    private static boolean isRetriable(JsonNode command, Errors error) {
         return error == Errors.NOT_CONTROLLER || error == Errors.NOT_LEADER_OR_FOLLOWER ||
-               (order.get("do").asText().equals("create-topic") &&
+               (command.get("do").asText().equals("create-topic") &&
                 error.exception() instanceof RetriableException);
     }
 
@@ -110,45 +112,46 @@ final class Operator {
         }
     }
 
-    private Round round(Step step, JsonNode order, boolean inDoubt) throws InterruptedException {
-        BlockingQueue<Attempt> answers = new LinkedBlockingQueue<>();
+    private Round round(Step step, JsonNode command, boolean inDoubt) throws InterruptedException {
+        BlockingQueue<Attempt> results = new LinkedBlockingQueue<>();
         long begun = Clock.now();
-        int asked = 0;
+        int started = 0;
         Attempt last = null;
-        for (int open = 0; asked == 0 || open > 0;) {
-            if (asked < ADMINS && (asked == 0 || last == null)) {
-                int number = asked++;
-                attempts.execute(() -> answers.add(attempt(step, order, admin(number))));
+        for (int open = 0; started == 0 || open > 0;) {
+            if (started < ADMINS && (started == 0 || last == null)) {
+                int number = started++;
+                attempts.execute(() -> results.add(attempt(step, command, admin(number))));
                 ++open;
             }
-            Attempt answer = asked < ADMINS ? answers.poll(PATIENCE_MS, TimeUnit.MILLISECONDS)
-                                            : answers.take();
-            if (answer == null)
+            Attempt response = started < ADMINS
+                                   ? results.poll(HEDGE_DELAY_MS, TimeUnit.MILLISECONDS)
+                                   : results.take();
+            if (response == null)
                 continue;
             --open;
-            inDoubt |= asked > 1 || Clock.now() - begun > REQUEST_TIMEOUT_MS * 1_000_000L;
-            if (inDoubt && answer.error() == DONE.get(order.get("do").asText()))
-                return new Round(new Attempt(answerTo(order), Errors.NONE), true);
-            last = answer;
-            if (answer.error() != Errors.REQUEST_TIMED_OUT)
+            inDoubt |= started > 1 || Clock.now() - begun > REQUEST_TIMEOUT_MS * 1_000_000L;
+            if (inDoubt && response.error() == ALREADY_APPLIED.get(command.get("do").asText()))
+                return new Round(new Attempt(responseTo(command), Errors.NONE), true);
+            last = response;
+            if (response.error() != Errors.REQUEST_TIMED_OUT)
                 break;
         }
         return new Round(last, inDoubt);
     }
 
-    private static Fact answerTo(JsonNode order) {
-        return Fact.answer(order.path("id").asLong());
+    private static Fact responseTo(JsonNode command) {
+        return Fact.response(command.path("id").asLong());
     }
 
-    private static Attempt attempt(Step step, JsonNode order, Admin admin) {
-        Fact answer = answerTo(order);
+    private static Attempt attempt(Step step, JsonNode command, Admin admin) {
+        Fact response = responseTo(command);
         try {
-            step.ask(admin, order, answer);
-            return new Attempt(answer, Errors.NONE);
+            step.execute(admin, command, response);
+            return new Attempt(response, Errors.NONE);
         } catch (Exception error) {
             Throwable cause = error.getCause() == null ? error : error.getCause();
             Errors known = Failure.of(error);
-            return new Attempt(answerTo(order).with("error", known.name())
+            return new Attempt(responseTo(command).with("error", known.name())
                                    .with("message", String.valueOf(cause.getMessage())), known);
         }
     }

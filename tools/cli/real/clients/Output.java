@@ -14,7 +14,7 @@ final class Output {
 
     private Output() {}
 
-    static void say(Fact fact) {
+    static void report(Fact fact) {
         LINES.add(fact.json() + "\n");
     }
 
@@ -36,7 +36,7 @@ final class Output {
                 }
                 out.write(line.getBytes(StandardCharsets.UTF_8));
             }
-        } catch (IOException | InterruptedException gone) {
+        } catch (IOException | InterruptedException closed) {
             Runtime.getRuntime().halt(0);  // The parent process has exited.
         }
     }

@@ -10,7 +10,7 @@ import org.apache.kafka.common.utils.Utils;
 
 // A partitioner that applies the scenario's rules: first by key number, then by weight.
 public final class PartitionRules implements Partitioner {
-    static final String OF = "odradek.rules";
+    static final String CONFIG_KEY = "odradek.rules";
 
     // The application's state for the record being sent. Used on the thread that calls send().
     static final class Application {
@@ -23,7 +23,7 @@ public final class PartitionRules implements Partitioner {
             this.draws = draws;
         }
 
-        void sends(long number) {
+        void setKeyNumber(long number) {
             key = number;
         }
     }
@@ -32,7 +32,7 @@ public final class PartitionRules implements Partitioner {
 
     @Override
     public void configure(Map<String, ?> config) {
-        application = (Application) config.get(OF);
+        application = (Application) config.get(CONFIG_KEY);
     }
 
     @Override

@@ -7,65 +7,65 @@ import java.util.List;
 // The time an application takes to process a poll or a record.
 final class Processing {
     private final Draws draws;
-    private volatile JsonNode takes;
+    private volatile JsonNode current;
 
-    Processing(JsonNode order, Draws draws) {
+    Processing(JsonNode command, Draws draws) {
         this.draws = draws;
-        set(order);
+        set(command);
     }
 
     // {"processing": a duration, "perRecord": true}
     void set(JsonNode settings) {
-        takes = settings;
+        current = settings;
     }
 
     // A copy with its own random source, for another thread.
-    Processing alike() {
-        return new Processing(takes, new Draws(draws.below(Long.MAX_VALUE)));
+    Processing copyForThread() {
+        return new Processing(current, new Draws(draws.below(Long.MAX_VALUE)));
     }
 
-    void work(List<PolledBatch> all, Reading reading) throws InterruptedException {
-        for (List<PolledBatch> unit : units(all))
+    void work(List<PolledBatch> batches, Reading reading) throws InterruptedException {
+        for (List<PolledBatch> unit : units(batches))
             workOn(unit, reading);
     }
 
     // Splits a poll into the units that are processed in turn: single records, or the whole poll.
-    List<List<PolledBatch>> units(List<PolledBatch> all) {
-        if (!takes.path("perRecord").asBoolean())
-            return List.of(all);
+    List<List<PolledBatch>> units(List<PolledBatch> batches) {
+        if (!current.path("perRecord").asBoolean())
+            return List.of(batches);
         var units = new ArrayList<List<PolledBatch>>();
-        for (PolledBatch given : all) {
-            long from = given.from();
-            for (var record : given.records()) {
+        for (PolledBatch batch : batches) {
+            long from = batch.from();
+            for (var record : batch.records()) {
                 // The last record's range includes any skipped offsets after it.
-                long to = record.offset() + 1 == given.behindRecord() ? given.to()
-                                                                      : record.offset() + 1;
-                units.add(List.of(
-                    new PolledBatch(given.partition(), given.tenure(), from, to, List.of(record))));
+                long to = record.offset() + 1 == batch.recordEnd() ? batch.to()
+                                                                   : record.offset() + 1;
+                units.add(List.of(new PolledBatch(batch.partition(), batch.assignmentEpoch(), from,
+                                                  to, List.of(record))));
                 from = to;
             }
-            if (given.records().isEmpty())
-                units.add(List.of(given));
+            if (batch.records().isEmpty())
+                units.add(List.of(batch));
         }
         return units;
     }
 
     void workOn(List<PolledBatch> unit, Reading reading) throws InterruptedException {
-        if (!takes.path("perRecord").asBoolean()
-            || unit.stream().anyMatch(given -> !given.records().isEmpty()))
-            one();
-        for (PolledBatch given : unit)
-            reading.processed(given, given.from(), given.to());
+        if (!current.path("perRecord").asBoolean()
+            || unit.stream().anyMatch(batch -> !batch.records().isEmpty()))
+            sleepOnce();
+        for (PolledBatch batch : unit)
+            reading.processed(batch, batch.from(), batch.to());
     }
 
     // Waits for the processing time, if it is configured for this unit: a record or a poll.
     void spend(boolean perRecord) throws InterruptedException {
-        if (takes.path("perRecord").asBoolean() == perRecord)
-            one();
+        if (current.path("perRecord").asBoolean() == perRecord)
+            sleepOnce();
     }
 
-    private void one() throws InterruptedException {
-        long duration = draws.sample(takes.path("processing"));
+    private void sleepOnce() throws InterruptedException {
+        long duration = draws.sample(current.path("processing"));
         if (duration > 0)
             Clock.sleepUntil(Clock.now() + duration);
     }

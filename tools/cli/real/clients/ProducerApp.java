@@ -16,25 +16,25 @@ final class ProducerApp extends Application {
     private volatile Producing producing;
     private boolean sending;  // Its thread is in send().
 
-    ProducerApp(JsonNode order, DurableState kept) {
-        super(order, kept);
-        topics = Json.strings(order.path("topics"));
-        records = new Records(name, order, kept.draws);
-        rules = new PartitionRules.Application(order.path("partitioner"), kept.draws);
-        transactions = order.path("transactions");
+    ProducerApp(JsonNode command, DurableState durable) {
+        super(command, durable);
+        topics = Json.strings(command.path("topics"));
+        records = new Records(name, command, durable.draws);
+        rules = new PartitionRules.Application(command.path("partitioner"), durable.draws);
+        transactions = command.path("transactions");
     }
 
     @Override
-    protected void live() throws InterruptedException {
+    protected void runClient() throws InterruptedException {
         Map<String, Object> config = config("config");
-        if (!order.path("partitioner").isMissingNode()) {
+        if (!command.path("partitioner").isMissingNode()) {
             config.put("partitioner.class", PartitionRules.class.getName());
-            config.put(PartitionRules.OF, rules);
+            config.put(PartitionRules.CONFIG_KEY, rules);
         }
-        arrivals = new Arrivals(order, kept.nextRecord, kept.draws);
+        arrivals = new Arrivals(command, durable.nextRecord, durable.draws);
         if (stopping)
             arrivals.stop();
-        for (boolean again = true; again && !dead();) {
+        for (boolean again = true; again && !isKilled();) {
             try (var producer = new Producing(this, config)) {
                 producing = producer;
                 again = config.containsKey("transactional.id") ? transact(producer)
@@ -42,7 +42,7 @@ final class ProducerApp extends Application {
             }
             if (again) {
                 Clock.sleepUntil(Clock.now() + NEW_INSTANCE_DELAY);
-                arrivals.beginAnew();
+                arrivals.restart();
             }
         }
     }
@@ -58,17 +58,17 @@ final class ProducerApp extends Application {
 
     private boolean sendNext(Producing producer) {
         long number = arrivals.take();
-        kept.nextRecord = number + 1;
+        durable.nextRecord = number + 1;
         long key = records.drawKey(number);
-        rules.sends(key);
+        rules.setKeyNumber(key);
         String topic = topics.get((int) (number % topics.size()));
-        long time = System.currentTimeMillis() - order.path("behind").asLong() / 1_000_000;
+        long time = System.currentTimeMillis() - command.path("behind").asLong() / 1_000_000;
         var record = records.make(topic, number, records.key(key), time);
         synchronized (this) {
             sending = true;
         }
         try {
-            return producer.send(record, number, arrivals.taken());
+            return producer.send(record, number, arrivals.lastDueTime());
         } finally {
             synchronized (this) {
                 sending = false;
@@ -82,35 +82,35 @@ final class ProducerApp extends Application {
         if (!producer.initialize())
             return !stopping;
         while (arrivals.await(Long.MAX_VALUE)) {
-            long number = kept.nextTransaction++;
+            long number = durable.nextTransaction++;
             if (!producer.begin(number))
-                return goesOn(producer);
+                return needsNewProducer(producer);
             long latest = transactions.has("within")
                               ? Clock.now() + transactions.get("within").asLong() : Long.MAX_VALUE;
             long left = transactions.path("records").asLong(1);
             long failures = producer.failures();
-            boolean fine = true;
-            while (fine && left-- > 0 && arrivals.await(latest))
-                fine = sendNext(producer) && producer.failures() == failures;
-            boolean aborts = kept.draws.happens(transactions.path("abort").asLong());
-            Producing.Outcome outcome = producer.end(number, fine && !aborts);
+            boolean ok = true;
+            while (ok && left-- > 0 && arrivals.await(latest))
+                ok = sendNext(producer) && producer.failures() == failures;
+            boolean aborts = durable.draws.happens(transactions.path("abort").asLong());
+            Producing.Outcome outcome = producer.end(number, ok && !aborts);
             if (outcome == Producing.Outcome.FATAL)
-                return goesOn(producer);
+                return needsNewProducer(producer);
         }
         return false;
     }
 
     // A fenced producer with a shared transactional.id yields to the one that fenced it.
-    private boolean goesOn(Producing producer) {
-        return !dead() && !(producer.fenced() && transactions.path("sharedId").asBoolean());
+    private boolean needsNewProducer(Producing producer) {
+        return !isKilled() && !(producer.fenced() && transactions.path("sharedId").asBoolean());
     }
 
     @Override
     void stop() {
         super.stop();
-        Arrivals mine = arrivals;
-        if (mine != null)
-            mine.stop();
+        Arrivals current = arrivals;
+        if (current != null)
+            current.stop();
         synchronized (this) {
             if (sending)
                 interrupt();
@@ -120,22 +120,22 @@ final class ProducerApp extends Application {
     @Override
     void kill() {
         super.kill();
-        Producing mine = producing;
-        if (mine != null)
-            mine.close();
+        Producing current = producing;
+        if (current != null)
+            current.close();
     }
 
     @Override
-    protected void hear(String message, Object[] places) {
-        Producing mine = producing;
-        if (mine != null)
-            mine.hear(message, places);
+    protected void onClientLog(String message, Object[] arguments) {
+        Producing current = producing;
+        if (current != null)
+            current.onClientLog(message, arguments);
     }
 
     @Override
     protected void set(JsonNode settings) {
-        Arrivals mine = arrivals;
-        if (mine != null && settings.has("rate"))
-            mine.setRate(settings.get("rate"));
+        Arrivals current = arrivals;
+        if (current != null && settings.has("rate"))
+            current.setRate(settings.get("rate"));
     }
 }

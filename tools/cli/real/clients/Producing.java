@@ -25,12 +25,12 @@ final class Producing implements AutoCloseable {
 
     final KafkaProducer<byte[], byte[]> kafka;
 
-    private final Application life;
+    private final Application app;
     private final String transactionalId;
     private final int acks;
-    private final Metric underWay;
+    private final Metric requestsInFlight;
     // When an attempt last ended without proof that it left nothing in the log.
-    private final Map<TopicPartition, Long> doubts = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, Long> lastAmbiguousAttempt = new ConcurrentHashMap<>();
     private final AtomicLong failures = new AtomicLong();
     private volatile long producerId = -1;
     private volatile long producerEpoch = -1;
@@ -39,14 +39,14 @@ final class Producing implements AutoCloseable {
     private ProduceRequestResult failingBatch;  // Its records fail one after the other.
     private Progress progress = Progress.UNKNOWN;
 
-    Producing(Application life, Map<String, Object> config) {
-        this.life = life;
+    Producing(Application app, Map<String, Object> config) {
+        this.app = app;
         transactionalId = (String) config.get("transactional.id");
-        String given = String.valueOf(config.getOrDefault("acks", "all"));
-        acks = given.equals("all") ? -1 : Integer.parseInt(given);
+        String configuredAcks = String.valueOf(config.getOrDefault("acks", "all"));
+        acks = configuredAcks.equals("all") ? -1 : Integer.parseInt(configuredAcks);
         kafka = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
-        underWay = kafka.metrics().entrySet().stream()
-                       .filter(one -> one.getKey().name().equals("requests-in-flight"))
+        requestsInFlight = kafka.metrics().entrySet().stream()
+                       .filter(metric -> metric.getKey().name().equals("requests-in-flight"))
                        .map(Map.Entry::getValue).findFirst().orElse(null);
     }
 
@@ -70,15 +70,15 @@ final class Producing implements AutoCloseable {
     }
 
     String client() {
-        return life.name;
+        return app.name;
     }
 
     int acks() {
         return acks;
     }
 
-    void say(Fact fact) {
-        life.say(fact);
+    void report(Fact fact) {
+        app.report(fact);
     }
 
     // The number of records whose callback reported an error.
@@ -99,32 +99,32 @@ final class Producing implements AutoCloseable {
         }
         if (progress == Progress.NEVER_SENT)
             return true;
-        if (doubts.getOrDefault(partition, Long.MIN_VALUE) >= sent)
+        if (lastAmbiguousAttempt.getOrDefault(partition, Long.MIN_VALUE) >= sent)
             return false;
         if (progress == Progress.AWAITS_RETRY)
             return true;
         // The outcome of an expired record is unknown while a request is in flight.
         if (error instanceof TimeoutException)
-            return progress == Progress.UNKNOWN && underWay != null &&
-                   underWay.metricValue().equals(0.0);
+            return progress == Progress.UNKNOWN && requestsInFlight != null &&
+                   requestsInFlight.metricValue().equals(0.0);
         return Failure.isDefinite(error, acks);
     }
 
-    void hear(String message, Object[] places) {
+    void onClientLog(String message, Object[] arguments) {
         if (message.startsWith("ProducerId set to ")) {
-            producerId = ((Number) places[0]).longValue();
-            producerEpoch = ((Number) places[1]).longValue();
-            say(life.fact("ProducerIdAllocated").with("producerId", producerId)
-                    .with("producerEpoch", producerEpoch));
-        } else if (message.startsWith("Got error produce response") && places.length > 3) {
+            producerId = ((Number) arguments[0]).longValue();
+            producerEpoch = ((Number) arguments[1]).longValue();
+            report(app.fact("ProducerIdAllocated").with("producerId", producerId)
+                       .with("producerEpoch", producerEpoch));
+        } else if (message.startsWith("Got error produce response") && arguments.length > 3) {
             // "NETWORK_EXCEPTION. Error Message: Disconnected from node 2"
-            String name = String.valueOf(places[3]).split("\\.", 2)[0];
+            String name = String.valueOf(arguments[3]).split("\\.", 2)[0];
             Errors error = Errors.UNKNOWN_SERVER_ERROR;
-            for (Errors one : Errors.values())
-                if (one.name().equals(name))
-                    error = one;
+            for (Errors known : Errors.values())
+                if (known.name().equals(name))
+                    error = known;
             if (!Failure.isRefusal(error, acks))
-                doubts.put((TopicPartition) places[1], Clock.now());
+                lastAmbiguousAttempt.put((TopicPartition) arguments[1], Clock.now());
         }
     }
 
@@ -132,7 +132,7 @@ final class Producing implements AutoCloseable {
     boolean send(ProducerRecord<byte[], byte[]> record, long number, long due) {
         var sent = new Sent(this, record.topic(), number, due);
         try {
-            sent.joined(resultOf(kafka.send(record, sent)));
+            sent.addedToBatch(resultOf(kafka.send(record, sent)));
             return true;
         } catch (KafkaException | IllegalStateException error) {
             sent.onCompletion(null, error);
@@ -143,16 +143,17 @@ final class Producing implements AutoCloseable {
     // -- Transactions
     // Returns false if the producer is unusable.
     boolean initialize() {
-        while (!life.stopping)
+        while (!app.stopping)
             try {
                 kafka.initTransactions();
-                say(life.fact("TransactionalProducerReady").with("transactionalId", transactionalId)
-                        .with("producerId", producerId).with("producerEpoch", producerEpoch));
+                report(app.fact("TransactionalProducerReady")
+                           .with("transactionalId", transactionalId)
+                           .with("producerId", producerId).with("producerEpoch", producerEpoch));
                 return true;
-            } catch (TimeoutException again) {
+            } catch (TimeoutException timeout) {
                 reportTimeout("initTransactions");  // Another call resumes the initialization.
             } catch (KafkaException error) {
-                ClientLog.write("ERROR", life.name + " has no producer id", error);
+                ClientLog.write("ERROR", app.name + " has no producer id", error);
                 return false;
             }
         return false;
@@ -164,14 +165,14 @@ final class Producing implements AutoCloseable {
             kafka.beginTransaction();
         } catch (KafkaException error) {
             ClientLog.write("WARN",
-                            life.name + " cannot begin a transaction: " + error.getMessage(),
+                            app.name + " cannot begin a transaction: " + error.getMessage(),
                             null);
             fenced = isFenced(Failure.of(error));
             return false;
         }
         committing = false;
-        say(life.fact("TransactionBegan").with("number", number)
-                .with("transactionalId", transactionalId));
+        report(app.fact("TransactionBegan").with("number", number)
+                   .with("transactionalId", transactionalId));
         return true;
     }
 
@@ -189,13 +190,13 @@ final class Producing implements AutoCloseable {
     // Aborts the transaction if the commit fails. If the producer is fenced or the abort fails, the
     // caller needs a new producer.
     Outcome end(long number, boolean commit) {
-        for (boolean said = false;;) {
+        for (boolean reported = false;;) {
             committing |= commit;
-            if (!said && !commit)
+            if (!reported && !commit)
                 reportAbortableError();
-            if (!said)
-                say(life.fact("TransactionEnding").with("number", number).with("commit", commit));
-            said = true;
+            if (!reported)
+                report(app.fact("TransactionEnding").with("number", number).with("commit", commit));
+            reported = true;
             try {
                 if (commit)
                     kafka.commitTransaction();
@@ -203,21 +204,21 @@ final class Producing implements AutoCloseable {
                     kafka.abortTransaction();
                 ended(number, commit ? "committed" : "aborted", Errors.NONE);
                 return commit ? Outcome.COMMITTED : Outcome.ABORTED;
-            } catch (TimeoutException again) {
+            } catch (TimeoutException timeout) {
                 reportTimeout(commit ? "commitTransaction" : "abortTransaction");
-                if (life.dead())
+                if (app.isKilled())
                     return Outcome.FATAL;
             } catch (KafkaException | IllegalStateException error) {
-                Errors why = Failure.of(error);
-                if (!commit || why == Errors.PRODUCER_FENCED) {
+                Errors cause = Failure.of(error);
+                if (!commit || cause == Errors.PRODUCER_FENCED) {
                     // As in Jepsen, INVALID_TXN_STATE means that the transaction did not commit.
-                    boolean maybe = committing && why != Errors.INVALID_TXN_STATE;
-                    ended(number, maybe ? "unknown" : "aborted", why);
-                    fenced = isFenced(why);
+                    boolean mayHaveCommitted = committing && cause != Errors.INVALID_TXN_STATE;
+                    ended(number, mayHaveCommitted ? "unknown" : "aborted", cause);
+                    fenced = isFenced(cause);
                     return Outcome.FATAL;
                 }
                 commit = false;
-                said = false;
+                reported = false;
             }
         }
     }
@@ -235,7 +236,7 @@ final class Producing implements AutoCloseable {
     }
 
     private void reportError(String call, String error) {
-        say(life.fact("ClientError").with("call", call).with("name", error));
+        report(app.fact("ClientError").with("call", call).with("name", error));
     }
 
     // The error that forces an abort, or null. Exceptions do not tell it from a fatal error.
@@ -251,8 +252,8 @@ final class Producing implements AutoCloseable {
     }
 
     private void ended(long number, String outcome, Errors error) {
-        say(life.fact("TransactionEnded").with("number", number).with("outcome", outcome)
-                .with("error", error.name()));
+        report(app.fact("TransactionEnded").with("number", number).with("outcome", outcome)
+                   .with("error", error.name()));
     }
 
     // Does not wait for pending records.

@@ -25,21 +25,21 @@ final class Reading implements ConsumerRebalanceListener {
 
     final KafkaConsumer<byte[], byte[]> kafka;
 
-    private final Application life;
+    private final Application app;
     private final String group;  // Empty without a group.
     private final boolean atMostOnce;
     private final boolean readCommitted;
     private final boolean automatic;
     // The next offset to read. Position changes can be logged from a background thread.
     private final Map<TopicPartition, Long> next = new ConcurrentHashMap<>();
-    private final Map<TopicPartition, String> reasons = new ConcurrentHashMap<>();  // For resets.
-    private final Map<TopicPartition, Integer> tenures = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, String> resetReasons = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, Integer> assignmentEpochs = new ConcurrentHashMap<>();
     private volatile int generation = -1;
     private volatile boolean paused;
 
-    Reading(Application life, Map<String, Object> given, boolean atMostOnce) {
-        var config = new HashMap<>(given);
-        this.life = life;
+    Reading(Application app, Map<String, Object> baseConfig, boolean atMostOnce) {
+        var config = new HashMap<>(baseConfig);
+        this.app = app;
         this.atMostOnce = atMostOnce;
         group = String.valueOf(config.getOrDefault("group.id", ""));
         readCommitted = "read_committed".equals(config.get("isolation.level"));
@@ -55,14 +55,14 @@ final class Reading implements ConsumerRebalanceListener {
     }
 
     private Fact fact(String kind) {
-        return life.fact(kind).with("group", group);
+        return app.fact(kind).with("group", group);
     }
 
     List<PolledBatch> poll(Duration timeout) {
         ConsumerRecords<byte[], byte[]> polled = kafka.poll(timeout);
         if (!group.isEmpty())
             generation = kafka.groupMetadata().generationId();
-        var all = new ArrayList<PolledBatch>();
+        var batches = new ArrayList<PolledBatch>();
         for (TopicPartition partition : kafka.assignment()) {
             var records = polled.records(partition);
             Long from = next.get(partition);
@@ -73,46 +73,46 @@ final class Reading implements ConsumerRebalanceListener {
                                               : records.get(records.size() - 1).offset() + 1);
             if (from != null && to == from && records.isEmpty())
                 continue;
-            var given = new PolledBatch(partition, tenures.getOrDefault(partition, 0),
+            var batch = new PolledBatch(partition, assignmentEpochs.getOrDefault(partition, 0),
                                   from == null ? records.get(0).offset() : from, to, records);
             next.put(partition, to);
-            all.add(given);
+            batches.add(batch);
             if (!records.isEmpty())
-                consumed(given);
+                consumed(batch);
         }
-        return all;
+        return batches;
     }
 
-    private long position(TopicPartition partition, long otherwise) {
+    private long position(TopicPartition partition, long fallback) {
         try {
             return kafka.position(partition, Duration.ZERO);
         } catch (TimeoutException unknown) {
-            return otherwise;  // The position is being looked up again.
+            return fallback;  // The position is being looked up again.
         }
     }
 
-    private void consumed(PolledBatch given) {
-        OptionalLong lag = kafka.currentLag(given.partition());
-        life.say(life.fact("RecordsConsumed")
-                     .at(given.partition())
-                     .with("from", given.from())
-                     .with("to", given.to())
-                     .with("highWatermark", given.to() + lag.orElse(0))
-                     .with("records", () -> given.records().stream().map(Records::told)
+    private void consumed(PolledBatch batch) {
+        OptionalLong lag = kafka.currentLag(batch.partition());
+        app.report(app.fact("RecordsConsumed")
+                       .at(batch.partition())
+                       .with("from", batch.from())
+                       .with("to", batch.to())
+                       .with("highWatermark", batch.to() + lag.orElse(0))
+                       .with("records", () -> batch.records().stream().map(Records::identify)
                                                 .filter(Objects::nonNull).iterator())
-                     .with("readCommitted", readCommitted));
+                       .with("readCommitted", readCommitted));
     }
 
     // False if the partition was revoked or lost since the poll, even if it was assigned again.
-    boolean has(PolledBatch given) {
-        return given.tenure() == tenures.getOrDefault(given.partition(), 0);
+    boolean stillOwns(PolledBatch batch) {
+        return batch.assignmentEpoch() == assignmentEpochs.getOrDefault(batch.partition(), 0);
     }
 
     // Reports that the application has processed a range. Processing is checked only for groups.
-    void processed(PolledBatch given, long from, long to) {
-        if (!group.isEmpty() && has(given))
-            life.say(fact("RecordsProcessed").at(given.partition()).with("from", from)
-                         .with("to", to));
+    void processed(PolledBatch batch, long from, long to) {
+        if (!group.isEmpty() && stillOwns(batch))
+            app.report(fact("RecordsProcessed").at(batch.partition()).with("from", from)
+                           .with("to", to));
     }
 
     // -- Positions
@@ -123,16 +123,16 @@ final class Reading implements ConsumerRebalanceListener {
             next.put(partition, to);
         } else {
             next.remove(partition);
-            reasons.put(partition, from < 0 ? "its application begins there"
-                                            : "its application seeks there");
+            resetReasons.put(partition, from < 0 ? "its application begins there"
+                                                 : "its application seeks there");
             if (to == -1)
                 kafka.seekToEnd(List.of(partition));
             else
                 kafka.seekToBeginning(List.of(partition));
         }
         if (to >= 0 || from >= 0)
-            life.say(life.fact("PositionMoved").at(partition).with("from", from).with("to", to)
-                         .with("truncated", false));
+            app.report(app.fact("PositionMoved").at(partition).with("from", from).with("to", to)
+                           .with("truncated", false));
     }
 
     // Discards uncommitted progress by seeking to the committed offsets.
@@ -141,7 +141,7 @@ final class Reading implements ConsumerRebalanceListener {
         while (committed == null)
             try {
                 committed = kafka.committed(kafka.assignment());
-            } catch (TimeoutException again) {
+            } catch (TimeoutException retry) {
                 // The group has no coordinator at the moment; retry.
             }
         for (TopicPartition partition : kafka.assignment()) {
@@ -149,7 +149,7 @@ final class Reading implements ConsumerRebalanceListener {
             next.remove(partition);
             if (known != null) {
                 kafka.seek(partition, known);
-                goesOn(partition, known.offset());
+                resumeFrom(partition, known.offset());
             } else if (earliest) {
                 kafka.seekToBeginning(List.of(partition));
             } else {
@@ -158,9 +158,9 @@ final class Reading implements ConsumerRebalanceListener {
         }
     }
 
-    private void goesOn(TopicPartition partition, long offset) {
+    private void resumeFrom(TopicPartition partition, long offset) {
         next.put(partition, offset);
-        life.say(fact("PositionFromCommitted").at(partition).with("offset", offset));
+        app.report(fact("PositionFromCommitted").at(partition).with("offset", offset));
     }
 
     private static long offsetIn(Object position) {
@@ -174,38 +174,38 @@ final class Reading implements ConsumerRebalanceListener {
         return Long.parseLong(text.substring(from, to));
     }
 
-    void hear(String message, Object[] places) {
-        if (places.length == 0 || !(places[0] instanceof TopicPartition partition)) {
+    void onClientLog(String message, Object[] arguments) {
+        if (arguments.length == 0 || !(arguments[0] instanceof TopicPartition partition)) {
             // "Fetch position ... is out of range for partition orders-0, resetting offset"
             if (message.equals("{}, resetting offset"))
-                for (TopicPartition mine : next.keySet())
-                    if (String.valueOf(places[0]).endsWith(" " + mine))
-                        reasons.put(mine, "position out of range");
+                for (TopicPartition assigned : next.keySet())
+                    if (String.valueOf(arguments[0]).endsWith(" " + assigned))
+                        resetReasons.put(assigned, "position out of range");
             return;
         }
         if (message.startsWith("Setting offset for partition {} to the committed offset")) {
-            goesOn(partition, offsetIn(places[1]));
+            resumeFrom(partition, offsetIn(arguments[1]));
         } else if (message.startsWith("Resetting offset for partition {} to position")) {
-            String why = reasons.remove(partition);
-            long to = offsetIn(places[1]);
+            String reason = resetReasons.remove(partition);
+            long to = offsetIn(arguments[1]);
             next.put(partition, to);
-            life.say(life.fact("OffsetReset").at(partition).with("to", to)
-                         .with("reason", why != null       ? why
-                                         : group.isEmpty() ? "no position yet"
-                                                           : "nothing is committed"));
+            app.report(app.fact("OffsetReset").at(partition).with("to", to)
+                           .with("reason", reason != null      ? reason
+                                           : group.isEmpty() ? "no position yet"
+                                                             : "nothing is committed"));
         } else if (message.contains("to the first offset known to diverge")) {
-            long to = offsetIn(places[2]);
+            long to = offsetIn(arguments[2]);
             next.put(partition, to);
-            life.say(life.fact("PositionMoved").at(partition).with("from", offsetIn(places[1]))
-                         .with("to", to).with("truncated", true));
+            app.report(app.fact("PositionMoved").at(partition).with("from", offsetIn(arguments[1]))
+                           .with("to", to).with("truncated", true));
         } else if (message.startsWith("Truncation detected")) {
-            reasons.put(partition, "the log was truncated");
+            resetReasons.put(partition, "the log was truncated");
         }
     }
 
     // -- Group membership
-    void setPaused(boolean wanted) {
-        paused = wanted;
+    void setPaused(boolean shouldPause) {
+        paused = shouldPause;
         if (paused)
             kafka.pause(kafka.assignment());
         else
@@ -222,36 +222,36 @@ final class Reading implements ConsumerRebalanceListener {
         generation = metadata.generationId();
         if (paused)
             kafka.pause(added);
-        life.say(fact("PartitionsAssigned")
-                     .with("generation", generation)
-                     .with("member", metadata.memberId())
-                     .with("added", added.stream().sorted(ORDER).toList())
-                     .with("owned", kafka.assignment().stream().sorted(ORDER).toList())
-                     .with("atMostOnce", atMostOnce));
+        app.report(fact("PartitionsAssigned")
+                       .with("generation", generation)
+                       .with("member", metadata.memberId())
+                       .with("added", added.stream().sorted(ORDER).toList())
+                       .with("owned", kafka.assignment().stream().sorted(ORDER).toList())
+                       .with("atMostOnce", atMostOnce));
     }
 
     @Override
     public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-        gone(partitions);
-        life.say(fact("PartitionsRevoked").with("generation", generation)
-                     .with("partitions", partitions.stream().sorted(ORDER).toList()));
+        forget(partitions);
+        app.report(fact("PartitionsRevoked").with("generation", generation)
+                       .with("partitions", partitions.stream().sorted(ORDER).toList()));
     }
 
     @Override
     public void onPartitionsLost(Collection<TopicPartition> partitions) {
-        gone(partitions);
-        life.say(fact("PartitionsLost")
-                     .with("partitions", partitions.stream().sorted(ORDER).toList()));
+        forget(partitions);
+        app.report(fact("PartitionsLost")
+                       .with("partitions", partitions.stream().sorted(ORDER).toList()));
     }
 
-    private void gone(Collection<TopicPartition> partitions) {
+    private void forget(Collection<TopicPartition> partitions) {
         partitions.forEach(next::remove);
-        partitions.forEach(reasons::remove);
-        partitions.forEach(one -> tenures.merge(one, 1, Integer::sum));
+        partitions.forEach(resetReasons::remove);
+        partitions.forEach(revoked -> assignmentEpochs.merge(revoked, 1, Integer::sum));
     }
 
     void committed(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        life.say(fact("OffsetsAcknowledged").with("generation", generation)
-                     .with("offsets", offsets).with("automatic", automatic));
+        app.report(fact("OffsetsAcknowledged").with("generation", generation)
+                       .with("offsets", offsets).with("automatic", automatic));
     }
 }

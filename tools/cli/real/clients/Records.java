@@ -14,9 +14,9 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 // the record's number, which identify the record. If the value is too short or has other contents,
 // a header carries them.
 final class Records {
-    private static final String SENT_AS = "odradek";
+    private static final String ID_HEADER = "odradek";
 
-    private record Named(String name, Template text) {}
+    private record HeaderTemplate(String name, Template text) {}
 
     private final String sender;
     private final Draws draws;
@@ -24,19 +24,19 @@ final class Records {
     private final String keyFormat;
     private final JsonNode value;
     private final Template text;
-    private final List<Named> headers = new ArrayList<>();
+    private final List<HeaderTemplate> headers = new ArrayList<>();
 
-    Records(String sender, JsonNode order, Draws draws) {
+    Records(String sender, JsonNode command, Draws draws) {
         this.sender = sender;
         this.draws = draws;
-        keys = order.path("key");
+        keys = command.path("key");
         int digits = Long.toString(Math.max(cardinality(), 1) - 1).length();
         keyFormat = "%0" + digits + "d";
-        value = order.path("value");
+        value = command.path("value");
         text = new Template(value.path("text").asText());
         for (JsonNode header : value.path("headers"))
-            headers.add(new Named(header.get(0).asText(), header.get(1).isNull()
-                                      ? null : new Template(header.get(1).asText())));
+            headers.add(new HeaderTemplate(header.get(0).asText(), header.get(1).isNull()
+                                               ? null : new Template(header.get(1).asText())));
     }
 
     private long cardinality() {
@@ -63,25 +63,25 @@ final class Records {
     }
 
     ProducerRecord<byte[], byte[]> make(String topic, long number, byte[] key, long timeMs) {
-        var facts = new Template.Facts(
+        var values = new Template.Values(
             number, key == null ? "" : new String(key, StandardCharsets.UTF_8), sender, timeMs);
-        byte[] made = draws.happens(value.path("tombstones").asLong()) ? null : value(facts);
-        var record = new ProducerRecord<byte[], byte[]>(topic, null, timeMs, key, made);
-        for (Named header : headers)
+        byte[] valueBytes = draws.happens(value.path("tombstones").asLong()) ? null : value(values);
+        var record = new ProducerRecord<byte[], byte[]>(topic, null, timeMs, key, valueBytes);
+        for (HeaderTemplate header : headers)
             record.headers().add(header.name(), header.text() == null ? null
-                                 : header.text().fill(facts, draws)
+                                 : header.text().fill(values, draws)
                                        .getBytes(StandardCharsets.UTF_8));
-        if (told(0, made) == null)
-            record.headers().add(new RecordHeader(SENT_AS, (sender + ":" + number)
+        if (identify(0, valueBytes) == null)
+            record.headers().add(new RecordHeader(ID_HEADER, (sender + ":" + number)
                                                                .getBytes(StandardCharsets.UTF_8)));
         return record;
     }
 
-    private byte[] value(Template.Facts facts) {
+    private byte[] value(Template.Values values) {
         String gen = value.path("gen").asText();
         if (gen.equals("text"))
-            return text.fill(facts, draws).getBytes(StandardCharsets.UTF_8);
-        byte[] name = (sender + ":" + facts.number() + " ").getBytes(StandardCharsets.UTF_8);
+            return text.fill(values, draws).getBytes(StandardCharsets.UTF_8);
+        byte[] name = (sender + ":" + values.number() + " ").getBytes(StandardCharsets.UTF_8);
         byte[] bytes = new byte[(int) draws.sample(value.path("size"))];
         // If the identifier does not fit, keep its end: the number distinguishes the records.
         if (name.length > bytes.length) {
@@ -100,16 +100,16 @@ final class Records {
     }
 
     // Extracts the sender and the record number. Returns null for a foreign record.
-    static PolledRecord told(ConsumerRecord<byte[], byte[]> record) {
-        Header header = record.headers().lastHeader(SENT_AS);
+    static PolledRecord identify(ConsumerRecord<byte[], byte[]> record) {
+        Header header = record.headers().lastHeader(ID_HEADER);
         if (header == null)
-            return told(record.offset(), record.value());
-        return told(record.offset(), (new String(header.value(), StandardCharsets.UTF_8) + " ")
+            return identify(record.offset(), record.value());
+        return identify(record.offset(), (new String(header.value(), StandardCharsets.UTF_8) + " ")
                                          .getBytes(StandardCharsets.UTF_8));
     }
 
     // "shop[0]:41 ..."
-    private static PolledRecord told(long offset, byte[] value) {
+    private static PolledRecord identify(long offset, byte[] value) {
         int colon = 0;
         while (value != null && colon < value.length && value[colon] != ':')
             ++colon;
@@ -120,6 +120,7 @@ final class Records {
         if (value == null || at == colon + 1 || at >= value.length || value[at] != ' ' ||
             colon == 0 || value[colon - 1] != ']')
             return null;
-        return new PolledRecord(offset, new String(value, 0, colon, StandardCharsets.UTF_8), number);
+        return new PolledRecord(offset, new String(value, 0, colon, StandardCharsets.UTF_8),
+                                number);
     }
 }

@@ -7,61 +7,63 @@ import org.apache.kafka.common.TopicPartition;
 
 // A record that was passed to send() and has no outcome yet.
 final class Sent implements Callback {
-    private final Producing by;
+    private final Producing producer;
     private final String topic;
     private final long number;
     private final long due;
-    private final long at = Clock.now();
+    private final long sentAt = Clock.now();
     private final Thread caller = Thread.currentThread();
     private TopicPartition partition;
     private ProduceRequestResult batch;
     private boolean settled;
 
-    Sent(Producing by, String topic, long number, long due) {
-        this.by = by;
+    Sent(Producing producer, String topic, long number, long due) {
+        this.producer = producer;
         this.topic = topic;
         this.number = number;
         this.due = due;
     }
 
     // The argument identifies the record's batch, or is null.
-    synchronized void joined(ProduceRequestResult result) {
+    synchronized void addedToBatch(ProduceRequestResult result) {
         batch = result;
         if (result != null)
-            to(result.topicPartition());
+            reportSent(result.topicPartition());
     }
 
     // Reports the record as sent once its partition is known.
-    private void to(TopicPartition where) {
-        if (partition != null || where.partition() < 0)
+    private void reportSent(TopicPartition target) {
+        if (partition != null || target.partition() < 0)
             return;
-        partition = where;
-        by.say(Fact.of("RecordsSent", at, by.client()).at(where).with("record", number));
+        partition = target;
+        producer.report(Fact.of("RecordsSent", sentAt, producer.client()).at(target)
+                            .with("record", number));
     }
 
     @Override
-    public synchronized void onCompletion(RecordMetadata told, Exception error) {
+    public synchronized void onCompletion(RecordMetadata metadata, Exception error) {
         if (settled)
             return;
         settled = true;
         // A callback from within send() means that the record never entered a batch.
         boolean thrown = Thread.currentThread() == caller;
-        if (told != null && !thrown)
-            to(new TopicPartition(told.topic(), told.partition()));
+        if (metadata != null && !thrown)
+            reportSent(new TopicPartition(metadata.topic(), metadata.partition()));
         if (error != null) {
-            by.failed();
-            by.say(Fact.of("RecordsFailed", Clock.now(), by.client())
-                       .at(partition == null ? new TopicPartition(topic, -1) : partition)
-                       .with("record", number)
-                       .with("error", Failure.name(error))
-                       .with("definite", thrown || by.isDefinite(batch, partition, at, error)));
+            producer.failed();
+            producer.report(Fact.of("RecordsFailed", Clock.now(), producer.client())
+                                .at(partition == null ? new TopicPartition(topic, -1) : partition)
+                                .with("record", number)
+                                .with("error", Failure.name(error))
+                                .with("definite", thrown ||
+                                          producer.isDefinite(batch, partition, sentAt, error)));
             return;
         }
-        by.say(Fact.of("RecordsAcknowledged", Clock.now(), by.client())
-                   .at(partition)
-                   .with("record", number)
-                   .with("offset", told.hasOffset() ? told.offset() : -1)
-                   .with("acks", by.acks())
-                   .with("sent", due));
+        producer.report(Fact.of("RecordsAcknowledged", Clock.now(), producer.client())
+                            .at(partition)
+                            .with("record", number)
+                            .with("offset", metadata.hasOffset() ? metadata.offset() : -1)
+                            .with("acks", producer.acks())
+                            .with("sent", due));
     }
 }

@@ -32,17 +32,17 @@ final class ShareApp extends Application {
     private final Deque<List<Delivery>> unprocessed = new ArrayDeque<>();
     private ShareReading consumer;
 
-    ShareApp(JsonNode order, DurableState kept) {
-        super(order, kept);
-        processing = new Processing(order, kept.draws);
-        pollTimeout = Duration.ofNanos(order.get("pollTimeout").asLong());
+    ShareApp(JsonNode command, DurableState durable) {
+        super(command, durable);
+        processing = new Processing(command, durable.draws);
+        pollTimeout = Duration.ofNanos(command.get("pollTimeout").asLong());
     }
 
     @Override
-    protected void live() throws InterruptedException {
+    protected void runClient() throws InterruptedException {
         if (!isRunning())
             return;
-        consumer = new ShareReading(this, config("config"), Json.strings(order.get("topics")));
+        consumer = new ShareReading(this, config("config"), Json.strings(command.get("topics")));
         try {
             while (isRunning()) {
                 if (unprocessed.isEmpty())
@@ -53,18 +53,18 @@ final class ShareApp extends Application {
         } catch (InterruptException stopped) {
             throw stopped;
         } catch (KafkaException error) {
-            say(fact("ClientError").with("call", "poll").with("name", Failure.name(error))
-                    .with("fatal", true));
+            report(fact("ClientError").with("call", "poll").with("name", Failure.name(error))
+                       .with("fatal", true));
             throw error;
         } finally {
             Thread.interrupted();
-            consumer.close(dead() ? Duration.ZERO : CLOSE_TIMEOUT);
+            consumer.close(isKilled() ? Duration.ZERO : CLOSE_TIMEOUT);
         }
     }
 
     private boolean isRunning() {
-        return !stopping && !kept.retired &&
-               Clock.now() < order.path("until").asLong(Long.MAX_VALUE);
+        return !stopping && !durable.retired &&
+               Clock.now() < command.path("until").asLong(Long.MAX_VALUE);
     }
 
     private void poll() {
@@ -75,8 +75,8 @@ final class ShareApp extends Application {
 
     private void process(List<Delivery> deliveries) throws InterruptedException {
         long polledAt = Clock.now();
-        kept.records += deliveries.size();
-        ++kept.polls;
+        durable.records += deliveries.size();
+        ++durable.polls;
         processing.spend(false);
         for (Delivery delivery : deliveries) {
             processing.spend(true);
@@ -84,7 +84,7 @@ final class ShareApp extends Application {
             String action = rule.path("do").asText("accept");
             if (action.equals("hold") || action.equals("renew")) {
                 long end = rule.has("for") ? Clock.now() + rule.get("for").asLong()
-                                           : order.get("duration").asLong();
+                                           : command.get("duration").asLong();
                 deferred.add(new Deferred(delivery, rule, end));
             } else if (!finish(delivery, action)) {
                 return;
@@ -92,20 +92,20 @@ final class ShareApp extends Application {
         }
         if (!awaitDeferred())
             return;
-        kept.retired = kept.records >= order.path("records").asLong(Long.MAX_VALUE) ||
-                       kept.polls >= order.path("polls").asLong(Long.MAX_VALUE);
-        consumer.commit(order.get("commit").asText());
+        durable.retired = durable.records >= command.path("records").asLong(Long.MAX_VALUE) ||
+                       durable.polls >= command.path("polls").asLong(Long.MAX_VALUE);
+        consumer.commit(command.get("commit").asText());
     }
 
     // Returns false if the application must close.
     private boolean finish(Delivery delivery, String action) throws InterruptedException {
         if (action.equals("close")) {
-            kept.retired = true;
+            durable.retired = true;
             return false;
         }
         if (action.equals("crash")) {
             // Odradek cuts the connections, and then interrupts this thread.
-            say(consumer.event("crashed", delivery));
+            report(consumer.event("crashed", delivery));
             Thread.sleep(Long.MAX_VALUE);
         }
         consumer.acknowledge(delivery, action);
@@ -114,7 +114,7 @@ final class ShareApp extends Application {
 
     // Returns false if the application must close.
     private boolean awaitDeferred() throws InterruptedException {
-        long interval = order.get("renewInterval").asLong();
+        long interval = command.get("renewInterval").asLong();
         long renewAt = Clock.now() + interval;
         while (!deferred.isEmpty()) {
             if (consumer.isExplicit())
@@ -123,10 +123,11 @@ final class ShareApp extends Application {
                 return false;
             Clock.park(Clock.now() + STOP_CHECK_NS);
             long now = Clock.now();
-            for (Deferred one : deferred)
-                if (one.end() <= now && !finish(one.delivery(), one.rule().get("then").asText()))
+            for (Deferred entry : deferred)
+                if (entry.end() <= now &&
+                    !finish(entry.delivery(), entry.rule().get("then").asText()))
                     return false;
-            deferred.removeIf(one -> one.end() <= now);
+            deferred.removeIf(entry -> entry.end() <= now);
             if (now >= renewAt && deferred.stream().allMatch(Deferred::renews)) {
                 renew();
                 renewAt = Clock.now() + interval;
@@ -136,20 +137,20 @@ final class ShareApp extends Application {
     }
 
     private void renew() {
-        deferred.forEach(one -> consumer.acknowledge(one.delivery(), "renew"));
+        deferred.forEach(entry -> consumer.acknowledge(entry.delivery(), "renew"));
         consumer.commit("sync");
         if (consumer.isRenewing())
             poll();
-        deferred.removeIf(one -> !consumer.holds(one.delivery()));
+        deferred.removeIf(entry -> !consumer.holds(entry.delivery()));
     }
 
     private JsonNode ruleFor(Delivery delivery, long polledAt) {
         var partition = delivery.position().partition();
         long offset = delivery.position().offset();
-        for (JsonNode rule : order.get("rules")) {
+        for (JsonNode rule : command.get("rules")) {
             long recordSeed = rule.get("seed").asLong() + ((long) partition.hashCode() << 32);
-            Draws draws =
-                rule.get("perDelivery").asBoolean() ? kept.draws : new Draws(recordSeed + offset);
+            Draws draws = rule.get("perDelivery").asBoolean() ? durable.draws
+                                                              : new Draws(recordSeed + offset);
             if (rule.path("topic").asText(partition.topic()).equals(partition.topic()) &&
                 rule.path("partition").asInt(partition.partition()) == partition.partition() &&
                 contains(rule.get("offsets"), offset) && contains(rule.get("time"), polledAt) &&
@@ -167,12 +168,12 @@ final class ShareApp extends Application {
 
     // A share consumer has no rebalance listener; only its log shows the assignment.
     @Override
-    protected void hear(String message, Object[] places) {
-        if (message.startsWith("Reconciling assignment") && places.length > ADDED_PARTITIONS &&
-            places[ADDED_PARTITIONS] instanceof Iterable<?> added)
-            for (Object each : added)
-                if (each instanceof TopicPartition partition)
-                    say(ShareReading.event(this, "assigned").at(partition));
+    protected void onClientLog(String message, Object[] arguments) {
+        if (message.startsWith("Reconciling assignment") && arguments.length > ADDED_PARTITIONS &&
+            arguments[ADDED_PARTITIONS] instanceof Iterable<?> added)
+            for (Object element : added)
+                if (element instanceof TopicPartition partition)
+                    report(ShareReading.event(this, "assigned").at(partition));
     }
 
     @Override

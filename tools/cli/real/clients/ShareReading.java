@@ -42,7 +42,7 @@ final class ShareReading {
                                          new ByteArrayDeserializer());
         kafka.setAcknowledgementCommitCallback(this::completed);
         kafka.subscribe(topics);
-        app.say(event(app, "started"));
+        app.report(event(app, "started"));
     }
 
     boolean isExplicit() {
@@ -61,8 +61,8 @@ final class ShareReading {
             if (renewing.remove(delivery))
                 continue;
             deliveries.add(delivery);
-            app.say(event("delivered", delivery)
-                        .with("batchEpoch", record.leaderEpoch().orElse(-1)));
+            app.report(event("delivered", delivery)
+                           .with("batchEpoch", record.leaderEpoch().orElse(-1)));
         }
         return deliveries;
     }
@@ -100,12 +100,12 @@ final class ShareReading {
 
     void close(Duration timeout) {
         kafka.close(timeout);
-        app.say(event(app, "closed"));
+        app.report(event(app, "closed"));
     }
 
     static Fact event(Application app, String kind) {
         return app.fact("ShareConsumerEvent").with("kind", kind)
-            .with("group", app.order.get("config").get("group.id").asText());
+            .with("group", app.command.get("config").get("group.id").asText());
     }
 
     Fact event(String kind, Delivery delivery) {
@@ -123,7 +123,7 @@ final class ShareReading {
     private void acknowledged(Delivery delivery, String type) {
         pending.computeIfAbsent(delivery.position(), position -> new ArrayDeque<>())
             .add(new Acknowledgement(delivery, type));
-        app.say(event("acknowledged", delivery).with("type", type));
+        app.report(event("acknowledged", delivery).with("type", type));
     }
 
     private void completed(Map<TopicIdPartition, Set<Long>> offsets, Exception error) {
@@ -138,8 +138,8 @@ final class ShareReading {
                     pending.remove(position);
                 if (error != null)
                     renewing.remove(done.delivery());
-                app.say(event("completed", done.delivery()).with("type", done.type())
-                            .with("error", error == null ? "NONE" : Failure.of(error).name()));
+                app.report(event("completed", done.delivery()).with("type", done.type())
+                               .with("error", error == null ? "NONE" : Failure.of(error).name()));
             }
     }
 }

@@ -14,15 +14,15 @@ import org.apache.kafka.common.TopicPartition;
 // Admin operations on share groups, like kafka-share-groups.
 final class ShareSteps implements Operator.Step {
     @Override
-    public void ask(Admin admin, JsonNode order, Fact answer) throws Exception {
-        String group = order.get("group").asText();
-        switch (order.get("do").asText()) {
+    public void execute(Admin admin, JsonNode command, Fact response) throws Exception {
+        String group = command.get("group").asText();
+        switch (command.get("do").asText()) {
             case "delete-group" -> admin.deleteShareGroups(List.of(group)).all().get();
             case "delete-offsets" -> admin.deleteShareGroupOffsets(
-                group, new HashSet<>(order.path("topics").findValuesAsText("topic"))).all().get();
+                group, new HashSet<>(command.path("topics").findValuesAsText("topic"))).all().get();
             default -> {
                 var starts = new HashMap<TopicPartition, Long>();
-                GroupSteps.resetTargets(admin, order, startOffsets(admin, group))
+                GroupSteps.resetTargets(admin, command, startOffsets(admin, group))
                     .forEach((partition, target) -> starts.put(partition, target.offset()));
                 if (!starts.isEmpty())
                     admin.alterShareGroupOffsets(group, starts).all().get();

@@ -63,104 +63,110 @@ final class Steps {
         return admin.describeTopics(topics).allTopicNames().get();
     }
 
-    private static void createTopic(Admin admin, JsonNode order, Fact answer) throws Exception {
+    private static void createTopic(Admin admin, JsonNode command, Fact response) throws Exception {
         var assignment = new TreeMap<Integer, List<Integer>>();
-        JsonNode given = order.path("assignment");
+        JsonNode given = command.path("assignment");
         given.fieldNames().forEachRemaining(
-            one -> assignment.put(Integer.valueOf(one), Json.numbers(given.get(one))));
-        String name = order.get("topic").asText();
+            entry -> assignment.put(Integer.valueOf(entry), Json.numbers(given.get(entry))));
+        String name = command.get("topic").asText();
         var topic = assignment.isEmpty()
-                        ? new NewTopic(name, order.get("partitions").asInt(),
-                                       (short) order.get("replicationFactor").asInt())
+                        ? new NewTopic(name, command.get("partitions").asInt(),
+                                       (short) command.get("replicationFactor").asInt())
                         : new NewTopic(name, assignment);
-        admin.createTopics(List.of(topic.configs(Json.texts(order.path("config"))))).all().get();
+        admin.createTopics(List.of(topic.configs(Json.texts(command.path("config"))))).all().get();
     }
 
-    private static void deleteTopic(Admin admin, JsonNode order, Fact answer) throws Exception {
-        admin.deleteTopics(List.of(order.get("topic").asText())).all().get();
+    private static void deleteTopic(Admin admin, JsonNode command, Fact response) throws Exception {
+        admin.deleteTopics(List.of(command.get("topic").asText())).all().get();
     }
 
-    private static void addPartitions(Admin admin, JsonNode order, Fact answer) throws Exception {
+    private static void addPartitions(Admin admin, JsonNode command, Fact response)
+        throws Exception {
         var replicas = new ArrayList<List<Integer>>();
-        order.path("assignments").forEach(one -> replicas.add(Json.numbers(one)));
-        int all = order.get("partitions").asInt();
-        admin.createPartitions(Map.of(order.get("topic").asText(),
+        command.path("assignments").forEach(entry -> replicas.add(Json.numbers(entry)));
+        int all = command.get("partitions").asInt();
+        admin.createPartitions(Map.of(command.get("topic").asText(),
                                       replicas.isEmpty() ? NewPartitions.increaseTo(all)
                                                          : NewPartitions.increaseTo(all, replicas)))
             .all().get();
     }
 
     // The command has a "list" of {"topic", "partition", "before"}, or a "topic" and "before".
-    private static void deleteRecords(Admin admin, JsonNode order, Fact answer) throws Exception {
-        var wanted = new HashMap<TopicPartition, RecordsToDelete>();
-        for (JsonNode one : order.path("list"))
-            wanted.put(new TopicPartition(one.get("topic").asText(), one.get("partition").asInt()),
-                       RecordsToDelete.beforeOffset(one.get("before").asLong()));
-        if (order.has("topic"))
-            for (TopicPartition one : partitions(admin, order))
-                wanted.put(one, RecordsToDelete.beforeOffset(order.get("before").asLong()));
-        for (var one : wanted.entrySet())
-            Output.say(Fact.of("DeletionAsked", Clock.now(), "admin").at(one.getKey())
-                           .with("offset", one.getValue().beforeOffset()));
-        for (var one : admin.deleteRecords(wanted).lowWatermarks().entrySet())
-            Output.say(Fact.of("RecordsDeleted", Clock.now(), "admin").at(one.getKey())
-                           .with("lowWatermark", one.getValue().get().lowWatermark()));
+    private static void deleteRecords(Admin admin, JsonNode command, Fact response)
+        throws Exception {
+        var request = new HashMap<TopicPartition, RecordsToDelete>();
+        for (JsonNode entry : command.path("list"))
+            request.put(new TopicPartition(entry.get("topic").asText(),
+                                           entry.get("partition").asInt()),
+                        RecordsToDelete.beforeOffset(entry.get("before").asLong()));
+        if (command.has("topic"))
+            for (TopicPartition entry : partitions(admin, command))
+                request.put(entry, RecordsToDelete.beforeOffset(command.get("before").asLong()));
+        for (var entry : request.entrySet())
+            Output.report(Fact.of("DeletionAsked", Clock.now(), "admin").at(entry.getKey())
+                              .with("offset", entry.getValue().beforeOffset()));
+        for (var entry : admin.deleteRecords(request).lowWatermarks().entrySet())
+            Output.report(Fact.of("RecordsDeleted", Clock.now(), "admin").at(entry.getKey())
+                              .with("lowWatermark", entry.getValue().get().lowWatermark()));
     }
 
     // The partitions that the command selects. An omitted topic or partition list means all.
-    private static List<TopicPartition> partitions(Admin admin, JsonNode order) throws Exception {
-        Collection<String> topics = order.has("topic") ? List.of(order.get("topic").asText())
-                                                       : admin.listTopics().names().get();
-        List<Integer> only = order.has("partition") ? List.of(order.get("partition").asInt())
-                                                    : Json.numbers(order.path("partitions"));
+    private static List<TopicPartition> partitions(Admin admin, JsonNode command) throws Exception {
+        Collection<String> topics = command.has("topic") ? List.of(command.get("topic").asText())
+                                                         : admin.listTopics().names().get();
+        List<Integer> selected = command.has("partition")
+                                     ? List.of(command.get("partition").asInt())
+                                     : Json.numbers(command.path("partitions"));
         var all = new ArrayList<TopicPartition>();
         for (TopicDescription topic : describe(admin, topics).values())
-            for (var one : topic.partitions())
-                if (only.isEmpty() || only.contains(one.partition()))
-                    all.add(new TopicPartition(topic.name(), one.partition()));
+            for (var entry : topic.partitions())
+                if (selected.isEmpty() || selected.contains(entry.partition()))
+                    all.add(new TopicPartition(topic.name(), entry.partition()));
         return all;
     }
 
-    private static void alterQuota(Admin admin, JsonNode order) throws Exception {
-        var entity = new HashMap<String, String>(Json.texts(order.get("quota")));
+    private static void alterQuota(Admin admin, JsonNode command) throws Exception {
+        var entity = new HashMap<String, String>(Json.texts(command.get("quota")));
         entity.replaceAll((type, name) -> name.equals("<default>") ? null : name);
         var changes = new ArrayList<ClientQuotaAlteration.Op>();
-        Json.texts(order.path("set")).forEach(
+        Json.texts(command.path("set")).forEach(
             (key, value) -> changes.add(new ClientQuotaAlteration.Op(key, Double.valueOf(value))));
-        for (JsonNode key : order.path("delete"))
+        for (JsonNode key : command.path("delete"))
             changes.add(new ClientQuotaAlteration.Op(key.asText(), null));
         var alteration = new ClientQuotaAlteration(new ClientQuotaEntity(entity), changes);
         admin.alterClientQuotas(List.of(alteration)).all().get();
     }
 
-    private static void config(Admin admin, JsonNode order, Fact answer) throws Exception {
-        if (order.has("quota")) {
-            alterQuota(admin, order);
+    private static void config(Admin admin, JsonNode command, Fact response) throws Exception {
+        if (command.has("quota")) {
+            alterQuota(admin, command);
             return;
         }
         var resource =
-            order.has("topic")
-                ? new ConfigResource(ConfigResource.Type.TOPIC, order.get("topic").asText())
-            : order.has("group")
-                ? new ConfigResource(ConfigResource.Type.forId(GROUPS), order.get("group").asText())
-                : new ConfigResource(ConfigResource.Type.BROKER, order.path("broker").asText());
+            command.has("topic")
+                ? new ConfigResource(ConfigResource.Type.TOPIC, command.get("topic").asText())
+            : command.has("group")
+                ? new ConfigResource(ConfigResource.Type.forId(GROUPS),
+                                     command.get("group").asText())
+                : new ConfigResource(ConfigResource.Type.BROKER, command.path("broker").asText());
         var changes = new ArrayList<AlterConfigOp>();
         for (var type : List.of(AlterConfigOp.OpType.SET, AlterConfigOp.OpType.APPEND,
                                 AlterConfigOp.OpType.SUBTRACT))
-            Json.texts(order.path(type.name().toLowerCase(Locale.ROOT)))
+            Json.texts(command.path(type.name().toLowerCase(Locale.ROOT)))
                 .forEach((key, value) -> changes.add(
                     new AlterConfigOp(new ConfigEntry(key, value), type)));
-        for (JsonNode key : order.path("delete"))
+        for (JsonNode key : command.path("delete"))
             changes.add(new AlterConfigOp(new ConfigEntry(key.asText(), null),
                                           AlterConfigOp.OpType.DELETE));
         admin.incrementalAlterConfigs(Map.of(resource, changes)).all().get();
     }
 
-    private static void electLeaders(Admin admin, JsonNode order, Fact answer) throws Exception {
-        var type = order.path("unclean").asBoolean() ? ElectionType.UNCLEAN
-                                                     : ElectionType.PREFERRED;
+    private static void electLeaders(Admin admin, JsonNode command, Fact response)
+        throws Exception {
+        var type = command.path("unclean").asBoolean() ? ElectionType.UNCLEAN
+                                                       : ElectionType.PREFERRED;
         Set<TopicPartition> partitions =
-            order.has("topic") ? new HashSet<>(partitions(admin, order)) : null;
+            command.has("topic") ? new HashSet<>(partitions(admin, command)) : null;
         for (Optional<Throwable> error :
              admin.electLeaders(type, partitions).partitions().get().values())
             // It is not an error if the partition already has the desired leader.
@@ -168,76 +174,80 @@ final class Steps {
                 throw new IllegalStateException(error.get());
     }
 
-    private static void reassign(Admin admin, JsonNode order, Fact answer) throws Exception {
-        var wanted = new HashMap<TopicPartition, Optional<NewPartitionReassignment>>();
-        for (JsonNode one : order.path("list"))
-            wanted.put(new TopicPartition(one.get("topic").asText(), one.get("partition").asInt()),
-                       Optional.of(
-                           new NewPartitionReassignment(Json.numbers(one.get("replicas")))));
-        if (order.path("cancel").asBoolean()) {
+    private static void reassign(Admin admin, JsonNode command, Fact response) throws Exception {
+        var request = new HashMap<TopicPartition, Optional<NewPartitionReassignment>>();
+        for (JsonNode entry : command.path("list"))
+            request.put(new TopicPartition(entry.get("topic").asText(),
+                                           entry.get("partition").asInt()),
+                        Optional.of(
+                           new NewPartitionReassignment(Json.numbers(entry.get("replicas")))));
+        if (command.path("cancel").asBoolean()) {
             var ongoing = admin.listPartitionReassignments().reassignments().get();
-            for (TopicPartition one : partitions(admin, order))
-                if (ongoing.containsKey(one))
-                    wanted.put(one, Optional.empty());
-        } else if (wanted.isEmpty()) {
-            drawReplicas(admin, order, wanted);
+            for (TopicPartition entry : partitions(admin, command))
+                if (ongoing.containsKey(entry))
+                    request.put(entry, Optional.empty());
+        } else if (request.isEmpty()) {
+            drawReplicas(admin, command, request);
         }
-        if (!wanted.isEmpty())
-            admin.alterPartitionReassignments(wanted).all().get();
-        DirectorySteps.move(admin, order, answer);
+        if (!request.isEmpty())
+            admin.alterPartitionReassignments(request).all().get();
+        DirectorySteps.move(admin, command, response);
     }
 
     // Picks random brokers, keeping the current replication factor.
     private static void drawReplicas(
-        Admin admin, JsonNode order, Map<TopicPartition, Optional<NewPartitionReassignment>> wanted)
-        throws Exception {
+        Admin admin, JsonNode command,
+        Map<TopicPartition, Optional<NewPartitionReassignment>> request) throws Exception {
         var ongoing = admin.listPartitionReassignments().reassignments().get();
         var brokers = new ArrayList<Integer>();
         for (Node broker : admin.describeCluster().nodes().get())
             brokers.add(broker.id());
-        List<TopicPartition> partitions = partitions(admin, order);
+        List<TopicPartition> partitions = partitions(admin, command);
         var topics = new HashSet<String>();
-        partitions.forEach(one -> topics.add(one.topic()));
+        partitions.forEach(entry -> topics.add(entry.topic()));
         var described = describe(admin, topics);
-        for (TopicPartition one : partitions) {
-            var known = described.get(one.topic()).partitions().get(one.partition());
-            int adding = ongoing.containsKey(one) ? ongoing.get(one).addingReplicas().size() : 0;
+        for (TopicPartition entry : partitions) {
+            var known = described.get(entry.topic()).partitions().get(entry.partition());
+            int adding =
+                ongoing.containsKey(entry) ? ongoing.get(entry).addingReplicas().size() : 0;
             int count = known.replicas().size() - adding;
             Collections.shuffle(brokers);
-            wanted.put(one, Optional.of(new NewPartitionReassignment(
+            request.put(entry, Optional.of(new NewPartitionReassignment(
                                 List.copyOf(brokers.subList(0, Math.min(count, brokers.size()))))));
         }
     }
 
-    private static void updateFeatures(Admin admin, JsonNode order, Fact answer) throws Exception {
-        var type = switch (order.path("type").asText()) {
+    private static void updateFeatures(Admin admin, JsonNode command, Fact response)
+        throws Exception {
+        var type = switch (command.path("type").asText()) {
             case "safe-downgrade" -> FeatureUpdate.UpgradeType.SAFE_DOWNGRADE;
             case "unsafe-downgrade" -> FeatureUpdate.UpgradeType.UNSAFE_DOWNGRADE;
             default -> FeatureUpdate.UpgradeType.UPGRADE;
         };
         var updates = new HashMap<String, FeatureUpdate>();
-        Json.texts(order.path("levels"))
+        Json.texts(command.path("levels"))
             .forEach((feature, level) -> updates.put(
                 feature, new FeatureUpdate(Short.parseShort(level), type)));
         admin.updateFeatures(updates, new UpdateFeaturesOptions()).all().get();
     }
 
-    private static void unregisterBroker(Admin admin, JsonNode order, Fact answer)
+    private static void unregisterBroker(Admin admin, JsonNode command, Fact response)
         throws Exception {
-        admin.unregisterBroker(order.get("broker").asInt()).all().get();
+        admin.unregisterBroker(command.get("broker").asInt()).all().get();
     }
 
-    private static void addController(Admin admin, JsonNode order, Fact answer) throws Exception {
-        admin.addRaftVoter(order.get("controller").asInt(),
-                           Uuid.fromString(order.get("directory").asText()),
+    private static void addController(Admin admin, JsonNode command, Fact response)
+        throws Exception {
+        admin.addRaftVoter(command.get("controller").asInt(),
+                           Uuid.fromString(command.get("directory").asText()),
                            Set.of(new RaftVoterEndpoint("CONTROLLER", "127.0.0.1",
-                                                        order.get("port").asInt())))
+                                                        command.get("port").asInt())))
             .all().get();
     }
 
-    private static void removeController(Admin admin, JsonNode order, Fact answer)
+    private static void removeController(Admin admin, JsonNode command, Fact response)
         throws Exception {
-        admin.removeRaftVoter(order.get("controller").asInt(),
-                              Uuid.fromString(order.get("directory").asText())).all().get();
+        admin.removeRaftVoter(command.get("controller").asInt(),
+                              Uuid.fromString(command.get("directory").asText())).all().get();
     }
 }

@@ -13,11 +13,11 @@ final class Template {
         DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
     // The values that placeholders can refer to.
-    record Facts(long number, String key, String sender, long timeMs) {}
+    record Values(long number, String key, String sender, long timeMs) {}
 
-    private record Place(String before, String fill, String how) {}
+    private record Placeholder(String before, String fill, String argument) {}
 
-    private final List<Place> places = new ArrayList<>();
+    private final List<Placeholder> placeholders = new ArrayList<>();
     private final String rest;
 
     Template(String text) {
@@ -33,29 +33,32 @@ final class Template {
                 end += text.charAt(end) == '\\' ? 2 : 1;
             String inside = text.substring(at + 1, end);
             int colon = inside.indexOf(':');
-            places.add(new Place(plain.toString(), colon < 0 ? inside : inside.substring(0, colon),
-                                 colon < 0 ? "" : inside.substring(colon + 1)));
+            placeholders.add(new Placeholder(plain.toString(),
+                                             colon < 0 ? inside : inside.substring(0, colon),
+                                             colon < 0 ? "" : inside.substring(colon + 1)));
             plain.setLength(0);
             at = end;
         }
         rest = plain.toString();
     }
 
-    String fill(Facts facts, Draws draws) {
+    String fill(Values values, Draws draws) {
         var text = new StringBuilder();
-        for (Place place : places) {
-            text.append(place.before());
-            switch (place.fill()) {
+        for (Placeholder placeholder : placeholders) {
+            text.append(placeholder.before());
+            switch (placeholder.fill()) {
                 case "number" -> {
-                    String digits = Long.toString(facts.number());
-                    int least = place.how().isEmpty() ? 1 : Integer.parseInt(place.how());
-                    text.append("0".repeat(Math.max(0, least - digits.length()))).append(digits);
+                    String digits = Long.toString(values.number());
+                    int minimum = placeholder.argument().isEmpty()
+                                      ? 1
+                                      : Integer.parseInt(placeholder.argument());
+                    text.append("0".repeat(Math.max(0, minimum - digits.length()))).append(digits);
                 }
-                case "key" -> text.append(facts.key());
-                case "sender" -> text.append(facts.sender());
-                case "time" -> text.append(TIME.format(Instant.ofEpochMilli(facts.timeMs())));
-                case "integer" -> text.append(integer(place.how(), draws));
-                default -> text.append(pick(place.how(), draws));
+                case "key" -> text.append(values.key());
+                case "sender" -> text.append(values.sender());
+                case "time" -> text.append(TIME.format(Instant.ofEpochMilli(values.timeMs())));
+                case "integer" -> text.append(integer(placeholder.argument(), draws));
+                default -> text.append(pick(placeholder.argument(), draws));
             }
         }
         return text.append(rest).toString();
@@ -64,22 +67,22 @@ final class Template {
     // "1-500", "-5--1"
     private static long integer(String range, Draws draws) {
         int dash = range.indexOf('-', 1);
-        long least = Long.parseLong(range.substring(0, dash));
-        return least + draws.below(Long.parseLong(range.substring(dash + 1)) - least + 1);
+        long minimum = Long.parseLong(range.substring(0, dash));
+        return minimum + draws.below(Long.parseLong(range.substring(dash + 1)) - minimum + 1);
     }
 
     // A backslash escapes the next character.
     private static String pick(String list, Draws draws) {
-        var all = new ArrayList<StringBuilder>(List.of(new StringBuilder()));
+        var choices = new ArrayList<StringBuilder>(List.of(new StringBuilder()));
         for (int at = 0; at < list.length(); ++at) {
             if (list.charAt(at) == '|') {
-                all.add(new StringBuilder());
+                choices.add(new StringBuilder());
                 continue;
             }
             if (list.charAt(at) == '\\')
                 ++at;
-            all.get(all.size() - 1).append(list.charAt(at));
+            choices.get(choices.size() - 1).append(list.charAt(at));
         }
-        return all.get((int) draws.below(all.size())).toString();
+        return choices.get((int) draws.below(choices.size())).toString();
     }
 }

@@ -18,7 +18,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 // at-least-once | sends, flushes, commits; rewinds after a failed send
 // at-most-once  | commits, sends, flushes
 final class TransformApp extends Application {
-    private static final Duration CLOSE = Duration.ofSeconds(30);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
     private static final long NEW_INSTANCE_DELAY = 1_000_000_000;
 
     private final List<String> to;
@@ -32,23 +32,23 @@ final class TransformApp extends Application {
     private volatile Reading reading;
     private volatile Producing producing;
 
-    TransformApp(JsonNode order, DurableState kept) {
-        super(order, kept);
-        to = Json.strings(order.path("to"));
-        pattern = order.get("pattern").asText();
+    TransformApp(JsonNode command, DurableState durable) {
+        super(command, durable);
+        to = Json.strings(command.path("to"));
+        pattern = command.get("pattern").asText();
         transactional = pattern.equals("exactly-once");
-        earliest = order.path("consumerConfig").path("auto.offset.reset").asText()
+        earliest = command.path("consumerConfig").path("auto.offset.reset").asText()
                        .equals("earliest");
-        timeout = Duration.ofNanos(order.path("pollTimeout").asLong(100_000_000));
-        until = order.path("until").asLong(Long.MAX_VALUE);
-        records = new Records(name, order, kept.draws);
-        processing = new Processing(order, kept.draws);
+        timeout = Duration.ofNanos(command.path("pollTimeout").asLong(100_000_000));
+        until = command.path("until").asLong(Long.MAX_VALUE);
+        records = new Records(name, command, durable.draws);
+        processing = new Processing(command, durable.draws);
     }
 
     @Override
-    protected void live() throws InterruptedException {
+    protected void runClient() throws InterruptedException {
         while (!finished()) {
-            boolean patient = false;
+            boolean endedNormally = false;
             try (var producer = new Producing(this, config("producerConfig"))) {
                 producing = producer;
                 if (transactional && !producer.initialize())
@@ -56,21 +56,21 @@ final class TransformApp extends Application {
                 var consumer = reading =
                     new Reading(this, config("consumerConfig"), pattern.equals("at-most-once"));
                 try {
-                    ConsumerApp.subscribe(consumer.kafka, order, consumer);
+                    ConsumerApp.subscribe(consumer.kafka, command, consumer);
                     while (!finished())
-                        if (!turn(consumer, producer))
+                        if (!pollOnce(consumer, producer))
                             break;
-                    patient = true;
+                    endedNormally = true;
                 } finally {
                     // A stopped consumer leaves its group; a killed one does not.
                     Thread.interrupted();
-                    ConsumerApp.close(consumer.kafka, dead() ? Duration.ZERO : CLOSE);
+                    ConsumerApp.close(consumer.kafka, isKilled() ? Duration.ZERO : CLOSE_TIMEOUT);
                 }
             }
             if (finished())
                 return;
-            if (patient)
-                say(fact("ClientFinished"));
+            if (endedNormally)
+                report(fact("ClientFinished"));
             Clock.sleepUntil(Clock.now() + NEW_INSTANCE_DELAY);
         }
     }
@@ -80,21 +80,21 @@ final class TransformApp extends Application {
     }
 
     // Returns false if both clients must be closed and recreated.
-    private boolean turn(Reading consumer, Producing producer) throws InterruptedException {
-        List<PolledBatch> given = consumer.poll(timeout);
-        if (given.stream().allMatch(one -> one.records().isEmpty())) {
-            for (PolledBatch one : given)
-                consumer.processed(one, one.from(), one.to());
+    private boolean pollOnce(Reading consumer, Producing producer) throws InterruptedException {
+        List<PolledBatch> batches = consumer.poll(timeout);
+        if (batches.stream().allMatch(batch -> batch.records().isEmpty())) {
+            for (PolledBatch batch : batches)
+                consumer.processed(batch, batch.from(), batch.to());
             return true;
         }
         if (pattern.equals("at-most-once") && !commit(consumer))
             return true;
-        var units = processing.units(given);
+        var units = processing.units(batches);
         processing.workOn(units.get(0), consumer);
         long failures = producer.failures();
         if (transactional)
             return transact(units, consumer, producer);
-        boolean fine = transform(units, consumer, producer);
+        boolean ok = transform(units, consumer, producer);
         producer.kafka.flush();
         if (pattern.equals("at-least-once")) {
             if (producer.failures() == failures)
@@ -102,15 +102,15 @@ final class TransformApp extends Application {
             else
                 consumer.rewind(earliest);
         }
-        return fine;
+        return ok;
     }
 
     private boolean commit(Reading consumer) {
         try {
             consumer.kafka.commitSync();
             return true;
-        } catch (InterruptException over) {
-            throw over;
+        } catch (InterruptException interrupted) {
+            throw interrupted;
         } catch (KafkaException error) {
             ClientLog.write("WARN", name + " could not commit: " + error.getMessage(), null);
             return false;
@@ -119,7 +119,7 @@ final class TransformApp extends Application {
 
     private boolean transact(List<List<PolledBatch>> units, Reading consumer, Producing producer)
         throws InterruptedException {
-        long number = kept.nextTransaction++;
+        long number = durable.nextTransaction++;
         if (!producer.begin(number))
             return false;
         boolean commit = transform(units, consumer, producer);
@@ -127,15 +127,15 @@ final class TransformApp extends Application {
             try {
                 var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
                 for (List<PolledBatch> unit : units)
-                    for (PolledBatch one : unit)
-                        offsets.put(one.partition(), new OffsetAndMetadata(one.to()));
+                    for (PolledBatch batch : unit)
+                        offsets.put(batch.partition(), new OffsetAndMetadata(batch.to()));
                 producer.kafka.sendOffsetsToTransaction(offsets, consumer.kafka.groupMetadata());
-                say(fact("OffsetsInTransaction").with("number", number)
-                        .with("group", order.path("group").asText())
-                        .with("generation", consumer.generation()).with("offsets", offsets));
-                commit = !kept.draws.happens(order.path("abort").asLong());
-            } catch (InterruptException over) {
-                throw over;
+                report(fact("OffsetsInTransaction").with("number", number)
+                           .with("group", command.path("group").asText())
+                           .with("generation", consumer.generation()).with("offsets", offsets));
+                commit = !durable.draws.happens(command.path("abort").asLong());
+            } catch (InterruptException interrupted) {
+                throw interrupted;
             } catch (KafkaException error) {
                 ClientLog.write("WARN", name + " aborts its transaction: " + error.getMessage(),
                             null);
@@ -144,7 +144,7 @@ final class TransformApp extends Application {
                 commit = false;
             }
         Producing.Outcome outcome = producer.end(number, commit);
-        if (outcome == Producing.Outcome.ABORTED && order.path("rewinds").asBoolean(true))
+        if (outcome == Producing.Outcome.ABORTED && command.path("rewinds").asBoolean(true))
             consumer.rewind(earliest);
         return outcome != Producing.Outcome.FATAL;
     }
@@ -162,20 +162,20 @@ final class TransformApp extends Application {
     }
 
     // Sends one output record per input record.
-    private boolean send(List<PolledBatch> all, Reading consumer, Producing producer) {
-        long next = kept.nextRecord;
-        for (PolledBatch given : all) {
-            say(fact("RecordsTransformed").with("group", order.path("group").asText())
-                    .at(given.partition()).with("from", given.from()).with("to", given.to())
-                    .with("records", () -> given.records().stream().map(Records::told)
+    private boolean send(List<PolledBatch> batches, Reading consumer, Producing producer) {
+        long next = durable.nextRecord;
+        for (PolledBatch input : batches) {
+            report(fact("RecordsTransformed").with("group", command.path("group").asText())
+                       .at(input.partition()).with("from", input.from()).with("to", input.to())
+                       .with("records", () -> input.records().stream().map(Records::identify)
                                                .filter(Objects::nonNull).iterator())
-                    .with("firstNumber", next).with("exactlyOnce", transactional));
-            next += given.records().size();
+                       .with("firstNumber", next).with("exactlyOnce", transactional));
+            next += input.records().size();
         }
-        long number = kept.nextRecord;
-        kept.nextRecord = next;
-        for (PolledBatch given : all)
-            for (var record : given.records()) {
+        long number = durable.nextRecord;
+        durable.nextRecord = next;
+        for (PolledBatch input : batches)
+            for (var record : input.records()) {
                 String topic = to.get((int) (number % to.size()));
                 long now = Clock.now();
                 if (!producer.send(records.make(topic, number, record.key(),
@@ -196,19 +196,19 @@ final class TransformApp extends Application {
     @Override
     void kill() {
         super.kill();
-        Producing mine = producing;
-        if (mine != null)
-            mine.close();
+        Producing current = producing;
+        if (current != null)
+            current.close();
     }
 
     @Override
-    protected void hear(String message, Object[] places) {
+    protected void onClientLog(String message, Object[] arguments) {
         Reading consumer = reading;
         Producing producer = producing;
         if (consumer != null)
-            consumer.hear(message, places);
+            consumer.onClientLog(message, arguments);
         if (producer != null)
-            producer.hear(message, places);
+            producer.onClientLog(message, arguments);
     }
 
     @Override
@@ -220,7 +220,7 @@ final class TransformApp extends Application {
     protected Map<String, Object> config(String field) {
         Map<String, Object> config = super.config(field);
         if (field.equals("consumerConfig"))
-            config.put("group.id", order.path("group").asText());
+            config.put("group.id", command.path("group").asText());
         return config;
     }
 }

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Worker {
     private final Processing processing;
     private final Reading reading;
-    private final BlockingQueue<List<PolledBatch>> handed = new LinkedBlockingQueue<>();
+    private final BlockingQueue<List<PolledBatch>> queued = new LinkedBlockingQueue<>();
     private final BlockingQueue<List<PolledBatch>> done = new LinkedBlockingQueue<>();
-    private final AtomicInteger open = new AtomicInteger();
+    private final AtomicInteger unfinished = new AtomicInteger();
     private final Thread thread;
 
     Worker(String name, Processing processing, Reading reading) {
@@ -26,38 +26,38 @@ final class Worker {
     private void run() {
         try {
             while (true) {
-                var given = mine(handed.take());
-                processing.work(given, reading);
-                done.add(given);
+                var batches = stillOwned(queued.take());
+                processing.work(batches, reading);
+                done.add(batches);
             }
-        } catch (InterruptedException over) {
+        } catch (InterruptedException stopped) {
             // The application has stopped.
         }
     }
 
     // Drops the batches of partitions that the consumer has given up.
-    private List<PolledBatch> mine(List<PolledBatch> given) {
-        var kept = new ArrayList<>(given);
-        kept.removeIf(one -> !reading.has(one));
-        return kept;
+    private List<PolledBatch> stillOwned(List<PolledBatch> batches) {
+        var owned = new ArrayList<>(batches);
+        owned.removeIf(batch -> !reading.stillOwns(batch));
+        return owned;
     }
 
-    void hand(List<PolledBatch> given) {
-        open.incrementAndGet();
-        handed.add(given);
+    void submit(List<PolledBatch> batches) {
+        unfinished.incrementAndGet();
+        queued.add(batches);
     }
 
     boolean isBusy() {
-        return open.get() > 0;
+        return unfinished.get() > 0;
     }
 
     // Returns the next processed poll, or null if there is none yet.
     List<PolledBatch> takeDone() {
-        List<PolledBatch> given = done.poll();
-        if (given == null)
+        List<PolledBatch> batches = done.poll();
+        if (batches == null)
             return null;
-        open.decrementAndGet();
-        return mine(given);
+        unfinished.decrementAndGet();
+        return stillOwned(batches);
     }
 
     void end() {
