@@ -141,8 +141,8 @@ TEST_CASE("what Java's consumer cannot commit is named before a real run begins"
         "topics": ["orders"], "commitOffset": "last-record", "commit": )";
     auto const found = unsupported_workloads(scenario_with(group + R"("auto"}})"));
     REQUIRE(found.size() == 1);
-    CHECK(found.front().what.starts_with("billing auto-commits the offset of its last record"));
-    CHECK(found.front().where.pointer == "/workloads/billing");
+    CHECK(found.front().problem.starts_with("billing auto-commits the offset of its last record"));
+    CHECK(found.front().source.pointer == "/workloads/billing");
     CHECK(unsupported_workloads(scenario_with(group + R"("sync"}})")).empty());
 }
 

@@ -81,7 +81,7 @@ struct Told {
         for (MetadataChange const& change : tail.read_new())
             journal.add(change);
         journal.metadata_until(now);
-        journal.look(now);
+        journal.poll_logs(now);
     }
     Evaluation judged(Journal& journal, EndOfRun end = {}) const
     {

@@ -36,7 +36,7 @@ struct Direction {
     {
         std::string heard;
         for (;;) {
-            switch (lane.arrives(now)) {
+            switch (lane.next_arrival(now)) {
             case Arrival::nothing:
                 return heard;
             case Arrival::bytes:
@@ -53,7 +53,7 @@ struct Direction {
     // The time of the next event, from `now` on.
     Instant first_arrival(Instant now)
     {
-        while (now != Instant::never() && lane.arrives(now) == Arrival::nothing)
+        while (now != Instant::never() && lane.next_arrival(now) == Arrival::nothing)
             now = lane.next();
         return now;
     }

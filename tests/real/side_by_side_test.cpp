@@ -79,7 +79,7 @@ static std::vector<std::string> marked(RealComparison const& sides)
     std::vector<std::string> names;
     for (ComparedMetric const& compared : cli::compare_metrics(sides))
         if (compared.outside)
-            names.push_back(compared.figure.about + ": " + compared.figure.name);
+            names.push_back(compared.metric.about + ": " + compared.metric.name);
     return names;
 }
 
@@ -387,14 +387,14 @@ TEST_CASE("a producer is stalled until it gets an acknowledgement after healing,
     };
     sim::Instant const healed{30 * second};
     cli::TrafficMonitor traffic(kafka::Scenario{});
-    traffic.see({10 * second}, kafka::RecordsSent{7, {}, record(0)}, 0);
-    traffic.see({11 * second}, kafka::RecordsAcknowledged{7, {}, record(0)}, 0);
+    traffic.observe({10 * second}, kafka::RecordsSent{7, {}, record(0)}, 0);
+    traffic.observe({11 * second}, kafka::RecordsAcknowledged{7, {}, record(0)}, 0);
     CHECK(!traffic.stalled_producer(healed, {}));
-    traffic.see({20 * second}, kafka::RecordsSent{7, {}, record(1)}, 0);
-    traffic.see({21 * second}, kafka::RecordsSent{7, {}, record(2)}, 0);
+    traffic.observe({20 * second}, kafka::RecordsSent{7, {}, record(1)}, 0);
+    traffic.observe({21 * second}, kafka::RecordsSent{7, {}, record(2)}, 0);
     CHECK(traffic.stalled_producer(healed, {{sim::Instant{5 * second}, 7}}) == 7U);
     CHECK(!traffic.stalled_producer(healed, {{sim::Instant{25 * second}, 7}}));
-    traffic.see({31 * second}, kafka::RecordsAcknowledged{7, {}, record(1)}, 0);
+    traffic.observe({31 * second}, kafka::RecordsAcknowledged{7, {}, record(1)}, 0);
     CHECK(!traffic.stalled_producer(healed, {}));
 }
 
@@ -406,11 +406,11 @@ TEST_CASE("traffic is not drained while an earlier send to another partition is 
     sim::own(later).first_number = 1;
     kafka::TopicPartition const other{kafka::TopicId{1}, 1};
     cli::TrafficMonitor traffic(kafka::Scenario{});
-    traffic.see({}, kafka::RecordsSent{7, other, earlier}, 0);
-    traffic.see({}, kafka::RecordsSent{7, {}, later}, 0);
-    traffic.see({}, kafka::RecordsAcknowledged{7, {}, later}, 0);
+    traffic.observe({}, kafka::RecordsSent{7, other, earlier}, 0);
+    traffic.observe({}, kafka::RecordsSent{7, {}, later}, 0);
+    traffic.observe({}, kafka::RecordsAcknowledged{7, {}, later}, 0);
     CHECK(!traffic.is_drained({3 * second}));
-    traffic.see({}, kafka::RecordsAcknowledged{7, other, earlier}, 0);
+    traffic.observe({}, kafka::RecordsAcknowledged{7, other, earlier}, 0);
     CHECK(traffic.is_drained({3 * second}));
 }
 
@@ -421,12 +421,12 @@ TEST_CASE("a share group has no backlog once the last record is delivered")
     kafka::BatchRef batch;
     sim::own(batch).first_number = 0;
     cli::TrafficMonitor traffic(scenario);
-    traffic.see({}, kafka::RecordsAcknowledged{7, {}, batch, kafka::Offset{4}}, 1);
+    traffic.observe({}, kafka::RecordsAcknowledged{7, {}, batch, kafka::Offset{4}}, 1);
     kafka::ShareConsumerEvent event;
     event.kind = kafka::ShareConsumerEvent::Kind::delivered;
     for (std::int64_t const offset : {3, 4}) {
         event.first = event.last = kafka::Offset{offset};
-        traffic.see({}, kafka::Observation{event}, 0);
+        traffic.observe({}, kafka::Observation{event}, 0);
         CHECK(traffic.has_backlog(scenario, kafka::Names{}) == (offset == 3));
     }
 }

@@ -54,18 +54,19 @@ public:
     cli::Voter voter(std::string const& controller) override { return {3000, controller, 1}; }
     void pause(std::string const& server) override { told.push_back("pause " + server); }
     void resume(std::string const& server) override { told.push_back("resume " + server); }
-    void kill_client(std::string const& client, Answer then) override
+    void kill_client(std::string const& client, ResponseHandler on_response) override
     {
         told.push_back("kill " + client);
-        then({});
+        on_response({});
     }
-    void order(nlohmann::json order, Answer then) override
+    void send_command(nlohmann::json order, ResponseHandler on_response) override
     {
         std::string const verb = order.value("do", "");
         if (verb != "start")
             told.push_back(verb);
-        if (then)
-            then(refusal.empty() ? nlohmann::json::object() : nlohmann::json{{"error", refusal}});
+        if (on_response)
+            on_response(refusal.empty() ? nlohmann::json::object()
+                                        : nlohmann::json{{"error", refusal}});
     }
 };
 
@@ -106,7 +107,7 @@ struct Theatre {
         : scenario(read(timeline)),
           process_roster(scenario),
           stage(scenario, process_roster, processes, relays,
-                Sight{image, [] { return std::optional{3001}; }},
+                MetadataView{image, [] { return std::optional{3001}; }},
                 [this](std::string const& line) { lines.push_back(line); })
     {
         stage.begin();
@@ -129,7 +130,7 @@ struct Theatre {
     std::vector<std::string> told_by(sim::Duration when)
     {
         processes.told.clear();
-        stage.go_on(sim::Instant{} + when);
+        stage.advance_to(sim::Instant{} + when);
         return processes.told;
     }
 };
@@ -162,10 +163,10 @@ TEST_CASE("a step waits for its condition, and another one until that step is ov
     elected.partition = {TopicId{1}, 0};
     elected.leader = BrokerId{3};
     CHECK(theatre.told_by(5_s) == Told{});
-    theatre.stage.see(sim::Instant{} + 6_s, Observation{elected}, names, std::nullopt);
+    theatre.stage.observe(sim::Instant{} + 6_s, Observation{elected}, names, std::nullopt);
     CHECK(theatre.told_by(6_s) == Told{});  // No other leader.
     elected.leader_changed = true;
-    theatre.stage.see(sim::Instant{} + 7_s, Observation{elected}, names, std::nullopt);
+    theatre.stage.observe(sim::Instant{} + 7_s, Observation{elected}, names, std::nullopt);
     CHECK(theatre.told_by(7_s) == Told{"crash broker-3"});
     CHECK(theatre.told_by(9_s) == Told{"start broker-3"});
     CHECK(theatre.told_by(10_s) == Told{"crash broker-1"});
@@ -199,7 +200,7 @@ TEST_CASE("a server gives up if it ends and no step has ended it")
     theatre.told_by(2_s);
     theatre.processes.down.emplace_back("broker-2");
     auto const gave_up = [&](char const* name) {
-        return theatre.stage.gave_up(*theatre.process_roster.find(name));
+        return theatre.stage.exited_unexpectedly(*theatre.process_roster.find(name));
     };
     CHECK_FALSE(gave_up("broker-1"));
     CHECK(gave_up("broker-2"));

@@ -141,14 +141,14 @@ void StoredRun::replay()
     std::multimap<sim::Instant, std::function<void()>> events;
     for (cli::MetadataChange const& change : metadata_.read_new())
         events.emplace(change.at, [&journal, change] { journal.add(change); });
-    for (cli::ReplicaTails::Changes& log : journal.facts().tails.look()) {
+    for (cli::ReplicaTails::Changes& log : journal.facts().tails.poll()) {
         sim::Instant at;
         for (std::string const& batch : std::exchange(log.batches, {})) {
             std::int64_t const ms = kafka::BatchReader(batch).next().value().max_timestamp;
             at = std::max(at, sim::Instant{(ms + 1 - zero_ms_) * 1'000'000});
             log.batches = {batch};
             cli::Journal::Facts::ReplicaChanges const append{{}, at, log};
-            events.emplace(at, [&journal, append] { journal.facts().tell(append); });
+            events.emplace(at, [&journal, append] { journal.facts().try_add(append); });
         }
     }
     for (nlohmann::json const& report : reports_)
@@ -165,13 +165,13 @@ void StoredRun::poll(std::set<std::string> const& stopped)
     for (cli::MetadataChange const& change : metadata_.read_new())
         journal_.value().add(change);
     for (int i = 0; i < 10; ++i)  // Every tenth poll lists the folders.
-        journal_.value().look(after_stored_run, stopped);
+        journal_.value().poll_logs(after_stored_run, stopped);
 }
 
 void StoredRun::crash(std::string const& server, sim::Instant at)
 {
     poll();
-    journal_.value().crashed(at, server);
+    journal_.value().on_crash(at, server);
 }
 
 // The cluster is taken to have stayed idle for long enough that liveness invariants apply.

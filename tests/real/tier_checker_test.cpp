@@ -54,17 +54,17 @@ struct TenRecords {
         names.add_topic(orders.topic, "orders");
         set(0, "remote.storage.enable", "true");
         for (std::int64_t i = 0; i < 10; ++i)
-            checker.see(second(i), kafka::RecordsAppended{broker, orders, true, record_at(i)});
+            checker.observe(second(i), kafka::RecordsAppended{broker, orders, true, record_at(i)});
         kafka::SegmentDeleted deleted;
         deleted.broker = broker;
         deleted.partition = orders;
         deleted.to = Offset{6};
-        CHECK_FALSE(checker.see(second(10), deleted));
+        CHECK_FALSE(checker.observe(second(10), deleted));
     }
 
     void set(std::int64_t at, char const* key, char const* value)
     {
-        checker.see(second(at), kafka::ConfigChanged{"topic orders", key, value});
+        checker.observe(second(at), kafka::ConfigChanged{"topic orders", key, value});
     }
 
     // Ends the run at 20 s with that log start offset, and the records from `first` on.

@@ -143,7 +143,7 @@ std::string meaning(std::vector<MetadataChange> const& changes)
 {
     std::string text;
     for (MetadataChange const& change : changes)
-        for (Observation const& fact : change.means)
+        for (Observation const& fact : change.observations)
             if (auto const* is = get_if<PartitionChanged>(&fact))
                 text += "led by " + std::to_string(is->leader.value) + " in epoch " +
                         std::to_string(is->leader_epoch.value) + ", " +
@@ -205,7 +205,7 @@ TEST_CASE("a topic's configuration is observed after its creation, although it i
     MetadataTail tail = tail_of(ensemble);
     std::string policy;
     for (MetadataChange const& change : tail.read_new())
-        for (Observation const& fact : change.means)
+        for (Observation const& fact : change.observations)
             if (get_if<TopicCreated>(&fact) != nullptr)
                 policy = "default";
             else if (auto const* const changed = get_if<ConfigChanged>(&fact))
@@ -262,13 +262,13 @@ TEST_CASE("nobody decides until the next controller has read everything")
 {
     auto const at = [](std::int64_t ms) { return sim::Instant{ms * 1'000'000}; };
     ControllerGaps gaps;
-    gaps.look(at(0), std::nullopt);  // Before the first one.
-    gaps.look(at(1'000), "broker-1");
-    gaps.look(at(5'000), std::nullopt);
-    gaps.look(at(7'000), "broker-2");
-    gaps.look(at(20'000), std::nullopt);
+    gaps.sample(at(0), std::nullopt);  // Before the first one.
+    gaps.sample(at(1'000), "broker-1");
+    gaps.sample(at(5'000), std::nullopt);
+    gaps.sample(at(7'000), "broker-2");
+    gaps.sample(at(20'000), std::nullopt);
     auto const all = [&](std::optional<sim::Instant> ready) {
-        return gaps.all(at(21'000), [&](std::string const& who, sim::Instant from) {
+        return gaps.total(at(21'000), [&](std::string const& who, sim::Instant from) {
             return who == "broker-2" && from == at(5'000) ? ready : std::nullopt;
         });
     };
@@ -283,9 +283,10 @@ TEST_CASE("a migration's table has both sides, state by state")
     auto const at = [](std::int64_t ms) { return sim::Instant{ms * 1'000'000}; };
     for (auto const& [course, unit] : {std::pair{&simulated, 10}, {&real, 1000}}) {
         auto const enters = [&, of = course, step = unit](int moment, char const* line) {
-            of->enters(at(20'000 + moment * step), "controller-0", *driver_states_in(line));
+            of->on_driver_state(at(20'000 + moment * step), "controller-0",
+                                *driver_states_in(line));
         };
-        course->starts(at(20'000), "controller-0", MetadataFrom::both);
+        course->on_server_start(at(20'000), "controller-0", MetadataFrom::both);
         enters(1, "transitioning from INACTIVE to WAIT_FOR_BROKERS state");
         enters(2, "migration: from WAIT_FOR_BROKERS to BECOME_CONTROLLER");
         enters(4, "migration: from BECOME_CONTROLLER to DUAL_WRITE");

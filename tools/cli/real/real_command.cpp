@@ -33,12 +33,12 @@ namespace {
 // Rejects the options that apply only to simulated runs, such as storage and run limits.
 void reject_simulation_options(RunArguments const& arguments)
 {
-    struct Other {
+    struct SimulationOption {
         char const* name;
         bool given;
-        char const* instead;
+        char const* remedy;
     };
-    for (Other const& other : std::array<Other, 9>{{
+    for (SimulationOption const& option : std::array<SimulationOption, 9>{{
              {"--until", !arguments.until.empty(),
               "use --set /run/duration=10s to shorten the run"},
              {"--story", arguments.story, "a real run always prints its steps as they happen"},
@@ -53,9 +53,9 @@ void reject_simulation_options(RunArguments const& arguments)
              {"--print-resolved", arguments.print_resolved,
               "omit --real to print the resolved scenario"},
          }})
-        if (other.given)
-            throw usage_error(fmt::format("{} cannot be used with --real", other.name),
-                              other.instead);
+        if (option.given)
+            throw usage_error(fmt::format("{} cannot be used with --real", option.name),
+                              option.remedy);
     if (arguments.seed == "random")
         throw usage_error("--seed random cannot be used with --real",
                           "pass a number: the seed resolves selectors such as broker:* and picks "
@@ -121,17 +121,17 @@ ExitCode run_beside_real(RunArguments const& arguments)
     reject_simulation_options(arguments);
     bool const json = is_json(arguments.format);
     read_exit_code_style(arguments.exit_code_style);
-    RunArguments as_real = arguments;
-    as_real.set.push_back(version_setting(arguments.real));
+    RunArguments real_arguments = arguments;
+    real_arguments.set.push_back(version_setting(arguments.real));
     std::string const file =
         arguments.files.empty() ? need_exhibit(arguments.exhibit).file : arguments.files.front();
-    kafka::ReadResult const read = load(file, as_real);
-    auto const complain = [&](std::vector<kafka::Diagnostic> const& what) {
-        print_diagnostics(what, true, arguments);
+    kafka::ReadResult const read = load(file, real_arguments);
+    auto const reject = [&](std::vector<kafka::Diagnostic> const& diagnostics) {
+        print_diagnostics(diagnostics, true, arguments);
         return ExitCode::invalid;
     };
     if (read.has_errors()) {
-        ExitCode const code = complain(read.diagnostics);
+        ExitCode const code = reject(read.diagnostics);
         fmt::print(stderr, "{}", release_hint(file, arguments));
         return code;
     }
@@ -140,24 +140,24 @@ ExitCode run_beside_real(RunArguments const& arguments)
     std::string const text = file == "-" ? std::string{} : find_scenario(file).text;
     if (auto const refused = unsupported_features(*scenario, text, arguments.virtual_time);
         !refused.empty())
-        return complain(refused);
-    std::string const other = ignored_settings(*scenario, arguments.virtual_time);
-    if (!other.empty() && !arguments.quiet)
-        fmt::print(stderr, "odradek: {}\n", other);
+        return reject(refused);
+    std::string const option = ignored_settings(*scenario, arguments.virtual_time);
+    if (!option.empty() && !arguments.quiet)
+        fmt::print(stderr, "odradek: {}\n", option);
 
-    RealComparison sides;
-    sides.scenario = scenario;
-    sides.repeat_simulated =
+    RealComparison comparison;
+    comparison.scenario = scenario;
+    comparison.repeat_simulated =
         repeat_line(file, arguments) + " --set " +
         shell_word(fmt::format("/run/kafka=\"{}\"", to_string(scenario->run.kafka)));
-    sides.repeat_real = repeat_line(file, arguments) +
-                        (arguments.seeds.empty() ? "" : " --seeds " + arguments.seeds) +
-                        real_options_text(arguments);
+    comparison.repeat_real = repeat_line(file, arguments) +
+                             (arguments.seeds.empty() ? "" : " --seeds " + arguments.seeds) +
+                             real_options_text(arguments);
     ResourceEstimate const estimate = estimate_resources(*scenario);
     check_memory(estimate, free_memory_mb());
     catch_interrupts();
     KafkaHome const kafka = prepare_kafka(arguments.real);
-    sides.release = kafka.release;
+    comparison.release = kafka.release;
     ProgressLine progress(!arguments.quiet);
     SeedRange seeds = baseline_seeds(arguments, *scenario);
     if (depends_on_requests(*scenario)) {
@@ -166,29 +166,30 @@ ExitCode run_beside_real(RunArguments const& arguments)
             fmt::print(stderr, "odradek: nothing is simulated, because faults at a chosen request "
                                "need real clients\n");
     }
-    sides.simulated = simulate_seeds(scenario, seeds.first, seeds.count, [&](std::size_t done) {
-        progress.say(fmt::format("simulated {} of {} seeds", done, seeds.count));
-    });
+    comparison.simulated =
+        simulate_seeds(scenario, seeds.first, seeds.count, [&](std::size_t done) {
+            progress.say(fmt::format("simulated {} of {} seeds", done, seeds.count));
+        });
     progress.clear();
     if (interrupted_flag())
         return ExitCode::interrupted;
     if (!arguments.quiet)
         fmt::print(stderr, "odradek: {}\n",
                    arguments.virtual_time ? "starting Kafka in virtual time" : to_string(estimate));
-    sides.real =
-        run_for_real(scenario, kafka, {arguments.virtual_time, arguments.out}, sides.simulated);
+    comparison.real = run_for_real(scenario, kafka, {arguments.virtual_time, arguments.out},
+                                   comparison.simulated);
     if (!arguments.check_determinism.empty() && !interrupted_flag())
-        compare_repetition(sides.real,
-                           run_in_virtual_time(*scenario, sides.real.record.seed, kafka));
-    fmt::print("{}", json ? comparison_json(sides)
-                          : comparison_text(sides, arguments.verbose,
+        compare_repetition(comparison.real,
+                           run_in_virtual_time(*scenario, comparison.real.record.seed, kafka));
+    fmt::print("{}", json ? comparison_json(comparison)
+                          : comparison_text(comparison, arguments.verbose,
                                             Paint{shows_color(arguments.color, stdout)}));
     std::fflush(stdout);
-    if (!sides.real.record.storage_failure.empty())
+    if (!comparison.real.record.storage_failure.empty())
         fmt::print(stderr, "odradek: cannot save the run folder: {}\n",
-                   sides.real.record.storage_failure);
-    fmt::print(stderr, "repeat: {}\n", sides.repeat_real);
-    return interrupted_flag() ? ExitCode::interrupted : code_of(sides);
+                   comparison.real.record.storage_failure);
+    fmt::print(stderr, "repeat: {}\n", comparison.repeat_real);
+    return interrupted_flag() ? ExitCode::interrupted : code_of(comparison);
 }
 
 }  // namespace odradek::cli

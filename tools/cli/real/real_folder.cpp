@@ -29,8 +29,8 @@ static void trim_indexes(std::string const& folder)
             continue;
         off_t const size = ::lseek(index, 0, SEEK_END);
         off_t const written = ::lseek(index, 0, SEEK_HOLE);
-        off_t const whole = (written + time_entry - 1) / time_entry * time_entry;
-        off_t const end = path.ends_with(".timeindex") ? whole : written;
+        off_t const entry_aligned = (written + time_entry - 1) / time_entry * time_entry;
+        off_t const end = path.ends_with(".timeindex") ? entry_aligned : written;
         if (written >= 0 && end < size && ::ftruncate(index, end) != 0)
             fmt::print(stderr, "odradek: {}: cannot trim the preallocated index file\n", path);
         ::close(index);
@@ -83,10 +83,10 @@ std::string save_real_folder(std::string const& out, kafka::Scenario const& scen
         std::filesystem::path(disks.servers().front().path).parent_path() / remote_store_folder;
     if (std::filesystem::exists(store))
         move_folder(store.string(), folder.path() + "/servers/" + remote_store_folder);
-    std::error_code none;  // The clients' files are optional.
+    std::error_code ignored;  // The clients' files are optional.
     for (char const* const file : {"clients.log", client_reports_file})
         std::filesystem::copy_file(outcome.cluster_folder + "/" + file,
-                                   folder.path() + "/servers/" + file, none);
+                                   folder.path() + "/servers/" + file, ignored);
     folder.finish(outcome.result_json, evaluation.record);
     RunFolder::point_latest(out, scenario, evaluation.record.seed, &origin);
     return folder.path();

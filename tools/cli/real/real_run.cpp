@@ -41,11 +41,11 @@ namespace {
 
 using namespace sim::literals;
 
-std::vector<ServerFolder> folders(Servers const& servers, bool of_brokers_only)
+std::vector<ServerFolder> folders(Servers const& servers, bool brokers_only)
 {
     std::vector<ServerFolder> folders;
     for (std::string const& name : servers.names())
-        if (!of_brokers_only || servers.is_broker(name))
+        if (!brokers_only || servers.is_broker(name))
             folders.push_back({name, servers.folder(name)});
     return folders;
 }
@@ -62,12 +62,12 @@ std::vector<std::string> metadata_logs(Servers const& servers, ProcessRoster con
 std::string result_json(std::shared_ptr<kafka::Scenario const> const& scenario,
                         RunRecord const& record)
 {
-    Sweep alone;
-    alone.file = "scenario.json";
-    Variant& variant = alone.variants.emplace_back();
+    Sweep sweep;
+    sweep.file = "scenario.json";
+    Variant& variant = sweep.variants.emplace_back();
     variant.scenario = scenario;
     variant.first_seed = record.seed;
-    return one_run_json(alone, record);
+    return one_run_json(sweep, record);
 }
 
 // Executes one run, from server startup to shutdown.
@@ -78,7 +78,7 @@ public:
         : scenario_(scenario),
           options_(std::move(options)),
           release_(kafka.release),
-          others_(RealProcesses::find_others(*scenario)),
+          upgrade_releases_(RealProcesses::find_upgrade_releases(*scenario)),
           process_roster_(scenario),
           host_(options_.virtual_time ? make_virtual_host(process_roster_, folder_.path())
                                       : std::make_unique<LocalHost>()),
@@ -89,9 +89,9 @@ public:
           traffic_(*scenario),
           replica_poll_throttle_(*host_)
     {
-        journal_.listen([this](sim::Instant at, kafka::Observation const& fact) {
-            availability_.see(at, fact);
-            seen_.push_back(fact);
+        journal_.listen([this](sim::Instant at, kafka::Observation const& observation) {
+            availability_.see(at, observation);
+            new_observations_.push_back(observation);
         });
         if (!options_.out.empty())
             reports_.open(folder_.path() + "/" + client_reports_file);
@@ -99,16 +99,18 @@ public:
         servers_.start();
         clients_.emplace(*host_, kafka, servers_.bootstrap(), folder_.path(),
                          process_roster_.clients_to_pause());
-        processes_.emplace(servers_, others_, *clients_, host_->network(), journal_, clock_);
+        processes_.emplace(servers_, upgrade_releases_, *clients_, host_->network(), journal_,
+                           clock_);
         if (MachineControl* const control = host_->machine_control())
             machines_.emplace(*control, process_roster_, servers_);
         stage_.emplace(
             scenario, process_roster_, *processes_, host_->network(),
-            Sight{tail_.image(), [this] { return tail_.active_controller(); },
-                  [this] { return servers_.ensemble_leader(); },
-                  [this](kafka::TopicId topic) { return tail_.topic_id(topic); }},
-            [this](std::string const& line) { happened(line); }, machines_ ? &*machines_ : nullptr);
-        make_topics();
+            MetadataView{tail_.image(), [this] { return tail_.active_controller(); },
+                         [this] { return servers_.ensemble_leader(); },
+                         [this](kafka::TopicId topic) { return tail_.topic_id(topic); }},
+            [this](std::string const& line) { log_event(line); },
+            machines_ ? &*machines_ : nullptr);
+        create_topics();
         if (interrupted_flag())
             throw UserError{ExitCode::interrupted, {}, "interrupted before the scenario started"};
         run_.began_after = clock_.now() - sim::Instant{};
@@ -120,28 +122,28 @@ public:
         tail_.begin(clock_.zero_ns() + host_->wall_clock_offset().ns);
         clients_->begin(clock_);
         begun_ = true;
-        happened("all servers are ready; the scenario starts");
+        log_event("all servers are ready; the scenario starts");
         stage_->begin();
         sim::Instant const end = sim::Instant{} + scenario_->run.duration;
         while (clock_.now() < end && !ends_early())
             poll_cluster(std::min(end, stage_->next()));
         if (interrupted_flag())
-            happened("interrupted: stopping the servers and ignoring later events");
+            log_event("interrupted: stopping the servers and ignoring later events");
         else if (!tail_.loss())
             settle();
         if (tail_.loss())
-            happened("the quorum has lost committed metadata; the run ends without final checks");
+            log_event("the quorum has lost committed metadata; the run ends without final checks");
         return end_run(baseline);
     }
 
 private:
     bool ends_early() const { return interrupted_flag() || tail_.loss(); }
 
-    void happened(std::string const& line)
+    void log_event(std::string const& line)
     {
         sim::Instant const now = clock_.now();
         run_.happened.push_back({now, line});
-        journal_.happened(now, line);
+        journal_.add_trace_line(now, line);
         if (!options_.quiet)
             fmt::print(stderr, "{:>9}  {}\n", moment_text(now), line);
     }
@@ -151,7 +153,7 @@ private:
     void settle()
     {
         healed_ = clock_.now();
-        happened("the settle phase starts; all faults are healed");
+        log_event("the settle phase starts; all faults are healed");
         stage_->heal(healed_);
         without_leader_.heal();
         settling_ = true;
@@ -169,7 +171,7 @@ private:
                                    !kafka::tracks_log_directories(*scenario_);
         while (!ends_early() && clock_.now() < std::min(deadline, latest)) {
             poll_cluster(sim::Instant::never());
-            if (!processes_->all_serve(stage_->absent_brokers()))
+            if (!processes_->all_servers_ready(stage_->absent_brokers()))
                 deadline = std::max(deadline, clock_.now() + scenario_->run.settle);
             else if (traffic_.is_flowing(clock_.now()) || stage_->scalings().current() != nullptr)
                 deadline = std::max(deadline, clock_.now() + 2_s);
@@ -181,7 +183,7 @@ private:
         }
         unrecovered_ = recovery_problem();
         if (!unrecovered_.empty())
-            happened(unrecovered_ + " when the run ended");
+            log_event(unrecovered_ + " when the run ended");
     }
 
     // Empty if the cluster is healthy. The metadata alone cannot tell: without a controller they
@@ -190,7 +192,7 @@ private:
     {
         for (kafka::NodeId const server : process_roster_.roster().servers()) {
             std::string const& name = process_roster_.name(server);
-            if (stage_->gave_up(server))
+            if (stage_->exited_unexpectedly(server))
                 return name + " had exited unexpectedly";
             if (servers_.is_running(name) && !servers_.is_ready(name))
                 return name + " had not finished starting";
@@ -200,7 +202,7 @@ private:
         if (std::string problem = health_problem(tail_.image(), stage_->present_brokers());
             !problem.empty())
             return problem;
-        if (auto const client = traffic_.stalled_producer(healed_, journal_.facts().gone))
+        if (auto const client = traffic_.stalled_producer(healed_, journal_.facts().client_kills))
             return journal_.names().client(*client) + " was still waiting for an acknowledgement";
         return {};
     }
@@ -233,15 +235,15 @@ private:
     }
 
     // Creates the scenario's topics, group configurations and quotas before time 0.
-    void make_topics()
+    void create_topics()
     {
         constexpr sim::Duration timeout = 60_s;
         for (kafka::Topic const& topic : scenario_->topics) {
-            nlohmann::json const answer = clients_->request(create_topic_command(topic), timeout);
-            if (std::string const error = answer.value("error", ""); !error.empty())
+            nlohmann::json const response = clients_->request(create_topic_command(topic), timeout);
+            if (std::string const error = response.value("error", ""); !error.empty())
                 notices_.push_back({"topic-not-created", topic.name,
                                     fmt::format("topic {} was never created: {} ({})", topic.name,
-                                                error, answer.value("message", "")),
+                                                error, response.value("message", "")),
                                     true});
         }
         for (auto const& [name, config] : scenario_->groups) {
@@ -258,8 +260,8 @@ private:
             details.set = scenario_->quotas[i].config;
             configure(details, fmt::format("the quota /quotas/{}", i), timeout);
         }
-        RealClock const since(*host_);
-        while (!interrupted_flag() && since.now() - sim::Instant{} < timeout &&
+        RealClock const stopwatch(*host_);
+        while (!interrupted_flag() && stopwatch.now() - sim::Instant{} < timeout &&
                !health_problem(tail_.image(), stage_->present_brokers()).empty())
             poll_cluster(sim::Instant::never());
     }
@@ -281,37 +283,38 @@ private:
         journal_.metadata_until(before);
         // With thousands of replicas, one poll takes longer than the polling interval.
         replica_poll_throttle_(until == sim::Instant{}, [&] {
-            journal_.look(now(), stopped_servers());
-            without_leader_.look(now(), tail_.image(), [this](kafka::BrokerId broker) {
+            journal_.poll_logs(now(), stopped_servers());
+            without_leader_.sample_partitions(now(), tail_.image(), [this](kafka::BrokerId broker) {
                 auto const node = process_roster_.roster().broker_node(broker);
                 return node && servers_.is_serving(process_roster_.name(*node));
             });
         });
-        for (nlohmann::json const& fact : processes_->heard()) {
+        for (nlohmann::json const& report : processes_->take_reports()) {
             if (options_.virtual_time)
-                run_.digest.add_observation(fact.dump());
+                run_.digest.add_observation(report.dump());
             if (reports_.is_open())
-                reports_ << fact << '\n';
-            if (fact.value("is", "") == "GaveUp")
-                gave_up(fact);
+                reports_ << report << '\n';
+            if (report.value("is", "") == "GaveUp")
+                on_client_error(report);
             else
-                journal_.add(fact);
+                journal_.add(report);
         }
-        processes_->look();
+        processes_->record_startups();
         if (machines_)
             for (kafka::Observation& message : machines_->take_messages())
                 if (begun_)
-                    seen_.push_back(std::move(message));
-        for (kafka::Observation const& fact : std::exchange(seen_, {})) {
-            std::optional<kafka::NodeId> const there =
-                process_roster_.source_of(fact, tail_.active_controller());
-            stage_->see(now(), fact, journal_.names(), there);
+                    new_observations_.push_back(std::move(message));
+        for (kafka::Observation const& observation : std::exchange(new_observations_, {})) {
+            std::optional<kafka::NodeId> const source =
+                process_roster_.source_of(observation, tail_.active_controller());
+            stage_->observe(now(), observation, journal_.names(), source);
             if (auto const client =
-                    there ? process_roster_.roster().client_number(*there) : std::nullopt)
-                traffic_.see(now(), fact, process_roster_.roster().plans()[*client].workload);
+                    source ? process_roster_.roster().client_number(*source) : std::nullopt)
+                traffic_.observe(now(), observation,
+                                 process_roster_.roster().plans()[*client].workload);
         }
-        stage_->go_on(now());
-        controller_gaps_.look(now(), serving_controller());
+        stage_->advance_to(now());
+        controller_gaps_.sample(now(), serving_controller());
         detect_exits();
     }
 
@@ -333,31 +336,31 @@ private:
     }
 
     // `neverBegan` means that Kafka rejected the client's configuration, so it sent nothing.
-    void gave_up(nlohmann::json const& fact)
+    void on_client_error(nlohmann::json const& report)
     {
-        std::string const client = fact.value("client", "");
-        std::string const what =
-            fmt::format("{} stopped with an error: {}", client, fact.value("why", ""));
-        happened(what);
-        notices_.push_back({"client-gave-up", client, what, fact.value("neverBegan", false)});
+        std::string const client = report.value("client", "");
+        std::string const message =
+            fmt::format("{} stopped with an error: {}", client, report.value("why", ""));
+        log_event(message);
+        notices_.push_back({"client-gave-up", client, message, report.value("neverBegan", false)});
     }
 
     void detect_exits()
     {
         for (kafka::NodeId const server : process_roster_.roster().servers()) {
-            if (!stage_->gave_up(server) || dead_.contains(server))
+            if (!stage_->exited_unexpectedly(server) || exited_servers_.contains(server))
                 continue;
             std::string const& name = process_roster_.name(server);
             // The simulator retries too, as a service manager would.
             if (servers_.log_excerpt(name).find("NodeExistsException") != std::string::npos) {
-                happened(name + " exited because its former ZooKeeper session has not expired; it "
-                                "restarts in 5 s");
+                log_event(name + " exited because its former ZooKeeper session has not expired; it "
+                                 "restarts in 5 s");
                 stage_->restart_later(server, 5_s);
                 continue;
             }
-            dead_.insert(server);
-            journal_.gave_up(clock_.now(), name);
-            happened(fmt::format("{} exited unexpectedly: {}", name, servers_.log_excerpt(name)));
+            exited_servers_.insert(server);
+            journal_.on_unexpected_exit(clock_.now(), name);
+            log_event(fmt::format("{} exited unexpectedly: {}", name, servers_.log_excerpt(name)));
         }
         if (!clients_->is_running())
             throw UserError{ExitCode::internal,
@@ -402,8 +405,8 @@ private:
             evaluation.record.result.sections.push_back(
                 scaling_section(stage_->scalings(), kafka::ScalingDetail::real));
         if (!ends_early()) {
-            std::vector<kafka::Notice> const of_steps = stage_->notices();
-            notices_.insert(notices_.end(), of_steps.begin(), of_steps.end());
+            std::vector<kafka::Notice> const step_notices = stage_->notices();
+            notices_.insert(notices_.end(), step_notices.begin(), step_notices.end());
             add_notices(evaluation.record, std::move(notices_), scenario_->expect);
             if (!unrecovered_.empty())
                 mark_not_recovered(evaluation.record, unrecovered_);
@@ -422,23 +425,23 @@ private:
     // The availability results, except for the time without partition leaders.
     kafka::AvailabilityResult availability_until(sim::Instant end) const
     {
-        kafka::AvailabilityResult waited;
-        waited.without_controller =
-            controller_gaps_.all(end, [this](std::string const& name, sim::Instant from) {
+        kafka::AvailabilityResult availability;
+        availability.without_controller =
+            controller_gaps_.total(end, [this](std::string const& name, sim::Instant from) {
                 return name.empty()
                            ? std::nullopt
                            : ready_as_controller(servers_.log_file(name), tail_.zero_ms(), from);
             });
         for (Stage::TopicRequest const& request : stage_->requests()) {
-            kafka::AdminResult answer;
-            answer.topic_operation = request.operation;
-            answer.at = request.answered;
-            waited.requests.push_back(
+            kafka::AdminResult response;
+            response.topic_operation = request.operation;
+            response.at = request.completed_at;
+            availability.requests.push_back(
                 {request.operation.label(),
-                 availability_.done_at(end, request.asked, answer) - request.asked,
+                 availability_.done_at(end, request.sent_at, response) - request.sent_at,
                  request.operation});
         }
-        return waited;
+        return availability;
     }
 
     // The result is still reported if the folder cannot be saved.
@@ -459,7 +462,7 @@ private:
     bool has_clock_faults_{
         std::ranges::count(all_actions(*scenario_), kafka::Verb::clock, &kafka::Action::verb) != 0};
     std::string release_;
-    RealProcesses::Releases others_;
+    RealProcesses::Releases upgrade_releases_;
     ClusterFolder folder_;
     ProcessRoster process_roster_;
     std::unique_ptr<ClusterHost> host_;
@@ -477,9 +480,9 @@ private:
     std::optional<RealProcesses> processes_;
     std::optional<MachineFaults> machines_;
     std::optional<Stage> stage_;
-    std::vector<kafka::Observation> seen_;
+    std::vector<kafka::Observation> new_observations_;
     std::vector<kafka::Notice> notices_;
-    std::set<kafka::NodeId> dead_;
+    std::set<kafka::NodeId> exited_servers_;
     sim::Instant healed_;
     std::string unrecovered_;  // The recovery_problem() at the end.
     bool begun_{false};

@@ -18,23 +18,25 @@ namespace odradek::cli {
 
 namespace {
 
-bool is_release(std::string const& given)
+bool is_release(std::string const& release_or_folder)
 {
-    return !given.empty() && given.find_first_not_of("0123456789.") == std::string::npos &&
-           given.front() != '.';
+    return !release_or_folder.empty() &&
+           release_or_folder.find_first_not_of("0123456789.") == std::string::npos &&
+           release_or_folder.front() != '.';
 }
 
-kafka::KafkaVersion version_of(std::string const& given)
+kafka::KafkaVersion version_of(std::string const& release_or_folder)
 {
-    if (!is_release(given))
-        return find_kafka(given).version;
-    auto const version =
-        kafka::parse_kafka_version(given.substr(0, given.find('.', given.find('.') + 1)));
+    if (!is_release(release_or_folder))
+        return find_kafka(release_or_folder).version;
+    auto const version = kafka::parse_kafka_version(
+        release_or_folder.substr(0, release_or_folder.find('.', release_or_folder.find('.') + 1)));
     auto const& known = kafka::simulated_versions();
     if (!version || std::find(known.begin(), known.end(), *version) == known.end())
-        throw usage_error(fmt::format("--real: the simulator does not support Kafka {}", given),
-                          fmt::format("choose a version from {} to {}", to_string(known.front()),
-                                      to_string(known.back())));
+        throw usage_error(
+            fmt::format("--real: the simulator does not support Kafka {}", release_or_folder),
+            fmt::format("choose a version from {} to {}", to_string(known.front()),
+                        to_string(known.back())));
     return *version;
 }
 

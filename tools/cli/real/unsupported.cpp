@@ -112,11 +112,11 @@ bool partitions_zookeeper(kafka::Action const& action)
 bool only_stalls_flushes(kafka::Action const& action)
 {
     auto const* details = std::get_if<kafka::DiskDetails>(&action.with);
-    kafka::DiskDetails wanted;
+    kafka::DiskDetails fsync_only;
     if (details != nullptr)
-        wanted.is.fsync = details->is.fsync;
+        fsync_only.is.fsync = details->is.fsync;
     return action.verb == Verb::disk && details != nullptr && details->is.fsync.has_value() &&
-           *details == wanted;
+           *details == fsync_only;
 }
 
 // A user's name goes into a JAAS entry of server.properties.
@@ -128,14 +128,15 @@ bool is_login_name(std::string const& user)
 
 std::vector<std::string_view> unchecked_feature_invariants(kafka::Scenario const& scenario)
 {
-    using Judged = kafka::Law::Judged;
+    using Scope = kafka::Law::Judged;
     std::vector<std::string_view> names;
-    for (kafka::Law const& law : kafka::laws)
-        if (!is_checked_in_real_runs(law.name) &&
-            ((law.judged == Judged::with_tiering && kafka::uses_tiered_storage(scenario)) ||
-             (law.judged == Judged::with_share_groups && kafka::uses_share_groups(scenario)) ||
-             (law.judged == Judged::with_replica_moves && kafka::uses_replica_moves(scenario))))
-            names.push_back(law.name);
+    for (kafka::Law const& invariant : kafka::laws)
+        if (!is_checked_in_real_runs(invariant.name) &&
+            ((invariant.judged == Scope::with_tiering && kafka::uses_tiered_storage(scenario)) ||
+             (invariant.judged == Scope::with_share_groups && kafka::uses_share_groups(scenario)) ||
+             (invariant.judged == Scope::with_replica_moves &&
+              kafka::uses_replica_moves(scenario))))
+            names.push_back(invariant.name);
     return names;
 }
 
@@ -156,13 +157,13 @@ public:
         }
     }
 
-    std::vector<kafka::Diagnostic> all()
+    std::vector<kafka::Diagnostic> check()
     {
         for (std::size_t i = 0; i < scenario_.timeline.size(); ++i) {
             kafka::Step const& step = scenario_.timeline[i];
             auto const* const when = std::get_if<kafka::When>(&step.trigger);
-            look_at(step.action, when != nullptr ? &when->when : nullptr,
-                    fmt::format("/timeline/{}", i));
+            check_action(step.action, when != nullptr ? &when->when : nullptr,
+                         fmt::format("/timeline/{}", i));
         }
         if (scenario_.chaos && !virtual_time_)
             refuse("/chaos", "random faults are not supported with --real in real time",
@@ -170,8 +171,8 @@ public:
         else if (scenario_.chaos)
             for (std::size_t i = 0; i < scenario_.chaos->faults.size(); ++i) {
                 kafka::Fault const& fault = scenario_.chaos->faults[i];
-                look_at(fault.action, fault.when ? &*fault.when : nullptr,
-                        fmt::format("/chaos/faults/{}", i));
+                check_action(fault.action, fault.when ? &*fault.when : nullptr,
+                             fmt::format("/chaos/faults/{}", i));
             }
         if (scenario_.network.load_balancer)
             refuse("/network/loadBalancer", "a load balancer is not supported with --real", "");
@@ -184,9 +185,9 @@ public:
                 refuse(workload.source.pointer + "/partitioner",
                        "librdkafka's partitioners are not supported with --real",
                        "remove the field to use the Java client's partitioner");
-        kafka::ProtocolSwitches const usual = kafka::default_switches(scenario_.run.kafka);
+        kafka::ProtocolSwitches const defaults = kafka::default_switches(scenario_.run.kafka);
         for (kafka::Switch const& rule : kafka::all_switches())
-            if (rule.get(scenario_.protocol) != rule.get(usual))
+            if (rule.get(scenario_.protocol) != rule.get(defaults))
                 refuse(fmt::format("/protocol/{}", rule.name),
                        fmt::format("protocol switches cannot be changed on real Kafka {}",
                                    to_string(scenario_.run.kafka)),
@@ -202,8 +203,8 @@ public:
                    "disk",
                    "");
         check_features();
-        for (UnsupportedWorkload const& one : unsupported_workloads(scenario_))
-            refuse(one.where.pointer, one.what, one.instead);
+        for (UnsupportedWorkload const& unsupported : unsupported_workloads(scenario_))
+            refuse(unsupported.source.pointer, unsupported.problem, unsupported.remedy);
         return diagnostics_.sorted();
     }
 
@@ -224,20 +225,20 @@ private:
                    "use lag-zero");
     }
 
-    void look_at(kafka::Action const& action, kafka::Condition const* when,
-                 std::string const& pointer)
+    void check_action(kafka::Action const& action, kafka::Condition const* when,
+                      std::string const& pointer)
     {
-        bool const by_hand = only_stalls_flushes(action) ||
-                             (action.verb == Verb::power_loss &&
-                              std::any_of(scenario_.timeline.begin(), scenario_.timeline.end(),
-                                          [](kafka::Step const& other) {
-                                              return only_stalls_flushes(other.action);
-                                          }));
+        bool const is_emulated = only_stalls_flushes(action) ||
+                                 (action.verb == Verb::power_loss &&
+                                  std::any_of(scenario_.timeline.begin(), scenario_.timeline.end(),
+                                              [](kafka::Step const& other) {
+                                                  return only_stalls_flushes(other.action);
+                                              }));
         kafka::VerbRow const& row = verb_row(action.verb);
         if (virtual_time_ && needs_virtual_time(action.verb)) {
             if (std::string const part = virtual_time_limit(action, scenario_); !part.empty())
                 refuse(pointer + "/do", part + " is not supported with --real", "");
-        } else if (!row.has(kafka::VerbRow::real) && !by_hand)
+        } else if (!row.has(kafka::VerbRow::real) && !is_emulated)
             refuse(pointer + "/do",
                    fmt::format("{} is not supported with --real{}", row.name,
                                needs_virtual_time(action.verb)
@@ -253,15 +254,15 @@ private:
             restart != nullptr && restart->policy == kafka::RestartPolicy::strimzi)
             refuse(pointer + "/with/policy", R"(the policy "strimzi" is not supported with --real)",
                    R"(use "in-sync")");
-        if (std::string const unseen =
+        if (std::string const unobservable =
                 when == nullptr ? "" : first_unobservable(*when, virtual_time_);
-            !unseen.empty())
+            !unobservable.empty())
             refuse(pointer + "/when",
-                   fmt::format("{} cannot be observed on a running real cluster", unseen),
+                   fmt::format("{} cannot be observed on a running real cluster", unobservable),
                    "trigger the step on a metadata change, a client event or a log append");
     }
 
-    void refuse(std::string const& pointer, std::string const& what, std::string const& instead)
+    void refuse(std::string const& pointer, std::string const& message, std::string const& remedy)
     {
         kafka::Node const* const node = kafka::value_at(root_, pointer);
         kafka::Place place;
@@ -270,7 +271,7 @@ private:
             place = node->place;
             place.text = text_;
         }
-        diagnostics_.error(place, pointer, what, instead);
+        diagnostics_.error(place, pointer, message, remedy);
     }
 
     kafka::Scenario const& scenario_;
@@ -286,39 +287,39 @@ private:
 std::vector<kafka::Diagnostic> unsupported_features(kafka::Scenario const& scenario,
                                                     std::string const& text, bool virtual_time)
 {
-    return SupportChecker(scenario, text, virtual_time).all();
+    return SupportChecker(scenario, text, virtual_time).check();
 }
 
 std::string ignored_settings(kafka::Scenario const& scenario, bool virtual_time)
 {
-    std::vector<std::string> own;
+    std::vector<std::string> replaced;
     if (scenario.network.by_default != kafka::usual_link() || !scenario.network.links.empty())
-        own.emplace_back("network");
+        replaced.emplace_back("network");
     if (scenario.storage.by_default != kafka::usual_disk() || !scenario.storage.brokers.empty() ||
         !scenario.storage.controllers.empty() || !scenario.storage.directories.empty())
-        own.emplace_back("disks");
-    std::vector<std::string> all;
-    if (virtual_time && std::ranges::count(own, "disks") != 0)
-        all.emplace_back("of the scenario's disk settings, real servers use only the write and "
-                         "fsync times of each server, and the default power loss model");
-    else if (!virtual_time && !own.empty())
-        all.push_back(
+        replaced.emplace_back("disks");
+    std::vector<std::string> notes;
+    if (virtual_time && std::ranges::count(replaced, "disks") != 0)
+        notes.emplace_back("of the scenario's disk settings, real servers use only the write and "
+                           "fsync times of each server, and the default power loss model");
+    else if (!virtual_time && !replaced.empty())
+        notes.push_back(
             fmt::format("real servers use this machine's {} instead of the scenario's settings",
-                        fmt::join(own, " and ")));
+                        fmt::join(replaced, " and ")));
     if (kafka::uses_tiered_storage(scenario))
-        all.emplace_back("real brokers use Kafka's LocalTieredStorage in a temporary folder, "
-                         "instead of any configured remote storage plug-in");
+        notes.emplace_back("real brokers use Kafka's LocalTieredStorage in a temporary folder, "
+                           "instead of any configured remote storage plug-in");
     if (auto const unchecked = unchecked_feature_invariants(scenario); !unchecked.empty())
-        all.push_back(fmt::format("the real run does not check {}", fmt::join(unchecked, ", ")));
+        notes.push_back(fmt::format("the real run does not check {}", fmt::join(unchecked, ", ")));
     std::vector<std::string> unmeasured;
     for (kafka::MetricBound const& bound : scenario.expect.metrics)
         if (!is_measured_for_real(bound) &&
             std::find(unmeasured.begin(), unmeasured.end(), bound.metric) == unmeasured.end())
             unmeasured.push_back(bound.metric);
     if (!unmeasured.empty())
-        all.push_back(fmt::format("the real run does not check the bounds on {}",
-                                  fmt::join(unmeasured, ", ")));
-    return fmt::format("{}", fmt::join(all, "; "));
+        notes.push_back(fmt::format("the real run does not check the bounds on {}",
+                                    fmt::join(unmeasured, ", ")));
+    return fmt::format("{}", fmt::join(notes, "; "));
 }
 
 }  // namespace odradek::cli

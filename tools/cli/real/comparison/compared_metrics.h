@@ -12,14 +12,14 @@
 namespace odradek::cli {
 
 struct ComparedMetric {
-    RunMetric figure;                       // Holds the real run's value, if there is one.
-    bool is_real{false};                    // The real run has this metric.
+    RunMetric metric;                       // Holds the real run's value, if there is one.
+    bool has_real_value{false};             // The real run has this metric.
     std::optional<std::int64_t> simulated;  // The value in the first simulated run.
     std::size_t seeds{0};                   // The number of seeds that have this metric.
     std::optional<std::int64_t> lowest;     // Over those seeds; empty if there are none.
     std::optional<std::int64_t> highest;
-    bool judged{true};    // False for an invariant that real runs cannot check.
-    bool outside{false};  // The real value is outside the simulated range plus the tolerance.
+    bool is_checked{true};  // False for an invariant that real runs cannot check.
+    bool outside{false};    // The real value is outside the simulated range plus the tolerance.
     std::vector<std::int64_t> values{};  // By simulated run; 0 if that run lacks the metric.
 };
 
@@ -31,7 +31,7 @@ struct SeedMatch {
     std::vector<ComparedMetric> differences;  // The counts that differ in that run.
 };
 
-std::vector<ComparedMetric> compare_metrics(RealComparison const& sides);
-SeedMatch match_seeds(RealComparison const& sides);
+std::vector<ComparedMetric> compare_metrics(RealComparison const& comparison);
+SeedMatch match_seeds(RealComparison const& comparison);
 
 }  // namespace odradek::cli

@@ -25,51 +25,51 @@ Json number_or_null(std::optional<std::int64_t> number)
     return number ? Json(*number) : Json(nullptr);
 }
 
-std::string_view unit_of(RunMetric::Is is)
+std::string_view unit_of(RunMetric::Kind kind)
 {
-    switch (is) {
-    case RunMetric::Is::count:
+    switch (kind) {
+    case RunMetric::Kind::count:
         return "times";
-    case RunMetric::Is::records:
-    case RunMetric::Is::final_state:
+    case RunMetric::Kind::records:
+    case RunMetric::Kind::final_state:
         return "records";
-    case RunMetric::Is::time:
-    case RunMetric::Is::times:
+    case RunMetric::Kind::time:
+    case RunMetric::Kind::total_time:
         return "ns";
     }
     return "?";
 }
 
-Json figures_json(RealComparison const& sides)
+Json metrics_json(RealComparison const& comparison)
 {
     Json list = Json::array();
-    for (ComparedMetric const& compared : compare_metrics(sides))
+    for (ComparedMetric const& compared : compare_metrics(comparison))
         list.push_back({
-            {"about", compared.figure.about},
-            {"name", compared.figure.name},
-            {"unit", unit_of(compared.figure.is)},
+            {"about", compared.metric.about},
+            {"name", compared.metric.name},
+            {"unit", unit_of(compared.metric.kind)},
             {"simulated", number_or_null(compared.simulated)},
             {"lowest", number_or_null(compared.lowest)},
             {"highest", number_or_null(compared.highest)},
             {"seeds", compared.seeds},
-            {"real", compared.is_real ? Json(compared.figure.value) : Json(nullptr)},
-            {"judged", compared.judged},
+            {"real", compared.has_real_value ? Json(compared.metric.value) : Json(nullptr)},
+            {"judged", compared.is_checked},
             {"outside", compared.outside},
         });
     return list;
 }
 
-Json match_json(RealComparison const& sides)
+Json match_json(RealComparison const& comparison)
 {
-    SeedMatch const match = match_seeds(sides);
+    SeedMatch const match = match_seeds(comparison);
     Json differences = Json::array();
     for (ComparedMetric const& compared : match.differences)
-        differences.push_back({{"about", compared.figure.about},
-                               {"name", compared.figure.name},
+        differences.push_back({{"about", compared.metric.about},
+                               {"name", compared.metric.name},
                                {"simulated", compared.values[match.closest]},
-                               {"real", compared.figure.value}});
+                               {"real", compared.metric.value}});
     return {{"seeds", match.matching},
-            {"closestSeed", sides.simulated[match.closest].record.seed},
+            {"closestSeed", comparison.simulated[match.closest].record.seed},
             {"differences", differences}};
 }
 
@@ -86,10 +86,10 @@ Json outcomes_json(std::vector<SimulatedRun> const& runs)
 
 }  // namespace
 
-std::string comparison_json(RealComparison const& sides)
+std::string comparison_json(RealComparison const& comparison)
 {
-    kafka::Scenario const& scenario = *sides.scenario;
-    ExitCode const code = code_of(sides);
+    kafka::Scenario const& scenario = *comparison.scenario;
+    ExitCode const code = code_of(comparison);
     Json json;
     json["schema"] = "odradek/real/1";
     json["version"] = version;
@@ -99,30 +99,31 @@ std::string comparison_json(RealComparison const& sides)
     json["scenario"] = scenario.name;
     json["variant"] = scenario.variant;
     json["kafka"] = kafka::to_string(scenario.run.kafka);
-    json["release"] = sides.release;
-    json["virtualTime"] = sides.real.virtual_time;
+    json["release"] = comparison.release;
+    json["virtualTime"] = comparison.real.virtual_time;
     json["brokers"] = scenario.cluster.brokers.count;
     json["controllers"] = scenario.cluster.controllers.count;
     json["durationNs"] = scenario.run.duration.ns;
     json["settleNs"] = scenario.run.settle.ns;
-    json["seeds"] = outcomes_json(sides.simulated);
-    json["figures"] = figures_json(sides);
-    if (!sides.simulated.empty())
-        json["match"] = match_json(sides);
-    json["beganAfterNs"] = sides.real.began_after.ns;
+    json["seeds"] = outcomes_json(comparison.simulated);
+    json["figures"] = metrics_json(comparison);
+    if (!comparison.simulated.empty())
+        json["match"] = match_json(comparison);
+    json["beganAfterNs"] = comparison.real.began_after.ns;
     json["happened"] = Json::array();
-    for (RealRun::TimelineEntry const& happening : sides.real.happened)
-        json["happened"].push_back({{"atNs", happening.at.ns}, {"what", happening.what}});
+    for (RealRun::TimelineEntry const& entry : comparison.real.happened)
+        json["happened"].push_back({{"atNs", entry.at.ns}, {"what", entry.what}});
     json["starts"] = Json::array();
-    for (ServerStart const& start : sides.real.starts)
+    for (ServerStart const& start : comparison.real.starts)
         json["starts"].push_back(
             {{"server", start.server}, {"atNs", start.at.ns}, {"tookNs", start.took.ns}});
     // Both have the fields of a run in `odradek/result/1`. The seed, digest and events are empty
     // for a run in real time.
-    if (!sides.simulated.empty())
-        json["simulated"] = run_json(sides.simulated.front().record, sides.repeat_simulated);
-    json["real"] = run_json(sides.real.record, sides.repeat_real);
-    json["repeat"] = sides.repeat_real;
+    if (!comparison.simulated.empty())
+        json["simulated"] =
+            run_json(comparison.simulated.front().record, comparison.repeat_simulated);
+    json["real"] = run_json(comparison.real.record, comparison.repeat_real);
+    json["repeat"] = comparison.repeat_real;
     return dump(json);
 }
 

@@ -7,6 +7,6 @@
 
 namespace odradek::cli {
 
-std::string comparison_json(RealComparison const& sides);
+std::string comparison_json(RealComparison const& comparison);
 
 }  // namespace odradek::cli

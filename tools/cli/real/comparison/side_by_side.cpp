@@ -20,13 +20,13 @@ namespace odradek::cli {
 
 namespace {
 
-std::string title(RealComparison const& sides, Paint const& paint)
+std::string title(RealComparison const& comparison, Paint const& paint)
 {
-    kafka::Scenario const& scenario = *sides.scenario;
+    kafka::Scenario const& scenario = *comparison.scenario;
     kafka::ClusterSpec const& cluster = scenario.cluster;
     auto const& zookeeper = cluster.zookeeper;
     return fmt::format("{}  on real Kafka {}  {}, {}  {} + {} to settle\n\n",
-                       paint.strong(scenario.name), sides.release,
+                       paint.strong(scenario.name), comparison.release,
                        counted(static_cast<std::uint64_t>(cluster.brokers.count), "broker"),
                        counted(static_cast<std::uint64_t>(zookeeper ? zookeeper->count
                                                                     : cluster.controllers.count),
@@ -38,11 +38,11 @@ std::string verdict_line(std::string_view side, RunRecord const& run, Paint cons
 {
     constexpr std::size_t margin = 13;
     std::string text = fmt::format("  {:<9}  {}", side, word(run.outcome, paint));
-    std::string const more = remark(run);
-    if (more.empty())
+    std::string const remark_text = remark(run);
+    if (remark_text.empty())
         return text + "\n";
     text += " ";  // flow() adds one more space.
-    flow(text, margin + word(run.outcome, {}).size() + 1, margin, more);
+    flow(text, margin + word(run.outcome, {}).size() + 1, margin, remark_text);
     return text;
 }
 
@@ -50,7 +50,7 @@ std::string verdict_line(std::string_view side, RunRecord const& run, Paint cons
 std::string seeds_line(std::vector<SimulatedRun> const& runs, Paint const& paint)
 {
     std::string text = fmt::format("  {:<9}  ", counted(runs.size(), "seed"));
-    std::string_view before;
+    std::string_view separator;
     for (Outcome const outcome : {Outcome::held, Outcome::expected, Outcome::violated,
                                   Outcome::inconclusive, Outcome::broken}) {
         auto const count = std::count_if(runs.begin(), runs.end(), [&](SimulatedRun const& run) {
@@ -58,7 +58,7 @@ std::string seeds_line(std::vector<SimulatedRun> const& runs, Paint const& paint
         });
         if (count != 0)
             text +=
-                fmt::format("{}{} {}", std::exchange(before, ", "), count, word(outcome, paint));
+                fmt::format("{}{} {}", std::exchange(separator, ", "), count, word(outcome, paint));
     }
     return text + "\n";
 }
@@ -67,9 +67,9 @@ std::string range_text(ComparedMetric const& compared)
 {
     if (!compared.lowest)
         return "-";
-    RunMetric::Is const is = compared.figure.is;
-    std::string const lowest = value_text(is, *compared.lowest);
-    std::string const highest = value_text(is, *compared.highest);
+    RunMetric::Kind const kind = compared.metric.kind;
+    std::string const lowest = value_text(kind, *compared.lowest);
+    std::string const highest = value_text(kind, *compared.highest);
     return lowest == highest ? lowest : lowest + ".." + highest;
 }
 
@@ -81,22 +81,23 @@ std::string row_label(std::string const& name)
     return name == "unknown" ? "outcome unknown" : name;
 }
 
-std::string table(std::vector<ComparedMetric> const& figures, std::string const& seeds,
+std::string table(std::vector<ComparedMetric> const& metrics, std::string const& seeds,
                   Paint const& paint)
 {
     constexpr char const* row = "{:<24}  {:>10}  {:>20}  {:>10}";
     std::string text = "  " + fmt::format(fmt::runtime(row), "", "simulated", seeds, "real") + "\n";
     std::string about;
-    for (ComparedMetric const& compared : figures) {
-        RunMetric const& figure = compared.figure;
-        if (figure.about != about)
-            text += fmt::format("  {}\n", sim::one_line(figure.about));
-        about = figure.about;
-        char const* const missing = compared.judged ? "-" : "unchecked";
-        std::string const line = fmt::format(
-            fmt::runtime(row), "  " + row_label(figure.name),
-            compared.simulated ? value_text(figure.is, *compared.simulated) : "-",
-            range_text(compared), compared.is_real ? value_text(figure.is, figure.value) : missing);
+    for (ComparedMetric const& compared : metrics) {
+        RunMetric const& metric = compared.metric;
+        if (metric.about != about)
+            text += fmt::format("  {}\n", sim::one_line(metric.about));
+        about = metric.about;
+        char const* const missing = compared.is_checked ? "-" : "unchecked";
+        std::string const line =
+            fmt::format(fmt::runtime(row), "  " + row_label(metric.name),
+                        compared.simulated ? value_text(metric.kind, *compared.simulated) : "-",
+                        range_text(compared),
+                        compared.has_real_value ? value_text(metric.kind, metric.value) : missing);
         text += "  " + (compared.outside ? paint.warning(line + "  *") : line) + "\n";
     }
     return text + "\n";
@@ -110,37 +111,36 @@ std::string tolerance_note(RealRun const& real)
     std::string text = "This machine's CPU and disk delays are not simulated, so durations are "
                        "compared with a tolerance of 1 s";
     if (!real.starts.empty()) {
-        auto const [least, most] = std::minmax_element(
+        auto const [shortest, longest] = std::minmax_element(
             real.starts.begin(), real.starts.end(),
-            [](auto const& one, auto const& other) { return one.took < other.took; });
-        std::string const fastest = value_text(RunMetric::Is::time, least->took.ns);
-        std::string const slowest = value_text(RunMetric::Is::time, most->took.ns);
+            [](auto const& left, auto const& right) { return left.took < right.took; });
+        std::string const fastest = value_text(RunMetric::Kind::time, shortest->took.ns);
+        std::string const slowest = value_text(RunMetric::Kind::time, longest->took.ns);
         text += fmt::format(" plus server restart time ({})",
                             fastest == slowest ? fastest : fastest + " to " + slowest);
     }
     return paragraph("  ", 2, text + ".") + "\n";
 }
 
-std::string happened_text(RealRun const& real)
+std::string timeline_text(RealRun const& real)
 {
-    std::vector<RealRun::TimelineEntry> all = real.happened;
+    std::vector<RealRun::TimelineEntry> entries = real.happened;
     for (ServerStart const& start : real.starts)
-        all.push_back(
+        entries.push_back(
             {start.at + start.took, fmt::format("{} is ready {} after starting", start.server,
-                                                value_text(RunMetric::Is::time, start.took.ns))});
-    std::stable_sort(all.begin(), all.end(),
-                     [](auto const& one, auto const& other) { return one.at < other.at; });
+                                                value_text(RunMetric::Kind::time, start.took.ns))});
+    std::stable_sort(entries.begin(), entries.end(),
+                     [](auto const& left, auto const& right) { return left.at < right.at; });
     std::string text = "  timeline of the real run\n";
-    for (RealRun::TimelineEntry const& happening : all)
-        text +=
-            fmt::format("  {:>9}  {}\n", moment_text(happening.at), sim::one_line(happening.what));
+    for (RealRun::TimelineEntry const& entry : entries)
+        text += fmt::format("  {:>9}  {}\n", moment_text(entry.at), sim::one_line(entry.what));
     return text + "\n";
 }
 
-std::string match_text(RealComparison const& sides)
+std::string match_text(RealComparison const& comparison)
 {
-    SeedMatch const match = match_seeds(sides);
-    std::uint64_t const seed = sides.simulated[match.closest].record.seed;
+    SeedMatch const match = match_seeds(comparison);
+    std::uint64_t const seed = comparison.simulated[match.closest].record.seed;
     if (match.matching != 0)
         return fmt::format("verdict and all record counts match in {}, such as seed {}\n",
                            counted(match.matching, "seed"), seed);
@@ -148,77 +148,78 @@ std::string match_text(RealComparison const& sides)
                        seed);
 }
 
-std::string summary(RealComparison const& sides, std::vector<ComparedMetric> const& figures,
+std::string summary(RealComparison const& comparison, std::vector<ComparedMetric> const& metrics,
                     Paint const& paint)
 {
-    ExitCode const code = code_of(sides);
+    ExitCode const code = code_of(comparison);
     std::string const verdict = verdict_word(code);
-    auto const alike =
-        std::count_if(sides.simulated.begin(), sides.simulated.end(), [&](SimulatedRun const& run) {
-            return run.record.outcome == sides.real.record.outcome;
+    auto const same_verdict = std::count_if(
+        comparison.simulated.begin(), comparison.simulated.end(), [&](SimulatedRun const& run) {
+            return run.record.outcome == comparison.real.record.outcome;
         });
     auto const outside =
-        std::count_if(figures.begin(), figures.end(),
+        std::count_if(metrics.begin(), metrics.end(),
                       [](ComparedMetric const& compared) { return compared.outside; });
     if (code == ExitCode::interrupted)
         return fmt::format("{}  Kafka {}  {}: results not compared\n", paint.warning(verdict),
-                           sides.release, sides.real.record.result.inconclusive_because);
+                           comparison.release, comparison.real.record.result.inconclusive_because);
     std::string const painted = code == ExitCode::held           ? paint.good(verdict)
                                 : code == ExitCode::inconclusive ? paint.warning(verdict)
                                                                  : paint.bad(verdict);
-    if (sides.simulated.empty())
-        return fmt::format("{}  Kafka {}\n", painted, sides.release);
-    return match_text(sides) +
-           fmt::format("{4} of {5} outside the simulated range{6}\n"
-                       "{0}  Kafka {1}  same verdict as {2} of {3}\n",
-                       painted, sides.release, alike, counted(sides.simulated.size(), "seed"),
-                       outside, counted(figures.size(), "metric"), outside == 0 ? "" : " (*)");
+    if (comparison.simulated.empty())
+        return fmt::format("{}  Kafka {}\n", painted, comparison.release);
+    return match_text(comparison) + fmt::format("{4} of {5} outside the simulated range{6}\n"
+                                                "{0}  Kafka {1}  same verdict as {2} of {3}\n",
+                                                painted, comparison.release, same_verdict,
+                                                counted(comparison.simulated.size(), "seed"),
+                                                outside, counted(metrics.size(), "metric"),
+                                                outside == 0 ? "" : " (*)");
 }
 
 }  // namespace
 
-ExitCode code_of(RealComparison const& sides)
+ExitCode code_of(RealComparison const& comparison)
 {
     Sweep sweep;
     Variant only;
-    only.scenario = sides.scenario;
+    only.scenario = comparison.scenario;
     only.whole = false;  // A single run need not meet expectations that apply to a whole sweep.
     sweep.variants.push_back(std::move(only));
-    bool const interrupted = sides.real.record.outcome == Outcome::interrupted;
-    Report report{&sweep, {sides.real.record}, interrupted, {}, ExitCode::held};
+    bool const interrupted = comparison.real.record.outcome == Outcome::interrupted;
+    Report report{&sweep, {comparison.real.record}, interrupted, {}, ExitCode::held};
     report.runs.front().variant = 0;
     judge(report);
     return report.code;
 }
 
-std::string comparison_text(RealComparison const& sides, bool verbose, Paint const& paint)
+std::string comparison_text(RealComparison const& comparison, bool verbose, Paint const& paint)
 {
-    RunRecord const& real = sides.real.record;
-    std::string text = title(sides, paint);
-    if (!sides.simulated.empty())
-        text += verdict_line("simulated", sides.simulated.front().record, paint);
-    if (!sides.simulated.empty())
-        text += seeds_line(sides.simulated, paint);
+    RunRecord const& real = comparison.real.record;
+    std::string text = title(comparison, paint);
+    if (!comparison.simulated.empty())
+        text += verdict_line("simulated", comparison.simulated.front().record, paint);
+    if (!comparison.simulated.empty())
+        text += seeds_line(comparison.simulated, paint);
     text += verdict_line("real", real, paint);
-    if (sides.real.virtual_time)
+    if (comparison.real.virtual_time)
         text += fmt::format("  {:<9}  {} (seed {}{})\n", "digest", real.result.digest, real.seed,
                             real.run_twice && real.divergence.empty() ? ", repeated exactly" : "");
     if (std::string const headline = report::headline_of(real); !headline.empty())
         text += paragraph("  ", 2, "Real run: " + headline);
     text += "\n" + notices_text({&real}, "", paint) + explanation(real, "", paint);
-    std::vector<ComparedMetric> figures = compare_metrics(sides);
+    std::vector<ComparedMetric> metrics = compare_metrics(comparison);
     // An interrupted run is not comparable with complete runs.
     if (real.outcome == Outcome::interrupted)
-        for (ComparedMetric& figure : figures)
-            figure.outside = false;
-    text += table(figures, counted(sides.simulated.size(), "seed"), paint);
-    if (!sides.simulated.empty())
-        text += migration_table(sides.simulated.front().migration, sides.real.migration);
-    if (!sides.simulated.empty())
-        text += tolerance_note(sides.real);
+        for (ComparedMetric& metric : metrics)
+            metric.outside = false;
+    text += table(metrics, counted(comparison.simulated.size(), "seed"), paint);
+    if (!comparison.simulated.empty())
+        text += migration_table(comparison.simulated.front().migration, comparison.real.migration);
+    if (!comparison.simulated.empty())
+        text += tolerance_note(comparison.real);
     if (verbose)
-        text += happened_text(sides.real);
-    return text + summary(sides, figures, paint);
+        text += timeline_text(comparison.real);
+    return text + summary(comparison, metrics, paint);
 }
 
 }  // namespace odradek::cli

@@ -25,8 +25,8 @@ struct RealComparison {
 };
 
 // The exit code for the real run, by the same rules as for a simulated run.
-ExitCode code_of(RealComparison const& sides);
+ExitCode code_of(RealComparison const& comparison);
 
-std::string comparison_text(RealComparison const& sides, bool verbose, Paint const& paint);
+std::string comparison_text(RealComparison const& comparison, bool verbose, Paint const& paint);
 
 }  // namespace odradek::cli

@@ -51,10 +51,10 @@ Pipe open_pipe(std::string const& program)
 
 Descriptor open_log(std::string const& path)
 {
-    std::string const where = path.empty() ? "/dev/null" : path;
-    Descriptor log{::open(where.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644)};
+    std::string const target = path.empty() ? "/dev/null" : path;
+    Descriptor log{::open(target.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644)};
     if (!log)
-        throw io_error(where, sim::error_text(errno));
+        throw io_error(target, sim::error_text(errno));
     return log;
 }
 
@@ -68,14 +68,14 @@ struct ExecPlan {
     int log;
     int failure;  // The pipe on which the child reports a failed start.
     pid_t parent;
-    bool outlives;
+    bool outlives_parent;
 };
 
 [[noreturn]] void exec_child(ExecPlan const& launch)
 {
-    launch.outlives ? static_cast<void>(setsid()) : static_cast<void>(setpgid(0, 0));
+    launch.outlives_parent ? static_cast<void>(setsid()) : static_cast<void>(setpgid(0, 0));
 #ifdef __linux__
-    if (!launch.outlives) {
+    if (!launch.outlives_parent) {
         prctl(PR_SET_PDEATHSIG, SIGKILL);
         if (getppid() != launch.parent)  // The parent has exited, so no signal will come.
             _exit(127);
@@ -90,14 +90,14 @@ struct ExecPlan {
     sigset_t none;
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, nullptr);
-    bool const placed = dup2(launch.in, STDIN_FILENO) >= 0 &&
-                        dup2(launch.out, STDOUT_FILENO) >= 0 &&
-                        dup2(launch.log, STDERR_FILENO) >= 0 &&
-                        (launch.folder == nullptr || chdir(launch.folder) == 0);
-    if (placed)
+    bool const is_prepared = dup2(launch.in, STDIN_FILENO) >= 0 &&
+                             dup2(launch.out, STDOUT_FILENO) >= 0 &&
+                             dup2(launch.log, STDERR_FILENO) >= 0 &&
+                             (launch.folder == nullptr || chdir(launch.folder) == 0);
+    if (is_prepared)
         execvp(launch.arguments[0], launch.arguments.data());
     int const error = errno;
-    [[maybe_unused]] ssize_t const told = write(launch.failure, &error, sizeof error);
+    [[maybe_unused]] ssize_t const written = write(launch.failure, &error, sizeof error);
     _exit(127);
 }
 
@@ -107,26 +107,26 @@ Child::Child(Plan const& plan)
 {
     std::string const& program = plan.command.at(0);
     Descriptor const log = open_log(plan.log);
-    Descriptor const nothing{::open("/dev/null", O_RDONLY | O_CLOEXEC)};
+    Descriptor const null_device{::open("/dev/null", O_RDONLY | O_CLOEXEC)};
     Pipe failure = open_pipe(program);
-    Pipe to_it;
-    Pipe from_it;
+    Pipe stdin_pipe;
+    Pipe stdout_pipe;
     if (plan.piped) {
-        to_it = open_pipe(program);
-        from_it = open_pipe(program);
+        stdin_pipe = open_pipe(program);
+        stdout_pipe = open_pipe(program);
     }
-    std::vector<std::string> words = plan.command;
+    std::vector<std::string> arguments = plan.command;
     ExecPlan launch{};
-    for (std::string& word : words)
+    for (std::string& word : arguments)
         launch.arguments.push_back(word.data());
     launch.arguments.push_back(nullptr);
     launch.folder = plan.folder.empty() ? nullptr : plan.folder.c_str();
-    launch.in = plan.piped ? to_it.read.number() : nothing.number();
-    launch.out = plan.piped ? from_it.write.number() : log.number();
+    launch.in = plan.piped ? stdin_pipe.read.number() : null_device.number();
+    launch.out = plan.piped ? stdout_pipe.write.number() : log.number();
     launch.log = log.number();
     launch.failure = failure.write.number();
     launch.parent = getpid();
-    launch.outlives = plan.outlives;
+    launch.outlives_parent = plan.outlives_parent;
     pid_ = fork();
     if (pid_ == 0)
         exec_child(launch);
@@ -143,8 +143,8 @@ Child::Child(Plan const& plan)
         throw cannot_start(program, error);
     }
     if (plan.piped) {
-        in_ = dup(to_it.write.number());
-        out_ = dup(from_it.read.number());
+        in_ = dup(stdin_pipe.write.number());
+        out_ = dup(stdout_pipe.read.number());
         close_on_exec(in_);
         close_on_exec(out_);
     }
@@ -207,9 +207,9 @@ void Child::signal(int number)
 
 bool Child::wait(sim::Duration timeout)
 {
-    RealClock const since;
+    RealClock const stopwatch;
     while (is_running()) {
-        sim::Duration const left = timeout - sim::Duration{since.now().ns};
+        sim::Duration const left = timeout - sim::Duration{stopwatch.now().ns};
         if (left <= sim::Duration{})
             return false;
         constexpr std::int64_t longest_ms = 10;

@@ -15,7 +15,7 @@ public:
         std::string log;       // Output is appended to this file, or discarded if it is empty.
         bool piped{false};     // stdin and stdout are pipes; only stderr goes to the log.
         std::string folder{};  // The working directory; inherited if empty.
-        bool outlives{false};  // Survives the parent's exit, which closes its stdin.
+        bool outlives_parent{false};  // Survives the parent's exit, which closes its stdin.
     };
 
     // Starts the child in its own process group, so that it does not receive Ctrl-C. Call it on the

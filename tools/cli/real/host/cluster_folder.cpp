@@ -16,7 +16,7 @@ Child start_folder_remover(std::string const& folder)
     return Child({.command = {"/bin/sh", "-c", script, "sh", folder},
                   .log = {},
                   .piped = true,
-                  .outlives = true});
+                  .outlives_parent = true});
 }
 
 }  // namespace

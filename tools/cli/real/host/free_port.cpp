@@ -25,19 +25,21 @@ constexpr std::uint32_t highest_port = 65'000;
 
 std::uint32_t end_of_free_ports()
 {
-    std::uint32_t first_given = 0;
-    std::ifstream("/proc/sys/net/ipv4/ip_local_port_range") >> first_given;
-    constexpr std::uint32_t usual = 32'768;
-    return first_given > lowest_port + 1'000 && first_given < 65'536 ? first_given : usual;
+    std::uint32_t first_ephemeral = 0;
+    std::ifstream("/proc/sys/net/ipv4/ip_local_port_range") >> first_ephemeral;
+    constexpr std::uint32_t default_first_ephemeral = 32'768;
+    return first_ephemeral > lowest_port + 1'000 && first_ephemeral < 65'536
+               ? first_ephemeral
+               : default_first_ephemeral;
 }
 
 std::uint32_t first_port(std::uint32_t end)
 {
-    char const* const wanted = std::getenv("ODRADEK_KAFKA_PORT");
-    if (wanted == nullptr || *wanted == '\0')
+    char const* const configured = std::getenv("ODRADEK_KAFKA_PORT");
+    if (configured == nullptr || *configured == '\0')
         // Spreads concurrent runs over the range.
         return lowest_port + static_cast<std::uint32_t>(getpid()) * 61 % (end - lowest_port);
-    std::string_view const text = wanted;
+    std::string_view const text = configured;
     std::uint32_t port = 0;
     auto const [rest, error] = std::from_chars(text.data(), text.data() + text.size(), port);
     if (error != std::errc{} || rest != text.data() + text.size() || port < 1'024 ||
@@ -58,10 +60,10 @@ sim::Descriptor try_bind_port(std::uint32_t port)
     address.sin_family = AF_INET;
     address.sin_port = htons(static_cast<std::uint16_t>(port));
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    void const* const where = &address;
-    bool const ours =
-        ::bind(listener.number(), static_cast<sockaddr const*>(where), sizeof address) == 0;
-    return ours ? std::move(listener) : sim::Descriptor{};
+    void const* const generic_address = &address;
+    bool const is_bound = ::bind(listener.number(), static_cast<sockaddr const*>(generic_address),
+                                 sizeof address) == 0;
+    return is_bound ? std::move(listener) : sim::Descriptor{};
 }
 
 constexpr std::uint32_t block_size = 50;
@@ -92,8 +94,8 @@ void FreePorts::take_block()
     for (std::uint32_t tries = (end_ - lowest_port) / block_size; tries > 0; --tries) {
         std::uint32_t const first = next_ + block_size > end_ ? lowest_port : next_;
         next_ = end_of_block_ = first + block_size;
-        if (sim::Descriptor mark = try_bind_port(first)) {
-            reservations_.push_back(std::move(mark));
+        if (sim::Descriptor reservation = try_bind_port(first)) {
+            reservations_.push_back(std::move(reservation));
             next_ = first + 1;
             return;
         }

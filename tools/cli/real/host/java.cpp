@@ -81,7 +81,7 @@ std::string find_java()
     return java;
 }
 
-std::vector<std::string> small_jvm(std::string const& folder)
+std::vector<std::string> small_jvm_options(std::string const& folder)
 {
     std::string const reload4j = folder + "/log4j.properties";
     std::string const log4j2 = folder + "/log4j2.properties";

@@ -19,6 +19,6 @@ std::string program_in_path(std::string const& name);
 // JVM options for a fast start and low memory use. With any of Kafka's logging backends, lines look
 // like "17:04:05.123 [main] INFO kafka.server.KafkaRaftServer - ...". Writes the logging
 // configuration files to `folder`.
-std::vector<std::string> small_jvm(std::string const& folder);
+std::vector<std::string> small_jvm_options(std::string const& folder);
 
 }  // namespace odradek::cli

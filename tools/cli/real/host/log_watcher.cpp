@@ -16,15 +16,15 @@ void LogWatcher::begin_at_end_of(std::string const& path)
     tail_.clear();
 }
 
-bool LogWatcher::is_in(std::string const& path, std::string_view text)
+bool LogWatcher::has_appeared(std::string const& path, std::string_view text)
 {
     if (seen_)
         return true;
     std::ifstream file(path);
     file.seekg(read_);
-    std::ostringstream news;
-    news << file.rdbuf();
-    std::string const part = tail_ + news.str();
+    std::ostringstream appended;
+    appended << file.rdbuf();
+    std::string const part = tail_ + appended.str();
     read_ += static_cast<std::streamoff>(part.size() - tail_.size());
     seen_ = part.find(text) != std::string::npos;
     tail_ = part.substr(part.size() - std::min(part.size(), text.size()));

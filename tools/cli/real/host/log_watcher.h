@@ -11,7 +11,7 @@ class LogWatcher {
 public:
     void begin_at_end_of(std::string const& path);
     // Whether `text` has appeared since begin_at_end_of(). Reads only the new part of the file.
-    bool is_in(std::string const& path, std::string_view text);
+    bool has_appeared(std::string const& path, std::string_view text);
 
 private:
     std::streamoff read_{0};

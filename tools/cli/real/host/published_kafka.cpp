@@ -24,38 +24,42 @@ using namespace sim::literals;
 
 // A Maven project with the server and Kafka's command-line tools. It excludes Connect, which
 // neither needs, and a second logging backend, which would make the choice of logger arbitrary.
-std::string project_of(std::string const& release)
+std::string maven_project(std::string const& release)
 {
-    std::string without = "<exclusion><groupId>org.slf4j</groupId>"
-                          "<artifactId>slf4j-reload4j</artifactId></exclusion>";
+    std::string exclusions = "<exclusion><groupId>org.slf4j</groupId>"
+                             "<artifactId>slf4j-reload4j</artifactId></exclusion>";
     for (char const* const part : {"api", "json", "runtime", "transforms"})
-        without += fmt::format("<exclusion><groupId>org.apache.kafka</groupId>"
-                               "<artifactId>connect-{}</artifactId></exclusion>",
-                               part);
-    auto const needs = [&](char const* group, char const* artifact, std::string const& version) {
+        exclusions += fmt::format("<exclusion><groupId>org.apache.kafka</groupId>"
+                                  "<artifactId>connect-{}</artifactId></exclusion>",
+                                  part);
+    auto const dependency = [&](char const* group, char const* artifact,
+                                std::string const& version) {
         return fmt::format("<dependency><groupId>{}</groupId><artifactId>{}</artifactId>"
                            "<version>{}</version><exclusions>{}</exclusions></dependency>\n",
-                           group, artifact, version, without);
+                           group, artifact, version, exclusions);
     };
     return "<project xmlns=\"http://maven.apache.org/POM/4.0.0\">\n"
            "<modelVersion>4.0.0</modelVersion>\n"
            "<groupId>odradek</groupId><artifactId>kafka</artifactId><version>1</version>\n"
            "<dependencies>\n" +
-           needs("org.apache.kafka", "kafka_2.13", release) +
-           needs("org.apache.kafka", "kafka-tools", release) +
-           needs("org.slf4j", "slf4j-simple", "1.7.36") + "</dependencies>\n</project>\n";
+           dependency("org.apache.kafka", "kafka_2.13", release) +
+           dependency("org.apache.kafka", "kafka-tools", release) +
+           dependency("org.slf4j", "slf4j-simple", "1.7.36") + "</dependencies>\n</project>\n";
 }
 
 // Maven words a missing artifact in three ways: the first time, and from its cache before and since
 // version 3.8.
 bool is_unpublished(std::string const& release, std::string const& log)
 {
-    auto const says = [&](std::string const& text) { return log.find(text) != std::string::npos; };
-    return says("Could not find artifact org.apache.kafka:") ||
-           says("Failure to find org.apache.kafka:") || says(":" + release + " was not found in ");
+    auto const log_contains = [&](std::string const& text) {
+        return log.find(text) != std::string::npos;
+    };
+    return log_contains("Could not find artifact org.apache.kafka:") ||
+           log_contains("Failure to find org.apache.kafka:") ||
+           log_contains(":" + release + " was not found in ");
 }
 
-UserError not_fetched(std::string const& release, std::string const& log)
+UserError download_error(std::string const& release, std::string const& log)
 {
     if (is_unpublished(release, log))
         return {ExitCode::usage,
@@ -94,25 +98,26 @@ void fetch(std::string const& release, std::string const& artifact, std::string 
             "install `maven`, or pass the path of a Kafka installation"};
     fmt::print(stderr, "odradek: downloading {} (about {} MB, first use only)\n",
                artifact.empty() ? "Kafka " + release : artifact, artifact.empty() ? 50 : 1);
-    std::string const work = folder + ".new";
-    std::filesystem::remove_all(work);  // Left by an interrupted download.
-    std::filesystem::create_directories(work);
-    write_file(work + "/pom.xml", project_of(release));
+    std::string const work_folder = folder + ".new";
+    std::filesystem::remove_all(work_folder);  // Left by an interrupted download.
+    std::filesystem::create_directories(work_folder);
+    write_file(work_folder + "/pom.xml", maven_project(release));
     // -U: a cached failure must not hide a release that has been published since.
-    Child maven({.command = {"mvn", "-B", "-q", "-U",
-                             artifact.empty() ? "dependency:copy-dependencies" : "dependency:copy",
-                             "-Dartifact=" + artifact, "-DoutputDirectory=" + work + "/libs"},
-                 .log = work + "/maven.log",
-                 .folder = work});
+    Child maven(
+        {.command = {"mvn", "-B", "-q", "-U",
+                     artifact.empty() ? "dependency:copy-dependencies" : "dependency:copy",
+                     "-Dartifact=" + artifact, "-DoutputDirectory=" + work_folder + "/libs"},
+         .log = work_folder + "/maven.log",
+         .folder = work_folder});
     while (!maven.wait(200_ms))
         if (interrupted_flag())
             throw UserError{ExitCode::interrupted, {}, "interrupted"};
-    std::string const log = read_file(work + "/maven.log");
+    std::string const log = read_file(work_folder + "/maven.log");
     if (maven.exit_code() == 0)
-        std::filesystem::rename(work + "/libs", folder);
-    std::filesystem::remove_all(work);
+        std::filesystem::rename(work_folder + "/libs", folder);
+    std::filesystem::remove_all(work_folder);
     if (maven.exit_code() != 0)
-        throw artifact.empty() ? not_fetched(release, log) : no_artifact;
+        throw artifact.empty() ? download_error(release, log) : no_artifact;
 }
 
 }  // namespace
@@ -128,7 +133,7 @@ static std::string cached_jars(std::string const& release, std::string const& ar
         if (std::filesystem::exists(folder))
             return folder;
         std::filesystem::create_directories(cache);
-        FileLock const turn(cache + "/.lock");
+        FileLock const lock(cache + "/.lock");
         if (!std::filesystem::exists(folder))
             fetch(release, artifact, folder);
     } catch (std::filesystem::filesystem_error const& error) {

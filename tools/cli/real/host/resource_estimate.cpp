@@ -41,13 +41,14 @@ std::optional<std::int64_t> proc_value(std::string_view name, char const* path)
 ResourceEstimate estimate_resources(kafka::Scenario const& scenario)
 {
     kafka::ClusterSpec const& cluster = scenario.cluster;
-    std::int32_t const pausable =
+    std::int32_t const non_brokers =
         cluster.zookeeper ? cluster.zookeeper->count + kafka::controllers_to_come(scenario)
         : cluster.controllers.combined ? 0
                                        : cluster.controllers.count;
     ResourceEstimate estimate;
-    estimate.servers = cluster.brokers.count + pausable;
-    estimate.memory_mb = cluster.brokers.count * broker_mb + pausable * controller_mb + clients_mb;
+    estimate.servers = cluster.brokers.count + non_brokers;
+    estimate.memory_mb =
+        cluster.brokers.count * broker_mb + non_brokers * controller_mb + clients_mb;
     std::int64_t const cores = std::max(1U, std::thread::hardware_concurrency());
     std::int64_t const jvms = estimate.servers + 1;
     estimate.start = std::max(start_work, start_work * jvms / cores);

@@ -44,7 +44,7 @@ ClusterOnDisk::ClusterOnDisk(std::vector<ServerFolder> servers, std::int64_t zer
         tail_.begin_at(zero_ms);
     metadata_ = tail_.read_new();
     image_ = tail_.image();
-    logs_ = ReplicaTails(servers_).look();
+    logs_ = ReplicaTails(servers_).poll();
     for (ServerFolder const& server : servers_)
         if (auto const id = node_id_of(server.path))
             for (std::string const& directory : log_dirs_below(server.path))
@@ -68,14 +68,15 @@ void ClusterOnDisk::read_remote_tier()
 
     std::map<std::string, std::map<sim::Instant, kafka::TopicId>> topics;
     for (MetadataChange const& change : metadata_)
-        for (kafka::Observation const& fact : change.means)
-            if (auto const* created = get_if<kafka::TopicCreated>(&fact))
+        for (kafka::Observation const& observation : change.observations)
+            if (auto const* created = get_if<kafka::TopicCreated>(&observation))
                 topics[created->name][change.at] = created->topic;
     for (ServerFolder const& server : servers_) {
         kafka::BrokerId const broker{node_id_of(server.path).value_or(-1)};
         for (LoggedStart const& start : logged_starts(server.path + "/server.log", zero_ms())) {
-            auto const& of_name = topics[start.partition.topic];
-            if (auto topic = of_name.upper_bound(start.at); topic != of_name.begin())
+            auto const& topics_with_name = topics[start.partition.topic];
+            if (auto topic = topics_with_name.upper_bound(start.at);
+                topic != topics_with_name.begin())
                 start_increases_.push_back({start.at,
                                             broker,
                                             {(--topic)->second, start.partition.partition},
@@ -129,16 +130,17 @@ RemoteTier::Summary ClusterOnDisk::remote_summary(kafka::TopicPartition partitio
 void ClusterOnDisk::add_remote_records(ReplicaTails::Changes const& log, RecordsOnDisk& records,
                                        kafka::check::ReplicaEnd& replica) const
 {
-    kafka::Offset own{0};
-    kafka::Offset highest{0};
+    kafka::Offset own_start{0};
+    kafka::Offset highest_start{0};
     for (StartIncrease const& increase : start_increases_)
         if (increase.partition == replica.partition) {
-            highest = std::max(highest, increase.to);
-            own = increase.broker == replica.broker ? increase.to : own;
+            highest_start = std::max(highest_start, increase.to);
+            own_start = increase.broker == replica.broker ? increase.to : own_start;
         }
     // A rebuilt replica takes over its leader's log start offset without logging it.
     kafka::Offset const local_start{log.start};
-    replica.log_start = std::max({replica.log_start, own, std::min(highest, local_start)});
+    replica.log_start =
+        std::max({replica.log_start, own_start, std::min(highest_start, local_start)});
     remote_.read(remote_key(replica.partition), log.epochs, local_start, records, replica);
 }
 
@@ -224,37 +226,37 @@ kafka::check::ReplicaEnd ClusterOnDisk::replica(ReplicaTails::Changes const& log
 std::vector<kafka::check::ReplicaEnd> ClusterOnDisk::replicas(RecordsOnDisk& records,
                                                               sim::Instant end) const
 {
-    constexpr std::int64_t soon_ms = 1000;
-    std::int64_t const young_ms = tail_.zero_ms() == 0 || end == sim::Instant::never()
-                                      ? std::numeric_limits<std::int64_t>::max()
-                                      : tail_.zero_ms() + end.ms() - soon_ms;
-    std::vector<kafka::check::ReplicaEnd> all;
+    constexpr std::int64_t replication_window_ms = 1000;
+    std::int64_t const recent_from_ms = tail_.zero_ms() == 0 || end == sim::Instant::never()
+                                            ? std::numeric_limits<std::int64_t>::max()
+                                            : tail_.zero_ms() + end.ms() - replication_window_ms;
+    std::vector<kafka::check::ReplicaEnd> result;
     for (ReplicaTails::Changes const& log : logs_) {
         auto const topic = image_.topic(std::string_view(log.partition.topic));
         if (topic && log.partition.partition < topic->partition_count())
-            all.push_back(replica(log, {topic->id(), log.partition.partition}, records));
+            result.push_back(replica(log, {topic->id(), log.partition.partition}, records));
     }
-    std::sort(all.begin(), all.end(), [](auto const& a, auto const& b) {
+    std::sort(result.begin(), result.end(), [](auto const& a, auto const& b) {
         return std::pair(a.partition, a.broker) < std::pair(b.partition, b.broker);
     });
     std::map<kafka::TopicPartition, kafka::Offset> committed;
-    for (kafka::check::ReplicaEnd const& replica : all)
+    for (kafka::check::ReplicaEnd const& replica : result)
         if (image_.partition(replica.partition)->in_isr(replica.broker)) {
-            kafka::Offset& least =
+            kafka::Offset& min_log_end =
                 committed.try_emplace(replica.partition, replica.log_end).first->second;
-            least = std::min(least, replica.log_end);
+            min_log_end = std::min(min_log_end, replica.log_end);
         }
-    for (kafka::check::ReplicaEnd& replica : all) {
+    for (kafka::check::ReplicaEnd& replica : result) {
         replica.high_watermark = std::min(replica.log_end, committed[replica.partition]);
         while (!replica.batches.empty() && replica.log_end > replica.high_watermark &&
                replica.batches.back()->end_offset() > replica.high_watermark &&
-               replica.batches.back()->max_timestamp.ms() >= young_ms) {
+               replica.batches.back()->max_timestamp.ms() >= recent_from_ms) {
             replica.log_end = replica.batches.back()->base_offset;
             replica.batches.pop_back();
         }
         replica.last_stable_offset = last_stable_offset(replica);
     }
-    return all;
+    return result;
 }
 
 }  // namespace odradek::cli

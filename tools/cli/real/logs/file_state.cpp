@@ -29,14 +29,15 @@ FileDateOverride::~FileDateOverride()
 
 FileState file_state(std::string const& path)
 {
-    struct stat is {};
-    if (::stat(path.c_str(), &is) != 0)
+    struct stat status {};
+    if (::stat(path.c_str(), &status) != 0)
         return {};
     std::lock_guard const lock(file_date_mutex);
     if (auto const source = file_date_sources.find(std::this_thread::get_id());
         source != file_date_sources.end())
-        return {is.st_size, source->second(path)};
-    return {is.st_size, std::int64_t{is.st_mtim.tv_sec} * 1'000'000'000 + is.st_mtim.tv_nsec};
+        return {status.st_size, source->second(path)};
+    return {status.st_size,
+            std::int64_t{status.st_mtim.tv_sec} * 1'000'000'000 + status.st_mtim.tv_nsec};
 }
 
 std::string bytes_at(std::string const& path, std::uint64_t from, std::uint64_t count)
@@ -46,16 +47,16 @@ std::string bytes_at(std::string const& path, std::uint64_t from, std::uint64_t 
     if (file < 0)
         return bytes;
     bytes.resize(count);
-    std::uint64_t got = 0;
-    while (got < count) {
-        ssize_t const some =
-            ::pread(file, bytes.data() + got, count - got, static_cast<off_t>(from + got));
-        if (some <= 0)
+    std::uint64_t total = 0;
+    while (total < count) {
+        ssize_t const received =
+            ::pread(file, bytes.data() + total, count - total, static_cast<off_t>(from + total));
+        if (received <= 0)
             break;
-        got += static_cast<std::uint64_t>(some);
+        total += static_cast<std::uint64_t>(received);
     }
     ::close(file);
-    bytes.resize(got);
+    bytes.resize(total);
     return bytes;
 }
 

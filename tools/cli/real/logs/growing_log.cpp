@@ -43,7 +43,7 @@ void GrowingLog::list_segments()
     std::sort(segments_.begin(), segments_.end());
 }
 
-bool GrowingLog::is_there(Known const& batch) const
+bool GrowingLog::is_still_on_disk(KnownBatch const& batch) const
 {
     std::string const header = bytes_at(path_of(batch.segment), batch.position,
                                         std::min<std::uint64_t>(batch.bytes, kafka::attributes_at));
@@ -56,9 +56,9 @@ bool GrowingLog::is_there(Known const& batch) const
 }
 
 // Detects the truncation of known batches, even if others have replaced them.
-void GrowingLog::find_truncation(Changes& news)
+void GrowingLog::find_truncation(Changes& changes)
 {
-    if (known_.empty() || is_there(known_.back()))
+    if (known_.empty() || is_still_on_disk(known_.back()))
         return;
     folder_changed_ = -1;  // Modification times are too coarse to rule out a new segment.
     list_segments();
@@ -72,13 +72,13 @@ void GrowingLog::find_truncation(Changes& news)
         reported_end_ = end();
         return known_.clear();
     }
-    while (!known_.empty() && !is_there(known_.back()))
+    while (!known_.empty() && !is_still_on_disk(known_.back()))
         known_.pop_back();
-    news.truncated_to = end();
+    changes.truncated_to = end();
     reported_end_ = 0;
 }
 
-void GrowingLog::read_segment(std::int64_t segment, std::uint64_t from, Changes& news)
+void GrowingLog::read_segment(std::int64_t segment, std::uint64_t from, Changes& changes)
 {
     std::string const path = path_of(segment);
     std::int64_t const size = file_state(path).size;
@@ -93,35 +93,36 @@ void GrowingLog::read_segment(std::int64_t segment, std::uint64_t from, Changes&
         known_.push_back({segment, from + batch->position, batch->bytes.size(),
                           batch->last_offset() + 1, batch->crc});
         if (batch->last_offset() >= reported_end_)
-            news.batches.emplace_back(batch->bytes);
+            changes.batches.emplace_back(batch->bytes);
     }
 }
 
 GrowingLog::Changes GrowingLog::read_new(bool new_segments)
 {
-    Changes news;
+    Changes changes;
     if (new_segments || segments_.empty())
         list_segments();
     if (segments_.empty())
-        return news;
+        return changes;
     FileState const last = file_state(path_of(segments_.back()));
     if (last.size < 0)
-        return news;  // Deleted or moved; the next listing shows which.
+        return changes;  // Deleted or moved; the next listing shows which.
     if (last.size == last_size_ && last.changed == last_changed_)
-        return news;
+        return changes;
     last_size_ = last.size;
     last_changed_ = last.changed;
-    find_truncation(news);
+    find_truncation(changes);
     // The deletion of the whole log is not a truncation.
-    if (segments_.empty() || (news.truncated_to && file_state(folder_).changed < 0))
+    if (segments_.empty() || (changes.truncated_to && file_state(folder_).changed < 0))
         return {};
     std::int64_t const from = known_.empty() ? segments_.front() : known_.back().segment;
     for (std::int64_t const segment : segments_)
         if (segment >= from) {
-            bool const goes_on = !known_.empty() && known_.back().segment == segment;
-            read_segment(segment, goes_on ? known_.back().position + known_.back().bytes : 0, news);
+            bool const continues = !known_.empty() && known_.back().segment == segment;
+            read_segment(segment, continues ? known_.back().position + known_.back().bytes : 0,
+                         changes);
         }
-    return news;
+    return changes;
 }
 
 }  // namespace odradek::cli

@@ -30,7 +30,7 @@ public:
     std::int64_t start() const { return segments_.empty() ? 0 : segments_.front(); }
 
 private:
-    struct Known {
+    struct KnownBatch {
         std::int64_t segment{0};
         std::uint64_t position{0};  // In the segment's file.
         std::uint64_t bytes{0};
@@ -40,16 +40,16 @@ private:
 
     void list_segments();
     std::string path_of(std::int64_t segment) const;
-    bool is_there(Known const& batch) const;
-    void find_truncation(Changes& news);
-    void read_segment(std::int64_t segment, std::uint64_t from, Changes& news);
+    bool is_still_on_disk(KnownBatch const& batch) const;
+    void find_truncation(Changes& changes);
+    void read_segment(std::int64_t segment, std::uint64_t from, Changes& changes);
 
     std::string folder_;
     std::vector<std::int64_t> segments_;  // By base offset, ascending.
     std::int64_t folder_changed_{-1};     // The folder's modification time at the last listing.
     std::int64_t last_size_{-1};
     std::int64_t last_changed_{-1};
-    std::vector<Known> known_;
+    std::vector<KnownBatch> known_;
     std::int64_t reported_end_{0};  // Before the last move or compaction.
 };
 

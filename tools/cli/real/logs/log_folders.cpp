@@ -9,7 +9,7 @@ namespace odradek::cli {
 
 namespace {
 
-std::optional<std::int64_t> number_in(std::string_view text)
+std::optional<std::int64_t> parse_log_number(std::string_view text)
 {
     std::int64_t number = 0;
     auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
@@ -28,11 +28,11 @@ std::vector<std::string> log_dirs_below(std::string const& folder)
     bool const is_log_dir = fs::exists(folder + "/meta.properties", error);
     if (is_log_dir)
         found.push_back(folder);
-    for (auto const& below : fs::directory_iterator(folder, error))
-        if (below.is_directory(error) &&
-            (!is_log_dir || !partition_name(below.path().filename().string()) ||
-             fs::exists(below.path() / "meta.properties", error)))
-            for (std::string const& directory : log_dirs_below(below.path().string()))
+    for (auto const& child : fs::directory_iterator(folder, error))
+        if (child.is_directory(error) &&
+            (!is_log_dir || !partition_name(child.path().filename().string()) ||
+             fs::exists(child.path() / "meta.properties", error)))
+            for (std::string const& directory : log_dirs_below(child.path().string()))
                 found.push_back(directory);
     std::sort(found.begin(), found.end());
     return found;
@@ -54,7 +54,7 @@ std::optional<std::int32_t> node_id_of(std::string const& folder)
 {
     // ZooKeeper mode uses broker.id.
     for (char const* const key : {"node.id", "broker.id"})
-        if (auto const id = number_in(meta_property(folder, key)))
+        if (auto const id = parse_log_number(meta_property(folder, key)))
             return static_cast<std::int32_t>(*id);
     return std::nullopt;
 }
@@ -79,7 +79,7 @@ std::optional<PartitionName> partition_name(std::string const& folder)
     if (dash == std::string::npos || dash == 0 || folder.ends_with("-delete") ||
         folder.ends_with("-stray"))
         return std::nullopt;
-    auto const number = number_in(std::string_view(folder).substr(dash + 1));
+    auto const number = parse_log_number(std::string_view(folder).substr(dash + 1));
     if (!number || folder.ends_with("-future"))
         return std::nullopt;
     return PartitionName{folder.substr(0, dash), static_cast<std::int32_t>(*number)};
@@ -97,7 +97,7 @@ std::map<std::string, std::int64_t> read_checkpoint(std::string const& path)
         std::size_t const space = line.rfind(' ');
         if (space == std::string::npos)
             continue;
-        if (auto const value = number_in(std::string_view(line).substr(space + 1)))
+        if (auto const value = parse_log_number(std::string_view(line).substr(space + 1)))
             entries[line.substr(0, space)] = *value;
     }
     return entries;
@@ -105,17 +105,17 @@ std::map<std::string, std::int64_t> read_checkpoint(std::string const& path)
 
 std::optional<SnapshotFile> newest_snapshot(std::string const& metadata_log)
 {
-    constexpr std::string_view ending = ".checkpoint";
+    constexpr std::string_view suffix = ".checkpoint";
     std::optional<SnapshotFile> newest;
     std::error_code error;
     for (auto const& file : std::filesystem::directory_iterator(metadata_log, error)) {
         std::string const name = file.path().filename().string();
         std::size_t const dash = name.find('-');
-        if (!name.ends_with(ending) || dash == std::string::npos)
+        if (!name.ends_with(suffix) || dash == std::string::npos)
             continue;
-        auto const end = number_in(std::string_view(name).substr(0, dash));
-        auto const epoch = number_in(
-            std::string_view(name).substr(dash + 1, name.size() - dash - 1 - ending.size()));
+        auto const end = parse_log_number(std::string_view(name).substr(0, dash));
+        auto const epoch = parse_log_number(
+            std::string_view(name).substr(dash + 1, name.size() - dash - 1 - suffix.size()));
         if (end && epoch && (!newest || *end > newest->end))
             newest = {file.path().string(), *end, static_cast<std::int32_t>(*epoch)};
     }

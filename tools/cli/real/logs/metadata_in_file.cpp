@@ -34,19 +34,19 @@ std::vector<kafka::DirectoryId> directories_in(MetadataJson const& list)
 }
 
 // A tagged field with its default value is absent or null.
-bool is_given(MetadataJson const& json, char const* field)
+bool has_json_field(MetadataJson const& json, char const* field)
 {
     return json.contains(field) && !json[field].is_null();
 }
 
 std::vector<BrokerId> brokers_of(MetadataJson const& json, char const* field)
 {
-    return is_given(json, field) ? brokers_in(json[field]) : std::vector<BrokerId>{};
+    return has_json_field(json, field) ? brokers_in(json[field]) : std::vector<BrokerId>{};
 }
 
 std::optional<std::vector<BrokerId>> new_brokers_of(MetadataJson const& json, char const* field)
 {
-    return is_given(json, field) ? std::optional(brokers_in(json[field])) : std::nullopt;
+    return has_json_field(json, field) ? std::optional(brokers_in(json[field])) : std::nullopt;
 }
 
 std::string resource_of(MetadataJson const& json)
@@ -69,11 +69,11 @@ kafka::RegisterBrokerRecord registration_in(MetadataJson const& json)
     record.incarnation = incarnation.most ^ incarnation.least;
     record.broker_epoch = kafka::BrokerEpoch{json["brokerEpoch"].get<std::int64_t>()};
     record.node = sim::NodeId{static_cast<std::uint16_t>(record.broker.value)};
-    if (is_given(json, "rack"))
+    if (has_json_field(json, "rack"))
         record.rack = json["rack"].get<std::string>();
     record.fenced = json["fenced"].get<bool>();
     record.in_controlled_shutdown = json.value("inControlledShutdown", false);
-    if (is_given(json, "logDirs"))
+    if (has_json_field(json, "logDirs"))
         record.log_dirs = directories_in(json["logDirs"]);
     for (MetadataJson const& feature : json["features"])
         record.features.push_back({feature["name"].get<std::string>(),
@@ -92,7 +92,7 @@ kafka::BrokerRegistrationChangeRecord registration_change_in(MetadataJson const&
         record.fenced = fenced > 0;
     if (json.value("inControlledShutdown", 0) != 0)
         record.in_controlled_shutdown = true;
-    if (is_given(json, "logDirs") && !json["logDirs"].empty())
+    if (has_json_field(json, "logDirs") && !json["logDirs"].empty())
         record.log_dirs = directories_in(json["logDirs"]);
     return record;
 }
@@ -111,18 +111,19 @@ kafka::PartitionRecord partition_in(MetadataJson const& json, kafka::TopicId top
     record.removing_replicas = brokers_of(json, "removingReplicas");
     record.eligible_leader_replicas = brokers_of(json, "eligibleLeaderReplicas");
     record.last_known_elr = brokers_of(json, "lastKnownElr");
-    if (is_given(json, "directories"))
+    if (has_json_field(json, "directories"))
         record.directories = directories_in(json["directories"]);
     return record;
 }
 
 kafka::PartitionChangeRecord partition_change_in(MetadataJson const& json, kafka::TopicId topic)
 {
-    constexpr std::int32_t same_leader = -2;
+    constexpr std::int32_t no_leader_change = -2;
     kafka::PartitionChangeRecord record;
     record.partition = {topic, json["partitionId"].get<std::int32_t>()};
     record.isr = new_brokers_of(json, "isr");
-    if (std::int32_t const leader = json.value("leader", same_leader); leader != same_leader)
+    if (std::int32_t const leader = json.value("leader", no_leader_change);
+        leader != no_leader_change)
         record.leader = BrokerId{leader};
     record.replicas = new_brokers_of(json, "replicas");
     if (int const recovery = json.value("leaderRecoveryState", -1); recovery >= 0)
@@ -131,7 +132,7 @@ kafka::PartitionChangeRecord partition_change_in(MetadataJson const& json, kafka
     record.removing_replicas = new_brokers_of(json, "removingReplicas");
     record.eligible_leader_replicas = new_brokers_of(json, "eligibleLeaderReplicas");
     record.last_known_elr = new_brokers_of(json, "lastKnownElr");
-    if (is_given(json, "directories"))
+    if (has_json_field(json, "directories"))
         record.directories = directories_in(json["directories"]);
     return record;
 }
@@ -170,7 +171,7 @@ kafka::MetadataRecord metadata_record_in(std::string const& type, MetadataJson c
         return partition_in(json, topic());
     if (type == "CONFIG_RECORD")
         return kafka::ConfigRecord{resource_of(json), json["name"].get<std::string>(),
-                                   is_given(json, "value")
+                                   has_json_field(json, "value")
                                        ? std::optional(json["value"].get<std::string>())
                                        : std::nullopt};
     if (type == "PARTITION_CHANGE_RECORD")
@@ -232,16 +233,17 @@ kafka::DirectoryId read_uuid(std::string_view text)
     kafka::DirectoryId id;
     int bits = 0;
     for (char const c : text) {
-        std::uint64_t const six = c >= 'A' && c <= 'Z'   ? static_cast<std::uint64_t>(c - 'A')
-                                  : c >= 'a' && c <= 'z' ? static_cast<std::uint64_t>(c - 'a') + 26
-                                  : c >= '0' && c <= '9' ? static_cast<std::uint64_t>(c - '0') + 52
-                                  : c == '-'             ? 62
-                                                         : 63;
+        std::uint64_t const digit =
+            c >= 'A' && c <= 'Z'   ? static_cast<std::uint64_t>(c - 'A')
+            : c >= 'a' && c <= 'z' ? static_cast<std::uint64_t>(c - 'a') + 26
+            : c >= '0' && c <= '9' ? static_cast<std::uint64_t>(c - '0') + 52
+            : c == '-'             ? 62
+                                   : 63;
         // 21 characters of six bits, and two bits of the last.
         int const used = std::min(6, 128 - bits);
         if (used <= 0)
             break;
-        std::uint64_t const value = six >> (6 - used);
+        std::uint64_t const value = digit >> (6 - used);
         id.most = (id.most << used) | (id.least >> (64 - used));
         id.least = (id.least << used) | value;
         bits += used;

@@ -26,7 +26,7 @@ namespace {
 using kafka::Offset;
 
 // A batch in a controller's log that may not be committed yet.
-struct Proposed {
+struct ProposedBatch {
     std::int64_t base{0};
     std::int64_t end{0};
     std::int32_t epoch{-1};
@@ -34,11 +34,11 @@ struct Proposed {
 };
 
 // One controller's copy of the metadata log.
-struct CopyOfMetadata {
+struct MetadataLogCopy {
     std::string folder;  // The server folder or log directory.
     std::optional<GrowingLog> log;
     std::optional<std::int32_t> node;
-    std::deque<Proposed> tail;  // The batches after the committed offset.
+    std::deque<ProposedBatch> tail;  // The batches after the committed offset.
     std::int64_t end{0};
     bool has_restarted{false};  // It begins at offset 0 again, and has not caught up.
 
@@ -52,13 +52,13 @@ struct CopyOfMetadata {
             log.emplace(*found);
             node = node_id_of(folder);
         }
-        GrowingLog::Changes const news = log->read_new();
-        if (news.truncated_to) {
-            history.on_truncation(node.value_or(-1), end, *news.truncated_to);
-            while (!tail.empty() && tail.back().end > *news.truncated_to)
+        GrowingLog::Changes const changes = log->read_new();
+        if (changes.truncated_to) {
+            history.on_truncation(node.value_or(-1), end, *changes.truncated_to);
+            while (!tail.empty() && tail.back().end > *changes.truncated_to)
                 tail.pop_back();
         }
-        for (std::string const& bytes : news.batches) {
+        for (std::string const& bytes : changes.batches) {
             kafka::BatchInFile const batch = *kafka::BatchReader(bytes).next();
             history.on_append(node.value_or(-1), batch);
             has_restarted = has_restarted || (batch.base_offset == 0 && committed > 0);
@@ -90,10 +90,10 @@ struct CopyOfMetadata {
         }
         return std::nullopt;
     }
-    bool has(Proposed const& one) const
+    bool has(ProposedBatch const& batch) const
     {
-        return std::any_of(tail.begin(), tail.end(), [&](Proposed const& other) {
-            return other.base == one.base && other.epoch == one.epoch;
+        return std::any_of(tail.begin(), tail.end(), [&](ProposedBatch const& other) {
+            return other.base == batch.base && other.epoch == batch.epoch;
         });
     }
     std::pair<std::int32_t, std::int64_t> epoch_and_end() const
@@ -104,8 +104,8 @@ struct CopyOfMetadata {
 
 }  // namespace
 
-struct MetadataTail::Reading {
-    std::vector<CopyOfMetadata> copies;
+struct MetadataTail::State {
+    std::vector<MetadataLogCopy> copies;
     std::int32_t min_isr{1};
     MetadataInFile records;
     CommittedMetadata history;
@@ -113,18 +113,18 @@ struct MetadataTail::Reading {
     std::optional<ZookeeperMetadata> zookeeper;
     std::int64_t log_end{0};  // The metadata log has been applied up to this offset.
     kafka::MetadataImage image;
-    std::optional<std::int64_t> wall_at_zero;  // ns since 1970.
+    std::optional<std::int64_t> zero_unix_ns;  // ns since 1970.
     std::optional<std::int32_t> leader;
     kafka::Epoch leader_epoch{kafka::no_epoch};
     std::set<std::int32_t> voters;  // Empty until a record lists them.
 
-    bool votes(CopyOfMetadata const& copy) const
+    bool is_voter(MetadataLogCopy const& copy) const
     {
         return copy.node && voters.contains(*copy.node);
     }
     // Raft's commit rule: the most up-to-date log is committed through the last batch of its latest
     // epoch that a majority has.
-    std::vector<Proposed> committed_now()
+    std::vector<ProposedBatch> committed_now()
     {
         auto const most_recent =
             std::max_element(copies.begin(), copies.end(), [](auto const& a, auto const& b) {
@@ -132,23 +132,23 @@ struct MetadataTail::Reading {
             });
         if (most_recent == copies.end() || most_recent->tail.empty())
             return {};
-        std::deque<Proposed> const& log = most_recent->tail;
+        std::deque<ProposedBatch> const& log = most_recent->tail;
         voters = most_recent->voters().value_or(voters);
         std::size_t until = log.size();
         for (; until > 0 && log[until - 1].epoch == log.back().epoch; --until) {
-            Proposed const& batch = log[until - 1];
-            auto const have = std::count_if(copies.begin(), copies.end(), [&](auto const& copy) {
-                return votes(copy) && copy.has(batch);
+            ProposedBatch const& batch = log[until - 1];
+            auto const holders = std::count_if(copies.begin(), copies.end(), [&](auto const& copy) {
+                return is_voter(copy) && copy.has(batch);
             });
-            if (static_cast<std::size_t>(have) * 2 > voters.size())
+            if (static_cast<std::size_t>(holders) * 2 > voters.size())
                 return {log.begin(), log.begin() + static_cast<std::ptrdiff_t>(until)};
         }
         return {};
     }
-    sim::Instant moment(std::int64_t timestamp_ms) const
+    sim::Instant run_time_of(std::int64_t timestamp_ms) const
     {
-        return wall_at_zero ? std::max(sim::Instant{},
-                                       sim::Instant{timestamp_ms * 1'000'000 - *wall_at_zero})
+        return zero_unix_ns ? std::max(sim::Instant{},
+                                       sim::Instant{timestamp_ms * 1'000'000 - *zero_unix_ns})
                             : sim::Instant{};
     }
     void track_quorum(kafka::MetadataRecord const& record, kafka::Epoch epoch)
@@ -158,16 +158,16 @@ struct MetadataTail::Reading {
             leader_epoch = epoch;
         }
     }
-    static kafka::QuorumLeaderElected election(kafka::LeaderChangeMessage const& won,
-                                               kafka::Epoch epoch, Offset begins)
+    static kafka::QuorumLeaderElected election(kafka::LeaderChangeMessage const& leader_change,
+                                               kafka::Epoch epoch, Offset epoch_start)
     {
-        kafka::QuorumLeaderElected is;
-        is.node.id = won.leader;
-        is.epoch = epoch;
-        is.log_end = begins;
-        for (kafka::BrokerId const voter : won.voters)
-            is.voters.push_back({voter, {}});
-        return is;
+        kafka::QuorumLeaderElected elected;
+        elected.node.id = leader_change.leader;
+        elected.epoch = epoch;
+        elected.log_end = epoch_start;
+        for (kafka::BrokerId const voter : leader_change.voters)
+            elected.voters.push_back({voter, {}});
+        return elected;
     }
     // Kafka can write several operations in one batch. These records are the last of theirs.
     static bool ends_operation(kafka::MetadataRecord const& record)
@@ -176,7 +176,7 @@ struct MetadataTail::Reading {
         return std::holds_alternative<kafka::RegisterBrokerRecord>(record) ||
                (change != nullptr && change->fenced.value_or(false));
     }
-    void apply(Proposed const& proposed, std::vector<MetadataChange>& changes)
+    void apply(ProposedBatch const& proposed, std::vector<MetadataChange>& changes)
     {
         kafka::BatchInFile const in_file = *kafka::BatchReader(proposed.bytes).next();
         std::vector<kafka::MetadataRecord> list = records.records_of(in_file);
@@ -184,13 +184,13 @@ struct MetadataTail::Reading {
         std::vector<kafka::Observation> elections;
         for (kafka::MetadataRecord const& record : list) {
             track_quorum(record, epoch);
-            if (auto const* won = std::get_if<kafka::LeaderChangeMessage>(&record))
-                elections.emplace_back(election(*won, epoch, Offset{proposed.base}));
+            if (auto const* leader_change = std::get_if<kafka::LeaderChangeMessage>(&record))
+                elections.emplace_back(election(*leader_change, epoch, Offset{proposed.base}));
         }
         log_end = proposed.end;
         history.on_commit(in_file);
         if (zookeeper) {
-            list = zookeeper->decided(std::move(list));
+            list = zookeeper->filter_log_batch(std::move(list));
             if (list.empty() && !elections.empty())
                 list.emplace_back(kafka::NoOpRecord{});
         }
@@ -198,8 +198,8 @@ struct MetadataTail::Reading {
             auto const last = std::find_if(first, list.end() - 1, ends_operation);
             Offset const base =
                 zookeeper ? image.end_offset() : Offset{proposed.base + (first - list.begin())};
-            changes.push_back(commit({first, last + 1}, base, moment(in_file.max_timestamp), epoch,
-                                     std::exchange(elections, {})));
+            changes.push_back(commit({first, last + 1}, base, run_time_of(in_file.max_timestamp),
+                                     epoch, std::exchange(elections, {})));
             first = last + 1;
         }
     }
@@ -209,21 +209,21 @@ struct MetadataTail::Reading {
         MetadataChange change;
         change.at = at;
         change.batch = kafka::make_metadata_batch(std::move(list), at)->stamped(base, epoch);
-        change.means.emplace_back(
+        change.observations.emplace_back(
             kafka::MetadataCommitted{epoch, change.batch->base_offset, change.batch->end_offset()});
-        std::move(elections.begin(), elections.end(), std::back_inserter(change.means));
-        for (kafka::Observation& fact :
+        std::move(elections.begin(), elections.end(), std::back_inserter(change.observations));
+        for (kafka::Observation& observation :
              kafka::observations_of(kafka::metadata_records_of(*change.batch), image, min_isr))
-            if (!is_prelude(fact))
-                change.means.push_back(std::move(fact));
+            if (!is_initial_assignment(observation))
+                change.observations.push_back(std::move(observation));
         image.apply(*change.batch);
         return change;
     }
     // In ZooKeeper mode, a partition is assigned before it has a state. Returns true for that
     // assignment, and clears the election flags of the first state.
-    static bool is_prelude(kafka::Observation& fact)
+    static bool is_initial_assignment(kafka::Observation& observation)
     {
-        auto* const change = get_if<kafka::PartitionChanged>(&fact);
+        auto* const change = get_if<kafka::PartitionChanged>(&observation);
         if (change != nullptr && change->partition_epoch == kafka::PartitionEpoch{0})
             change->leader_changed = change->unclean = false;
         return change != nullptr && change->partition_epoch < kafka::PartitionEpoch{0};
@@ -232,46 +232,46 @@ struct MetadataTail::Reading {
     {
         while (auto step = zookeeper ? zookeeper->next(image) : std::nullopt)
             changes.push_back(commit(std::move(step->records), image.end_offset(),
-                                     moment(step->time_ms), kafka::no_epoch));
+                                     run_time_of(step->time_ms), kafka::no_epoch));
     }
     // Loads the metadata that precedes the log start offset.
-    void load_snapshot(CopyOfMetadata& copy)
+    void load_snapshot(MetadataLogCopy& copy)
     {
-        auto const path = newest_snapshot(copy.log->folder());
-        if (!path)
+        auto const snapshot = newest_snapshot(copy.log->folder());
+        if (!snapshot)
             throw io_error(
                 copy.log->folder(),
                 fmt::format(
                     "the log starts at offset {}, but no snapshot covers the earlier records",
                     copy.log->start()));
-        std::string const bytes = read_file(path->path);
+        std::string const bytes = read_file(snapshot->path);
         kafka::BatchReader reader(bytes);
-        std::vector<kafka::MetadataRecord> all;
+        std::vector<kafka::MetadataRecord> snapshot_records;
         std::int64_t timestamp = 0;
         while (auto const batch = reader.next()) {
             for (kafka::MetadataRecord& record : records.records_of(*batch)) {
-                track_quorum(record, kafka::Epoch{path->epoch});
-                all.push_back(std::move(record));
+                track_quorum(record, kafka::Epoch{snapshot->epoch});
+                snapshot_records.push_back(std::move(record));
             }
             timestamp = batch->max_timestamp;
         }
-        std::vector<std::int32_t> places(all.size());
-        for (std::size_t i = 0; i < places.size(); ++i)
-            places[i] = static_cast<std::int32_t>(i);
+        std::vector<std::int32_t> offset_deltas(snapshot_records.size());
+        for (std::size_t i = 0; i < offset_deltas.size(); ++i)
+            offset_deltas[i] = static_cast<std::int32_t>(i);
         // One batch spans all offsets that the snapshot covers.
-        auto batch = kafka::make_metadata_batch(std::move(all), moment(timestamp))
-                         ->stamped(Offset{0}, kafka::Epoch{path->epoch});
-        sim::own(batch).kept = sim::Ref<kafka::KeptRecords>(
-            new kafka::KeptRecords(static_cast<std::int32_t>(path->end - 1), std::move(places)));
+        auto batch = kafka::make_metadata_batch(std::move(snapshot_records), run_time_of(timestamp))
+                         ->stamped(Offset{0}, kafka::Epoch{snapshot->epoch});
+        sim::own(batch).kept = sim::Ref<kafka::KeptRecords>(new kafka::KeptRecords(
+            static_cast<std::int32_t>(snapshot->end - 1), std::move(offset_deltas)));
         image.apply(*batch);
         log_end = image.end_offset().value;
     }
 };
 
 MetadataTail::MetadataTail(std::vector<std::string> log_dirs, std::int32_t min_isr)
-    : reading_(std::make_unique<Reading>())
+    : state_(std::make_unique<State>())
 {
-    reading_->min_isr = min_isr;
+    state_->min_isr = min_isr;
     for (std::string& folder : log_dirs)
         add_controller(std::move(folder));
 }
@@ -281,71 +281,67 @@ MetadataTail::~MetadataTail() = default;
 
 void MetadataTail::add_controller(std::string log_dir)
 {
-    reading_->copies.emplace_back().folder = std::move(log_dir);
+    state_->copies.emplace_back().folder = std::move(log_dir);
 }
 
-void MetadataTail::begin(std::int64_t date_ns) { reading_->wall_at_zero = date_ns; }
+void MetadataTail::begin(std::int64_t date_ns) { state_->zero_unix_ns = date_ns; }
 
-void MetadataTail::begin_at(std::int64_t zero_ms) { reading_->wall_at_zero = zero_ms * 1'000'000; }
+void MetadataTail::begin_at(std::int64_t zero_ms) { state_->zero_unix_ns = zero_ms * 1'000'000; }
 
-std::int64_t MetadataTail::zero_ms() const
-{
-    return reading_->wall_at_zero.value_or(0) / 1'000'000;
-}
+std::int64_t MetadataTail::zero_ms() const { return state_->zero_unix_ns.value_or(0) / 1'000'000; }
 
 void MetadataTail::add_zookeeper(std::vector<std::string> const& data_dirs)
 {
     if (!data_dirs.empty())
-        reading_->zookeeper.emplace(data_dirs, reading_->records);
+        state_->zookeeper.emplace(data_dirs, state_->records);
 }
 
 std::vector<MetadataChange> MetadataTail::read_new()
 {
-    Reading& reading = *reading_;
-    for (CopyOfMetadata& copy : reading.copies)
-        copy.read_new(reading.log_end, reading.history);
-    if (!reading.copies.empty() &&
-        std::ranges::all_of(reading.copies, &CopyOfMetadata::has_restarted))
+    State& state = *state_;
+    for (MetadataLogCopy& copy : state.copies)
+        copy.read_new(state.log_end, state.history);
+    if (!state.copies.empty() && std::ranges::all_of(state.copies, &MetadataLogCopy::has_restarted))
         throw UserError{ExitCode::invalid, "--real",
                         "cannot check a cluster whose controllers have all lost the metadata log",
                         "wipe only a minority of their disks, or simulate this scenario"};
-    if (!reading.loss)
-        reading.loss = reading.history.loss(reading.voters);
-    if (reading.loss)
+    if (!state.loss)
+        state.loss = state.history.loss(state.voters);
+    if (state.loss)
         return {};
     std::vector<MetadataChange> changes;
-    reading.read_zookeeper(changes);
-    for (Proposed const& batch : reading.committed_now()) {
-        if (batch.end <= reading.log_end)
+    state.read_zookeeper(changes);
+    for (ProposedBatch const& batch : state.committed_now()) {
+        if (batch.end <= state.log_end)
             continue;
-        if (reading.log_end == 0 && batch.base > 0)
-            for (CopyOfMetadata& copy : reading.copies)
-                if (copy.log && copy.log->start() == batch.base && reading.log_end == 0)
-                    reading.load_snapshot(copy);
+        if (state.log_end == 0 && batch.base > 0)
+            for (MetadataLogCopy& copy : state.copies)
+                if (copy.log && copy.log->start() == batch.base && state.log_end == 0)
+                    state.load_snapshot(copy);
         try {
-            reading.apply(batch, changes);
+            state.apply(batch, changes);
         } catch (sim::BrokenLaw const& broken) {
-            throw io_error(reading.copies.front().folder,
+            throw io_error(state.copies.front().folder,
                            fmt::format("cannot replay the metadata log at offset {}: {}",
                                        batch.base, sim::to_string(broken)));
         }
     }
-    reading.read_zookeeper(changes);  // These changes may have waited for the metadata log.
-    for (CopyOfMetadata& copy : reading.copies)
-        while (!copy.tail.empty() && copy.tail.front().end <= reading.log_end)
+    state.read_zookeeper(changes);  // These changes may have waited for the metadata log.
+    for (MetadataLogCopy& copy : state.copies)
+        while (!copy.tail.empty() && copy.tail.front().end <= state.log_end)
             copy.tail.pop_front();
     return changes;
 }
 
-std::optional<MetadataLoss> MetadataTail::loss() const { return reading_->loss; }
-kafka::MetadataImage const& MetadataTail::image() const { return reading_->image; }
+std::optional<MetadataLoss> MetadataTail::loss() const { return state_->loss; }
+kafka::MetadataImage const& MetadataTail::image() const { return state_->image; }
 std::optional<std::int32_t> MetadataTail::active_controller() const
 {
-    return reading_->zookeeper ? reading_->zookeeper->controller() : reading_->leader;
+    return state_->zookeeper ? state_->zookeeper->controller() : state_->leader;
 }
 std::string MetadataTail::topic_id(kafka::TopicId topic) const
 {
-    return reading_->records.uuid_of(topic);
+    return state_->records.uuid_of(topic);
 }
 
 }  // namespace odradek::cli

@@ -16,10 +16,11 @@
 namespace odradek::cli {
 
 // All or part of a metadata batch, with the elections, ISR changes and fencings in it. The first
-// entry of `means` is MetadataCommitted, which has no epoch if the change comes from ZooKeeper.
+// entry of `observations` is MetadataCommitted, which has no epoch if the change comes from
+// ZooKeeper.
 struct MetadataChange {
     sim::Instant at;  // The batch's timestamp in whole ms. Times before time 0 become 0.
-    std::vector<kafka::Observation> means;
+    std::vector<kafka::Observation> observations;
     kafka::BatchRef batch;  // Its records (metadata_records_of).
 };
 
@@ -53,8 +54,8 @@ public:
     std::string topic_id(kafka::TopicId topic) const;
 
 private:
-    struct Reading;
-    std::unique_ptr<Reading> reading_;
+    struct State;
+    std::unique_ptr<State> state_;
 };
 
 }  // namespace odradek::cli

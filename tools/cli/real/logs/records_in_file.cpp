@@ -41,13 +41,14 @@ std::optional<kafka::RecordId> sender_of(kafka::RecordInFile const& record,
 sim::Ref<kafka::BatchContents> contents_of(kafka::RecordInFile const& record, bool internal)
 {
     kafka::KeyAndValue bytes{record.key, record.value};
-    auto const is = internal ? read_group_record(bytes) : std::nullopt;
-    if (!is || !is->partition)
+    auto const decoded = internal ? read_group_record(bytes) : std::nullopt;
+    if (!decoded || !decoded->partition)
         return sim::Ref<kafka::BatchContents>(new ForeignRecord(std::move(bytes)));
-    auto const& [topic, partition] = *is->partition;
+    auto const& [topic, partition] = *decoded->partition;
     return sim::Ref<kafka::BatchContents>(new kafka::CoordinatorRecords(
-        {is->committed ? kafka::offset_record(is->group, topic, partition, *is->committed)
-                       : kafka::offset_tombstone(is->group, topic, partition)}));
+        {decoded->committed
+             ? kafka::offset_record(decoded->group, topic, partition, *decoded->committed)
+             : kafka::offset_tombstone(decoded->group, topic, partition)}));
 }
 
 sim::Ref<kafka::BatchContents> contents_of_marker(kafka::RecordInFile const& record)
@@ -66,36 +67,36 @@ sim::Ref<kafka::BatchContents> contents_of_marker(kafka::RecordInFile const& rec
 
 std::uint64_t ForeignRecord::size() const
 {
-    return is_.key.value_or("").size() + is_.value.value_or("").size();
+    return bytes_.key.value_or("").size() + bytes_.value.value_or("").size();
 }
 
-kafka::BatchRef RecordsOnDisk::made(kafka::BatchInFile const& batch,
-                                    kafka::RecordInFile const& record, bool internal)
+kafka::BatchRef RecordsOnDisk::to_batch(kafka::BatchInFile const& batch,
+                                        kafka::RecordInFile const& record, bool internal)
 {
-    auto* const made = new kafka::RecordBatch;
-    made->record_count = 1;
-    made->base_offset = kafka::Offset{record.offset};
-    made->leader_epoch = kafka::Epoch{batch.leader_epoch};
-    made->producer_id = kafka::ProducerId{batch.producer_id};
-    made->producer_epoch = batch.producer_epoch;
-    made->base_sequence = record.sequence;
-    made->base_timestamp = made->max_timestamp = sim::Instant{record.timestamp * 1'000'000};
+    auto* const single = new kafka::RecordBatch;
+    single->record_count = 1;
+    single->base_offset = kafka::Offset{record.offset};
+    single->leader_epoch = kafka::Epoch{batch.leader_epoch};
+    single->producer_id = kafka::ProducerId{batch.producer_id};
+    single->producer_epoch = batch.producer_epoch;
+    single->base_sequence = record.sequence;
+    single->base_timestamp = single->max_timestamp = sim::Instant{record.timestamp * 1'000'000};
     // Rounded up, so that the records of a batch add up to at least its size.
-    made->size_bytes = static_cast<std::uint32_t>(
+    single->size_bytes = static_cast<std::uint32_t>(
         (batch.bytes.size() - 1) / static_cast<std::size_t>(batch.count) + 1);
-    made->transactional = batch.transactional();
-    made->control = batch.control();
-    if (made->control) {
-        made->contents = contents_of_marker(record);
-        return kafka::BatchRef(made);
+    single->transactional = batch.transactional();
+    single->control = batch.control();
+    if (single->control) {
+        single->contents = contents_of_marker(record);
+        return kafka::BatchRef(single);
     }
     if (auto const sender = internal ? std::nullopt : sender_of(record, clients_)) {
-        made->client = sender->client;
-        made->first_number = sender->number;
+        single->client = sender->client;
+        single->first_number = sender->number;
     } else {
-        made->contents = contents_of(record, internal);
+        single->contents = contents_of(record, internal);
     }
-    return kafka::BatchRef(made);
+    return kafka::BatchRef(single);
 }
 
 std::vector<kafka::BatchRef> RecordsOnDisk::records_of(kafka::BatchInFile const& batch,
@@ -105,11 +106,11 @@ std::vector<kafka::BatchRef> RecordsOnDisk::records_of(kafka::BatchInFile const&
     std::vector<kafka::BatchRef> records;
     auto& known = known_[partition];
     for (kafka::RecordInFile const& record : kafka::read_records(batch).records) {
-        kafka::BatchRef is = made(batch, record, internal);
-        kafka::BatchRef& before = known[is->base_offset];
-        if (!before || !kafka::check::same_batch(*before, *is))
-            before = std::move(is);
-        records.push_back(before);
+        kafka::BatchRef converted = to_batch(batch, record, internal);
+        kafka::BatchRef& cached = known[converted->base_offset];
+        if (!cached || !kafka::check::same_batch(*cached, *converted))
+            cached = std::move(converted);
+        records.push_back(cached);
     }
     return records;
 }

@@ -16,13 +16,13 @@ namespace odradek::cli {
 // A record of an internal topic, or one that no client of the scenario sent.
 class ForeignRecord final : public kafka::BatchContents {
 public:
-    explicit ForeignRecord(kafka::KeyAndValue is) : is_(std::move(is)) {}
+    explicit ForeignRecord(kafka::KeyAndValue bytes) : bytes_(std::move(bytes)) {}
     std::uint64_t size() const override;
     std::string text() const override { return "a record"; }
-    kafka::KeyAndValue record(std::int32_t) const override { return is_; }
+    kafka::KeyAndValue record(std::int32_t) const override { return bytes_; }
 
 private:
-    kafka::KeyAndValue is_;
+    kafka::KeyAndValue bytes_;
 };
 
 class RecordsOnDisk {
@@ -36,8 +36,8 @@ public:
     kafka::BatchRef const* find(kafka::TopicPartition partition, kafka::Offset offset) const;
 
 private:
-    kafka::BatchRef made(kafka::BatchInFile const& batch, kafka::RecordInFile const& record,
-                         bool internal);
+    kafka::BatchRef to_batch(kafka::BatchInFile const& batch, kafka::RecordInFile const& record,
+                             bool internal);
 
     ClientFacts& clients_;
     std::map<kafka::TopicPartition, std::map<kafka::Offset, kafka::BatchRef>> known_;

@@ -15,7 +15,7 @@ ReplicaTails::ReplicaTails(std::vector<ServerFolder> servers)
         servers_.emplace_back().folder = std::move(folder);
 }
 
-void ReplicaTails::list_replicas(Server& server, std::vector<Changes>& news)
+void ReplicaTails::list_replicas(Server& server, std::vector<Changes>& changes)
 {
     if (server.log_dirs.empty()) {
         server.log_dirs = log_dirs_below(server.folder.path);
@@ -43,7 +43,7 @@ void ReplicaTails::list_replicas(Server& server, std::vector<Changes>& news)
         }
     for (auto& [folder, replica] : server.replicas)
         if (paths[folder].empty()) {
-            Changes& deleted = news.emplace_back();
+            Changes& deleted = changes.emplace_back();
             deleted.broker = server.broker;
             deleted.partition = replica.name;
             deleted.end_before = replica.log.end();
@@ -53,22 +53,22 @@ void ReplicaTails::list_replicas(Server& server, std::vector<Changes>& news)
     std::erase_if(server.replicas, [&](auto const& entry) { return paths[entry.first].empty(); });
 }
 
-std::vector<ReplicaTails::Changes> ReplicaTails::look(std::set<std::string> const& stopped)
+std::vector<ReplicaTails::Changes> ReplicaTails::poll(std::set<std::string> const& stopped)
 {
     // Internal topics have about a hundred mostly idle partitions, so they are polled less often.
     constexpr std::uint64_t full_poll_interval = 10;
     bool const is_full_poll = polls_++ % full_poll_interval == 0;
-    std::vector<Changes> all;
+    std::vector<Changes> result;
     for (Server& server : servers_) {
         bool const is_stopped = stopped.contains(server.folder.name);
         bool const thorough = is_full_poll || is_stopped;
         if (thorough)
-            list_replicas(server, all);
+            list_replicas(server, result);
         for (auto& [folder, replica] : server.replicas) {
             if (!thorough && replica.name.topic.starts_with("__"))
                 continue;
-            Changes news;
-            news.end_before = replica.log.end();
+            Changes changes;
+            changes.end_before = replica.log.end();
             GrowingLog::Changes read = replica.log.read_new(thorough);
             std::string const epochs = replica.log.folder() + "/leader-epoch-checkpoint";
             if (std::int64_t const changed =
@@ -76,23 +76,24 @@ std::vector<ReplicaTails::Changes> ReplicaTails::look(std::set<std::string> cons
                 changed != replica.epochs_changed) {
                 replica.epochs_changed = changed;
                 for (auto const& [epoch, start] : read_checkpoint(epochs))
-                    news.epochs.emplace(std::stoi(epoch), start);
+                    changes.epochs.emplace(std::stoi(epoch), start);
             }
-            news.start_before = std::exchange(replica.start, replica.log.start());
-            news.start = replica.start;
+            changes.start_before = std::exchange(replica.start, replica.log.start());
+            changes.start = replica.start;
             if (std::exchange(replica.reported, true) && !read.truncated_to &&
-                read.batches.empty() && news.epochs.empty() && news.start == news.start_before)
+                read.batches.empty() && changes.epochs.empty() &&
+                changes.start == changes.start_before)
                 continue;
-            news.broker = server.broker;
-            news.partition = replica.name;
-            news.folder = replica.log.folder();
-            news.truncated_to = read.truncated_to;
-            news.while_stopped = is_stopped;
-            news.batches = std::move(read.batches);
-            all.push_back(std::move(news));
+            changes.broker = server.broker;
+            changes.partition = replica.name;
+            changes.folder = replica.log.folder();
+            changes.truncated_to = read.truncated_to;
+            changes.while_stopped = is_stopped;
+            changes.batches = std::move(read.batches);
+            result.push_back(std::move(changes));
         }
     }
-    return all;
+    return result;
 }
 
 }  // namespace odradek::cli

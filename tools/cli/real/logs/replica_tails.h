@@ -39,7 +39,7 @@ public:
         bool while_stopped{false};  // The disk caused the change, not the broker.
     };
     // Returns an entry for each new or changed replica. `stopped` names the servers that are down.
-    std::vector<Changes> look(std::set<std::string> const& stopped = {});
+    std::vector<Changes> poll(std::set<std::string> const& stopped = {});
 
 private:
     struct Replica {
@@ -47,7 +47,7 @@ private:
         GrowingLog log;
         std::int64_t epochs_changed{-1};
         std::int64_t start{0};
-        bool reported{false};  // look() has reported this replica.
+        bool reported{false};  // poll() has reported this replica.
     };
     struct Server {
         ServerFolder folder;
@@ -56,7 +56,7 @@ private:
         kafka::BrokerId broker{kafka::no_broker};
         std::map<std::string, Replica> replicas;  // By folder name.
     };
-    void list_replicas(Server& server, std::vector<Changes>& news);
+    void list_replicas(Server& server, std::vector<Changes>& changes);
 
     std::vector<Server> servers_;
     std::uint64_t polls_{0};

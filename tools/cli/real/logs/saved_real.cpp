@@ -35,9 +35,10 @@ SavedReal::SavedReal(std::string const& folder, SavedRun const& saved,
 
 kafka::check::ReplicaEnd const* SavedReal::leader_of(kafka::TopicPartition partition) const
 {
-    kafka::PartitionRegistration const* const is = image().partition(partition);
+    kafka::PartitionRegistration const* const registration = image().partition(partition);
     for (kafka::check::ReplicaEnd const& replica : replicas_)
-        if (is != nullptr && replica.partition == partition && replica.broker == is->leader)
+        if (registration != nullptr && replica.partition == partition &&
+            replica.broker == registration->leader)
             return &replica;
     return nullptr;
 }
@@ -60,13 +61,13 @@ void SavedReal::read_groups()
             if (!batch->contents || batch->control)
                 continue;
             if (auto const record = read_group_record(batch->contents->record(0)))
-                take(*record, *batch, log->broker);
+                apply_group_record(*record, *batch, log->broker);
         }
     }
 }
 
-void SavedReal::take(GroupRecord const& record, kafka::RecordBatch const& batch,
-                     kafka::BrokerId coordinator)
+void SavedReal::apply_group_record(GroupRecord const& record, kafka::RecordBatch const& batch,
+                                   kafka::BrokerId coordinator)
 {
     if (record.partition && !record.committed) {
         offsets_.forget(record.group, *record.partition);

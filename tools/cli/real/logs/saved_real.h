@@ -44,8 +44,8 @@ public:
 
 private:
     void read_groups();
-    void take(GroupRecord const& record, kafka::RecordBatch const& batch,
-              kafka::BrokerId coordinator);
+    void apply_group_record(GroupRecord const& record, kafka::RecordBatch const& batch,
+                            kafka::BrokerId coordinator);
 
     std::shared_ptr<kafka::Scenario const> scenario_;
     ClusterOnDisk disks_;

@@ -9,7 +9,7 @@ namespace odradek::cli {
 
 namespace {
 
-constexpr std::int64_t ms_of_day = 86'400'000;
+constexpr std::int64_t ms_per_day = 86'400'000;
 
 // "17:00:31.822 [main] ..."
 std::optional<std::int64_t> time_of_day_in(std::string_view line)
@@ -36,30 +36,31 @@ std::optional<std::int64_t> time_of_day_in(std::string_view line)
 std::int64_t time_of_day(std::int64_t since_1970_ms)
 {
     std::time_t const seconds = since_1970_ms / 1'000;
-    std::tm here{};
-    localtime_r(&seconds, &here);
-    return ((here.tm_hour * 60 + here.tm_min) * 60 + here.tm_sec) * std::int64_t{1'000} +
+    std::tm local_time{};
+    localtime_r(&seconds, &local_time);
+    return ((local_time.tm_hour * 60 + local_time.tm_min) * 60 + local_time.tm_sec) *
+               std::int64_t{1'000} +
            since_1970_ms % 1'000;
 }
 
 // Log lines have no date. A run may pass midnight, and servers start before time 0.
 sim::Instant moment_of(std::int64_t time, std::int64_t zero)
 {
-    std::int64_t const since = (time - zero + ms_of_day) % ms_of_day;
-    return sim::Instant{(since > ms_of_day / 2 ? since - ms_of_day : since) * 1'000'000};
+    std::int64_t const since = (time - zero + ms_per_day) % ms_per_day;
+    return sim::Instant{(since > ms_per_day / 2 ? since - ms_per_day : since) * 1'000'000};
 }
 
 }  // namespace
 
 void for_each_line(std::string const& log_file, std::string_view text, std::int64_t zero_ms,
-                   std::function<void(std::string const& line, sim::Instant at)> const& see)
+                   std::function<void(std::string const& line, sim::Instant at)> const& visit)
 {
     std::int64_t const zero = time_of_day(zero_ms);
     std::ifstream log(log_file);
     for (std::string line; std::getline(log, line);)
         if (line.find(text) != std::string::npos)
             if (auto const time = time_of_day_in(line))
-                see(line, moment_of(*time, zero));
+                visit(line, moment_of(*time, zero));
 }
 
 std::vector<LoggedStart> logged_starts(std::string const& log_file, std::int64_t zero_ms)

@@ -14,7 +14,7 @@ namespace odradek::cli {
 
 // Visits each line that contains `text`. `zero_ms` is the wall-clock time of time 0.
 void for_each_line(std::string const& log_file, std::string_view text, std::int64_t zero_ms,
-                   std::function<void(std::string const& line, sim::Instant at)> const& see);
+                   std::function<void(std::string const& line, sim::Instant at)> const& visit);
 
 struct LoggedStart {
     sim::Instant at;

@@ -41,29 +41,29 @@ void read_changes(std::int32_t type, kafka::ByteReader& in, std::vector<ZnodeCha
     case Operation::create_container:
     case Operation::create_with_ttl: {
         std::string path{text_in(in)};
-        changes.push_back({ZnodeChange::Is::made, std::move(path), std::string{text_in(in)}});
+        changes.push_back({ZnodeChange::Kind::created, std::move(path), std::string{text_in(in)}});
         break;
     }
     case Operation::set_data: {
         std::string path{text_in(in)};
-        changes.push_back({ZnodeChange::Is::set, std::move(path), std::string{text_in(in)}});
+        changes.push_back({ZnodeChange::Kind::set, std::move(path), std::string{text_in(in)}});
         break;
     }
     case Operation::remove:
     case Operation::remove_container:
-        changes.push_back({ZnodeChange::Is::removed, std::string{text_in(in)}});
+        changes.push_back({ZnodeChange::Kind::removed, std::string{text_in(in)}});
         break;
     case Operation::multi:
         for (std::int32_t left = in.i32(); left > 0 && in.good(); --left) {
             std::int32_t const part = in.i32();
-            kafka::ByteReader its(text_in(in));
-            read_changes(part, its, changes);
+            kafka::ByteReader part_reader(text_in(in));
+            read_changes(part, part_reader, changes);
         }
         break;
     case Operation::close_session:  // Deletes the session's ephemeral nodes.
         if (in.left() >= sizeof(std::int32_t))
             for (std::int32_t left = in.i32(); left > 0 && in.good(); --left)
-                changes.push_back({ZnodeChange::Is::removed, std::string{text_in(in)}});
+                changes.push_back({ZnodeChange::Kind::removed, std::string{text_in(in)}});
         break;
     }
 }
@@ -71,43 +71,44 @@ void read_changes(std::int32_t type, kafka::ByteReader& in, std::vector<ZnodeCha
 ZnodeTransaction transaction_in(std::string_view bytes)
 {
     kafka::ByteReader in(bytes);
-    ZnodeTransaction is;
+    ZnodeTransaction transaction;
     in.i64();  // The session id.
     in.i32();  // The request's xid.
-    is.zxid = in.i64();
-    is.time_ms = in.i64();
+    transaction.zxid = in.i64();
+    transaction.time_ms = in.i64();
     std::int32_t const type = in.i32();
-    read_changes(type, in, is.changes);
-    return is;
+    read_changes(type, in, transaction.changes);
+    return transaction;
 }
 
 constexpr std::uint64_t file_header = 4 + 4 + 8;  // Magic number, version and database id.
-constexpr char const* below_data_dir = "/version-2";
+constexpr char const* znode_log_subfolder = "/version-2";
 
 }  // namespace
 
 bool is_zookeeper_data_dir(std::string const& folder)
 {
-    return file_state(folder + below_data_dir).changed >= 0;
+    return file_state(folder + znode_log_subfolder).changed >= 0;
 }
 
 std::vector<ZnodeTransaction> transactions_in(std::string_view bytes, std::size_t& used)
 {
-    constexpr std::size_t before = 8 + 4;  // A checksum, and the length.
+    constexpr std::size_t prefix_size = 8 + 4;  // A checksum, and the length.
     constexpr char end_of_record = 'B';
-    std::vector<ZnodeTransaction> all;
+    std::vector<ZnodeTransaction> transactions;
     used = 0;
-    while (bytes.size() - used > before) {
-        kafka::ByteReader in(bytes.substr(used, before));
+    while (bytes.size() - used > prefix_size) {
+        kafka::ByteReader in(bytes.substr(used, prefix_size));
         in.i64();
         std::int32_t const length = in.i32();
-        std::size_t const end = used + before + static_cast<std::size_t>(std::max(length, 0));
+        std::size_t const end = used + prefix_size + static_cast<std::size_t>(std::max(length, 0));
         if (length <= 0 || end >= bytes.size() || bytes[end] != end_of_record)
             break;
-        all.push_back(transaction_in(bytes.substr(used + before, end - used - before)));
+        transactions.push_back(
+            transaction_in(bytes.substr(used + prefix_size, end - used - prefix_size)));
         used = end + 1;
     }
-    return all;
+    return transactions;
 }
 
 ZnodeLog::ZnodeLog(std::vector<std::string> const& folders)
@@ -128,10 +129,10 @@ void ZnodeLog::read_new_from_file(Server& server, std::string const& path,
             return;
         std::string const bytes = bytes_at(path, from, chunk_bytes);
         std::size_t used = 0;
-        for (ZnodeTransaction& one : transactions_in(bytes, used)) {
-            server.last = one.zxid;
-            if (one.zxid > last_reported_)
-                server.unreported.insert_or_assign(one.zxid, std::move(one));
+        for (ZnodeTransaction& transaction : transactions_in(bytes, used)) {
+            server.last = transaction.zxid;
+            if (transaction.zxid > last_reported_)
+                server.unreported.insert_or_assign(transaction.zxid, std::move(transaction));
         }
         if (used == 0)
             return;  // A partially written transaction is read again on the next poll.
@@ -142,9 +143,9 @@ void ZnodeLog::read_new_from_file(Server& server, std::string const& path,
 void ZnodeLog::read_new(Server& server) const
 {
     std::set<std::pair<std::int64_t, std::string>> logs;  // By their first zxid.
-    std::error_code none;
+    std::error_code ignored;
     for (auto const& entry :
-         std::filesystem::directory_iterator(server.folder + below_data_dir, none)) {
+         std::filesystem::directory_iterator(server.folder + znode_log_subfolder, ignored)) {
         constexpr std::string_view log = "log.";
         std::string const name = entry.path().filename().string();
         if (name.starts_with(log))
@@ -170,16 +171,20 @@ std::vector<ZnodeTransaction> ZnodeLog::read_new()
     for (Server const& server : servers_)
         for (auto const& [zxid, transaction] : server.unreported)
             unreported.insert(zxid);
-    auto const is_majority = [&](auto const& has) {
-        return static_cast<std::size_t>(std::count_if(servers_.begin(), servers_.end(), has)) * 2 >
+    auto const is_majority = [&](auto const& predicate) {
+        return static_cast<std::size_t>(
+                   std::count_if(servers_.begin(), servers_.end(), predicate)) *
+                   2 >
                servers_.size();
     };
-    std::vector<ZnodeTransaction> all;
+    std::vector<ZnodeTransaction> transactions;
     for (std::int64_t const zxid : unreported) {
-        auto const has_it = [&](Server const& server) { return server.unreported.contains(zxid); };
-        if (is_majority(has_it))
-            all.push_back(
-                std::find_if(servers_.begin(), servers_.end(), has_it)->unreported.at(zxid));
+        auto const has_zxid = [&](Server const& server) {
+            return server.unreported.contains(zxid);
+        };
+        if (is_majority(has_zxid))
+            transactions.push_back(
+                std::find_if(servers_.begin(), servers_.end(), has_zxid)->unreported.at(zxid));
         else if (!is_majority([&](Server const& server) { return server.last > zxid; }))
             break;
         last_reported_ = zxid;
@@ -187,7 +192,7 @@ std::vector<ZnodeTransaction> ZnodeLog::read_new()
     for (Server& server : servers_)
         server.unreported.erase(server.unreported.begin(),
                                 server.unreported.upper_bound(last_reported_));
-    return all;
+    return transactions;
 }
 
 }  // namespace odradek::cli

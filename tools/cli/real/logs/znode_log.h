@@ -12,8 +12,8 @@
 namespace odradek::cli {
 
 struct ZnodeChange {
-    enum class Is : std::uint8_t { made, set, removed };
-    Is is{Is::made};
+    enum class Kind : std::uint8_t { created, set, removed };
+    Kind kind{Kind::created};
     std::string path;
     std::string data{};  // The znode's new contents.
 };

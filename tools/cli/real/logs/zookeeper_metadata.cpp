@@ -66,12 +66,12 @@ kafka::LeaderChangeMessage controller_change(std::int32_t controller)
 
 std::optional<ZookeeperMetadata::Step> ZookeeperMetadata::next(MetadataImage const& image)
 {
-    if (next_index_ == read_.size()) {
-        read_ = log_.read_new();
+    if (next_index_ == transactions_.size()) {
+        transactions_ = log_.read_new();
         next_index_ = 0;
     }
-    while (next_index_ < read_.size() && is_taken_over_ == is_migrated_) {
-        ZnodeTransaction const& transaction = read_[next_index_++];
+    while (next_index_ < transactions_.size() && is_taken_over_ == is_migrated_) {
+        ZnodeTransaction const& transaction = transactions_[next_index_++];
         if (Records records = records_of(transaction, image); !records.empty())
             return Step{transaction.time_ms, std::move(records)};
     }
@@ -84,37 +84,37 @@ ZookeeperMetadata::Records ZookeeperMetadata::records_of(ZnodeTransaction const&
     Records records;
     for (ZnodeChange const& change : transaction.changes) {
         if (change.path == "/controller")
-            see_controller(change, image, records);
+            on_controller_znode(change, image, records);
         else if (child_of("/brokers/ids", change.path))
-            see_broker(change, transaction.zxid, records);
+            on_broker_znode(change, transaction.zxid, records);
         else if (is_taken_over_)
             continue;  // ZooKeeper now only mirrors the metadata log.
         else if (child_of("/brokers/topics", change.path))
-            see_topic(change, image, records);
+            on_topic_znode(change, image, records);
         else if (change.path.ends_with("/state"))
-            see_state(change, image, records);
+            on_state_znode(change, image, records);
         else if (change.path.starts_with("/config/"))
-            see_config(change, image, records);
+            on_config_znode(change, image, records);
     }
     return records;
 }
 
-void ZookeeperMetadata::see_controller(ZnodeChange const& change, MetadataImage const& image,
-                                       Records& records)
+void ZookeeperMetadata::on_controller_znode(ZnodeChange const& change, MetadataImage const& image,
+                                            Records& records)
 {
     elected_.reset();
-    if (change.is == ZnodeChange::Is::removed)
+    if (change.kind == ZnodeChange::Kind::removed)
         return;
-    Json const said = Json::parse(change.data);
-    is_taken_over_ = said.value("kraftControllerEpoch", -1) >= 0;
+    Json const contents = Json::parse(change.data);
+    is_taken_over_ = contents.value("kraftControllerEpoch", -1) >= 0;
     if (is_taken_over_)
         return;
-    elected_ = said.at("brokerid").get<std::int32_t>();
+    elected_ = contents.at("brokerid").get<std::int32_t>();
     records.emplace_back(controller_change(*elected_));
     if (!std::exchange(is_migrated_, false))
         return;
     // The migration was rolled back, so brokers have their ZooKeeper epochs again.
-    in_log_.clear();
+    registered_in_log_.clear();
     for (kafka::BrokerRegistration const& broker : image.brokers())
         if (!registered_.contains(broker.id))
             fence_and_unregister(broker.id, broker.epoch, records);
@@ -122,10 +122,11 @@ void ZookeeperMetadata::see_controller(ZnodeChange const& change, MetadataImage 
         records.emplace_back(registration);
 }
 
-void ZookeeperMetadata::see_broker(ZnodeChange const& change, std::int64_t zxid, Records& records)
+void ZookeeperMetadata::on_broker_znode(ZnodeChange const& change, std::int64_t zxid,
+                                        Records& records)
 {
     BrokerId const id{std::stoi(change.path.substr(change.path.rfind('/') + 1))};
-    if (change.is == ZnodeChange::Is::removed) {
+    if (change.kind == ZnodeChange::Kind::removed) {
         auto const known = registered_.extract(id);
         if (known && !is_taken_over_)
             fence_and_unregister(id, known.mapped().broker_epoch, records);
@@ -134,7 +135,7 @@ void ZookeeperMetadata::see_broker(ZnodeChange const& change, std::int64_t zxid,
     kafka::RegisterBrokerRecord& record = registered_[id];
     // The znode is created empty and filled in the same transaction. Later updates belong to the
     // same incarnation.
-    if (change.is == ZnodeChange::Is::set && record.broker_epoch.value != zxid)
+    if (change.kind == ZnodeChange::Kind::set && record.broker_epoch.value != zxid)
         return;
     record.broker = id;
     record.broker_epoch = kafka::BrokerEpoch{zxid};
@@ -148,18 +149,18 @@ void ZookeeperMetadata::see_broker(ZnodeChange const& change, std::int64_t zxid,
         records.emplace_back(record);
 }
 
-void ZookeeperMetadata::see_topic(ZnodeChange const& change, MetadataImage const& image,
-                                  Records& records)
+void ZookeeperMetadata::on_topic_znode(ZnodeChange const& change, MetadataImage const& image,
+                                       Records& records)
 {
     std::string const name = *child_of("/brokers/topics", change.path);
     auto const known = image.topic(std::string_view(name));
-    if (change.is == ZnodeChange::Is::removed) {
+    if (change.kind == ZnodeChange::Kind::removed) {
         if (known)
             records.emplace_back(kafka::RemoveTopicRecord{known->id()});
         return;
     }
-    Json const said = Json::parse(change.data);
-    kafka::TopicId const topic = ids_.topic(said.at("topic_id").get<std::string>());
+    Json const contents = Json::parse(change.data);
+    kafka::TopicId const topic = ids_.topic(contents.at("topic_id").get<std::string>());
     if (!known) {
         records.emplace_back(kafka::TopicRecord{name, topic});
         // ZooKeeper stores the configuration first, when observers do not know the topic yet.
@@ -167,7 +168,7 @@ void ZookeeperMetadata::see_topic(ZnodeChange const& change, MetadataImage const
         for (auto const& [key, value] : image.configs(resource))
             records.emplace_back(kafka::ConfigRecord{resource, key, value});
     }
-    Json const& partitions = said.at("partitions");
+    Json const& partitions = contents.at("partitions");
     for (std::int32_t i = 0; i < static_cast<std::int32_t>(partitions.size()); ++i) {
         std::string const number = std::to_string(i);
         std::vector<BrokerId> replicas = replicas_in(partitions, number);
@@ -175,8 +176,8 @@ void ZookeeperMetadata::see_topic(ZnodeChange const& change, MetadataImage const
             records.emplace_back(new_partition({topic, i}, std::move(replicas)));
             continue;
         }
-        std::vector<BrokerId> adding = replicas_in(said["adding_replicas"], number);
-        std::vector<BrokerId> removing = replicas_in(said["removing_replicas"], number);
+        std::vector<BrokerId> adding = replicas_in(contents["adding_replicas"], number);
+        std::vector<BrokerId> removing = replicas_in(contents["removing_replicas"], number);
         kafka::PartitionRegistration const& before = known->partition(i);
         if (replicas == before.replicas && adding == before.adding && removing == before.removing)
             continue;
@@ -189,38 +190,38 @@ void ZookeeperMetadata::see_topic(ZnodeChange const& change, MetadataImage const
     }
 }
 
-void ZookeeperMetadata::see_state(ZnodeChange const& change, MetadataImage const& image,
-                                  Records& records)
+void ZookeeperMetadata::on_state_znode(ZnodeChange const& change, MetadataImage const& image,
+                                       Records& records)
 {
     // /brokers/topics/orders/partitions/0/state
     constexpr std::string_view topics = "/brokers/topics/";
-    constexpr std::string_view below = "/partitions/";
-    std::size_t const at = change.path.find(below);
-    if (change.is == ZnodeChange::Is::removed || !change.path.starts_with(topics) ||
+    constexpr std::string_view infix = "/partitions/";
+    std::size_t const at = change.path.find(infix);
+    if (change.kind == ZnodeChange::Kind::removed || !change.path.starts_with(topics) ||
         at == std::string::npos)
         return;
     auto const topic =
         image.topic(std::string_view(change.path).substr(topics.size(), at - topics.size()));
-    std::int32_t const number = std::stoi(change.path.substr(at + below.size()));
+    std::int32_t const number = std::stoi(change.path.substr(at + infix.size()));
     if (!topic || number >= topic->partition_count())
         return;
     kafka::PartitionRegistration const& before = topic->partition(number);
-    Json const said = Json::parse(change.data);
+    Json const contents = Json::parse(change.data);
     kafka::PartitionChangeRecord record;
     record.partition = {topic->id(), number};
-    if (std::vector<BrokerId> isr = replicas_in(said, "isr"); isr != before.isr)
+    if (std::vector<BrokerId> isr = replicas_in(contents, "isr"); isr != before.isr)
         record.isr = std::move(isr);
-    if (said.at("leader_epoch").get<std::int32_t>() > before.leader_epoch.value)
-        record.leader = BrokerId{said.at("leader").get<std::int32_t>()};
+    if (contents.at("leader_epoch").get<std::int32_t>() > before.leader_epoch.value)
+        record.leader = BrokerId{contents.at("leader").get<std::int32_t>()};
     auto const recovery =
-        static_cast<kafka::LeaderRecoveryState>(said.value("leader_recovery_state", 0));
+        static_cast<kafka::LeaderRecoveryState>(contents.value("leader_recovery_state", 0));
     if (recovery != before.recovery)
         record.recovery = recovery;
     records.emplace_back(std::move(record));
 }
 
-void ZookeeperMetadata::see_config(ZnodeChange const& change, MetadataImage const& image,
-                                   Records& records)
+void ZookeeperMetadata::on_config_znode(ZnodeChange const& change, MetadataImage const& image,
+                                        Records& records)
 {
     std::string resource;
     if (auto const topic = child_of("/config/topics", change.path))
@@ -229,13 +230,13 @@ void ZookeeperMetadata::see_config(ZnodeChange const& change, MetadataImage cons
         resource = "broker " + (*broker == "<default>" ? "" : *broker);
     else
         return;
-    Json said = Json::object();
-    if (change.is != ZnodeChange::Is::removed && !change.data.empty())
-        said = Json::parse(change.data).value("config", Json::object());
+    Json contents = Json::object();
+    if (change.kind != ZnodeChange::Kind::removed && !change.data.empty())
+        contents = Json::parse(change.data).value("config", Json::object());
     for (auto const& [key, value] : image.configs(resource))
-        if (!said.contains(key))
+        if (!contents.contains(key))
             records.emplace_back(kafka::ConfigRecord{resource, key, std::nullopt});
-    for (auto const& [key, value] : said.items()) {
+    for (auto const& [key, value] : contents.items()) {
         kafka::ConfigMap const& before = image.configs(resource);
         auto const known = before.find(key);
         if (known == before.end() || known->second != value.get<std::string>())
@@ -243,19 +244,19 @@ void ZookeeperMetadata::see_config(ZnodeChange const& change, MetadataImage cons
     }
 }
 
-ZookeeperMetadata::Records ZookeeperMetadata::decided(Records records)
+ZookeeperMetadata::Records ZookeeperMetadata::filter_log_batch(Records records)
 {
     bool const was_migrated = is_migrated_;
     for (kafka::MetadataRecord const& record : records) {
         if (auto const* elected = std::get_if<kafka::LeaderChangeMessage>(&record))
             leader_ = elected->leader.value;
         else if (auto const* registered = std::get_if<kafka::RegisterBrokerRecord>(&record))
-            in_log_[registered->broker] = *registered;
-        else if (auto const* gone = std::get_if<kafka::UnregisterBrokerRecord>(&record))
-            in_log_.erase(gone->broker);
+            registered_in_log_[registered->broker] = *registered;
+        else if (auto const* unregistered = std::get_if<kafka::UnregisterBrokerRecord>(&record))
+            registered_in_log_.erase(unregistered->broker);
         else if (auto const* change = std::get_if<kafka::BrokerRegistrationChangeRecord>(&record))
-            in_log_[change->broker].fenced =
-                change->fenced.value_or(in_log_[change->broker].fenced);
+            registered_in_log_[change->broker].fenced =
+                change->fenced.value_or(registered_in_log_[change->broker].fenced);
         else if (auto const* state = std::get_if<kafka::ZkMigrationStateRecord>(&record))
             is_migrated_ = is_migrated_ || state->state == kafka::ZkMigrationState::migration;
     }
@@ -269,7 +270,7 @@ ZookeeperMetadata::Records ZookeeperMetadata::decided(Records records)
     records.clear();
     if (leader_)
         records.emplace_back(controller_change(*leader_));
-    for (auto const& [id, registration] : in_log_)
+    for (auto const& [id, registration] : registered_in_log_)
         records.emplace_back(registration);
     return records;
 }

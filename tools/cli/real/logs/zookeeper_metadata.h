@@ -35,7 +35,7 @@ public:
     std::optional<Step> next(kafka::MetadataImage const& image);
     // Filters a batch of the metadata log. Nothing passes before the migration; the batch that
     // migrates is replaced by the quorum leader and the broker registrations so far.
-    std::vector<kafka::MetadataRecord> decided(std::vector<kafka::MetadataRecord> records);
+    std::vector<kafka::MetadataRecord> filter_log_batch(std::vector<kafka::MetadataRecord> records);
 
     // The node.id of the active controller, if any.
     std::optional<std::int32_t> controller() const { return is_migrated_ ? leader_ : elected_; }
@@ -45,24 +45,26 @@ private:
     using Records = std::vector<kafka::MetadataRecord>;
 
     Records records_of(ZnodeTransaction const& transaction, kafka::MetadataImage const& image);
-    void see_controller(ZnodeChange const& change, kafka::MetadataImage const& image,
+    void on_controller_znode(ZnodeChange const& change, kafka::MetadataImage const& image,
+                             Records& records);
+    void on_broker_znode(ZnodeChange const& change, std::int64_t zxid, Records& records);
+    void on_topic_znode(ZnodeChange const& change, kafka::MetadataImage const& image,
                         Records& records);
-    void see_broker(ZnodeChange const& change, std::int64_t zxid, Records& records);
-    void see_topic(ZnodeChange const& change, kafka::MetadataImage const& image, Records& records);
-    void see_state(ZnodeChange const& change, kafka::MetadataImage const& image, Records& records);
-    static void see_config(ZnodeChange const& change, kafka::MetadataImage const& image,
-                           Records& records);
+    void on_state_znode(ZnodeChange const& change, kafka::MetadataImage const& image,
+                        Records& records);
+    static void on_config_znode(ZnodeChange const& change, kafka::MetadataImage const& image,
+                                Records& records);
 
     ZnodeLog log_;
     MetadataInFile& ids_;
-    std::vector<ZnodeTransaction> read_;
+    std::vector<ZnodeTransaction> transactions_;
     std::size_t next_index_{0};
     std::optional<std::int32_t> elected_;  // The broker that owns /controller.
     bool is_taken_over_{false};            // A KRaft controller owns /controller.
     std::map<kafka::BrokerId, kafka::RegisterBrokerRecord> registered_;  // Below /brokers/ids.
     // The state according to the metadata log.
     std::optional<std::int32_t> leader_;
-    std::map<kafka::BrokerId, kafka::RegisterBrokerRecord> in_log_;
+    std::map<kafka::BrokerId, kafka::RegisterBrokerRecord> registered_in_log_;
     bool is_migrated_{false};
 };
 

@@ -4,7 +4,7 @@
 
 namespace odradek::cli {
 
-void ControllerGaps::look(sim::Instant now, std::optional<std::string> const& controller)
+void ControllerGaps::sample(sim::Instant now, std::optional<std::string> const& controller)
 {
     has_begun_ = has_begun_ || controller;
     bool const in_gap = !gaps_.empty() && !gaps_.back().to;
@@ -15,7 +15,7 @@ void ControllerGaps::look(sim::Instant now, std::optional<std::string> const& co
         gaps_.push_back({now});
 }
 
-sim::Duration ControllerGaps::all(sim::Instant end, Ready const& ready) const
+sim::Duration ControllerGaps::total(sim::Instant end, ReadyTime const& ready) const
 {
     sim::Duration sum{};
     for (std::size_t i = 0; i < gaps_.size(); ++i) {
@@ -23,8 +23,9 @@ sim::Duration ControllerGaps::all(sim::Instant end, Ready const& ready) const
         sim::Instant to = gap.to.value_or(end);
         // A controller that resumes does not load again: a later load ends a later gap.
         sim::Instant const next = i + 1 < gaps_.size() ? gaps_[i + 1].from : sim::Instant::never();
-        if (auto const decides = ready(gap.next, gap.from); gap.to && decides && *decides <= next)
-            to = std::max(to, std::min(*decides, end));
+        if (auto const ready_at = ready(gap.next, gap.from);
+            gap.to && ready_at && *ready_at <= next)
+            to = std::max(to, std::min(*ready_at, end));
         sum = sum + (to - gap.from);
     }
     return sum;

@@ -14,12 +14,12 @@ class ControllerGaps {
 public:
     // Records a sample. `controller` is the active controller's process, or empty if that is dead,
     // paused or starting. The time before the first controller does not count.
-    void look(sim::Instant now, std::optional<std::string> const& controller);
+    void sample(sim::Instant now, std::optional<std::string> const& controller);
     // In ZooKeeper mode, a new controller is active only after it has loaded the metadata. Returns
     // the first time since `from` at which it was ready, or nullopt if no load delayed it.
-    using Ready = std::function<std::optional<sim::Instant>(std::string const& controller,
-                                                            sim::Instant from)>;
-    sim::Duration all(sim::Instant end, Ready const& ready) const;
+    using ReadyTime = std::function<std::optional<sim::Instant>(std::string const& controller,
+                                                                sim::Instant from)>;
+    sim::Duration total(sim::Instant end, ReadyTime const& ready) const;
 
 private:
     struct Gap {

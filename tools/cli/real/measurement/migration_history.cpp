@@ -25,7 +25,7 @@ std::optional<MigrationDriverState> state_at(std::string_view text)
 }
 
 // The name of the phase in which a server starts with a new metadata source.
-std::string changed_server(std::string const& server, MetadataFrom from)
+std::string server_phase_name(std::string const& server, MetadataFrom from)
 {
     bool const is_controller = server.starts_with("controller-");
     switch (from) {
@@ -63,7 +63,8 @@ void MigrationHistory::end(sim::Instant at, std::string const& process)
         }
 }
 
-void MigrationHistory::enters(sim::Instant at, std::string const& controller, DriverStates states)
+void MigrationHistory::on_driver_state(sim::Instant at, std::string const& controller,
+                                       DriverStates states)
 {
     std::string const driver = "driver of " + controller;
     end(at, driver);
@@ -74,28 +75,32 @@ void MigrationHistory::enters(sim::Instant at, std::string const& controller, Dr
     phase_processes_.push_back(driver);
 }
 
-void MigrationHistory::starts(sim::Instant at, std::string const& server, MetadataFrom from)
+void MigrationHistory::on_server_start(sim::Instant at, std::string const& server,
+                                       MetadataFrom from)
 {
     if (std::exchange(started_.try_emplace(server, MetadataFrom::zookeeper).first->second, from) ==
         from)
         return;
     end(at, "driver of " + server);
-    phases_.push_back({changed_server(server, from), at});
+    phases_.push_back({server_phase_name(server, from), at});
     // The end of a new controller's startup is not tracked.
     bool const is_new = from == MetadataFrom::both && server.starts_with("controller-");
     phase_processes_.push_back(is_new ? std::string{} : server);
 }
 
-void MigrationHistory::is_back(sim::Instant at, std::string const& server) { end(at, server); }
+void MigrationHistory::on_back_in_sync(sim::Instant at, std::string const& server)
+{
+    end(at, server);
+}
 
 std::optional<sim::Duration> MigrationHistory::without_controller() const
 {
-    std::optional<sim::Instant> gone;
+    std::optional<sim::Instant> takeover;
     for (Phase const& phase : phases_) {
-        if (phase.name == to_string(MigrationDriverState::become_controller) && !gone)
-            gone = phase.at;
-        if (phase.name == to_string(MigrationDriverState::dual_write) && gone)
-            return phase.at - *gone;
+        if (phase.name == to_string(MigrationDriverState::become_controller) && !takeover)
+            takeover = phase.at;
+        if (phase.name == to_string(MigrationDriverState::dual_write) && takeover)
+            return phase.at - *takeover;
     }
     return std::nullopt;
 }
@@ -110,24 +115,26 @@ std::string migration_table(MigrationHistory const& simulated, MigrationHistory 
         return phase == nullptr ? "-" : moment_text(phase->at);
     };
     auto const took = [](std::optional<sim::Duration> time) {
-        return time ? value_text(RunMetric::Is::time, time->ns) : "-";
+        return time ? value_text(RunMetric::Kind::time, time->ns) : "-";
     };
     std::string text = fmt::format(row, "migration", "simulated", "took", "real", "took");
-    auto const add = [&](std::string const& name, Phase const* one, Phase const* other) {
-        text += fmt::format(row, "  " + name, moment(one),
-                            took(one == nullptr ? std::nullopt : one->took), moment(other),
-                            took(other == nullptr ? std::nullopt : other->took));
+    auto const add = [&](std::string const& name, Phase const* simulated_phase,
+                         Phase const* real_phase) {
+        text += fmt::format(row, "  " + name, moment(simulated_phase),
+                            took(simulated_phase == nullptr ? std::nullopt : simulated_phase->took),
+                            moment(real_phase),
+                            took(real_phase == nullptr ? std::nullopt : real_phase->took));
     };
     // Pairs each real phase, in order, with the next simulated phase of the same name.
     std::vector<bool> matched(simulated.phases().size());
     for (Phase const& phase : real.phases()) {
-        Phase const* same = nullptr;
-        for (std::size_t i = 0; i < matched.size() && same == nullptr; ++i)
+        Phase const* counterpart = nullptr;
+        for (std::size_t i = 0; i < matched.size() && counterpart == nullptr; ++i)
             if (!matched[i] && simulated.phases()[i].name == phase.name) {
-                same = &simulated.phases()[i];
+                counterpart = &simulated.phases()[i];
                 matched[i] = true;
             }
-        add(phase.name, same, &phase);
+        add(phase.name, counterpart, &phase);
     }
     for (std::size_t i = 0; i < matched.size(); ++i)
         if (!matched[i])

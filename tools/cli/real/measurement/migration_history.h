@@ -26,10 +26,11 @@ std::optional<DriverStates> driver_states_in(std::string_view line);
 class MigrationHistory {
 public:
     // Call these three in chronological order.
-    void enters(sim::Instant at, std::string const& controller, DriverStates states);
+    void on_driver_state(sim::Instant at, std::string const& controller, DriverStates states);
     // Ignored if the server's metadata source has not changed.
-    void starts(sim::Instant at, std::string const& server, MetadataFrom from);
-    void is_back(sim::Instant at, std::string const& server);  // All its replicas are in sync.
+    void on_server_start(sim::Instant at, std::string const& server, MetadataFrom from);
+    void on_back_in_sync(sim::Instant at,
+                         std::string const& server);  // All its replicas are in sync.
 
     struct Phase {
         std::string name;  // "BECOME_CONTROLLER", "broker-2 in KRaft mode"

@@ -20,15 +20,15 @@ inline constexpr char const* about_violations = "violated";
 inline constexpr char const* about_errors = "client errors";
 
 struct RunMetric {
-    // The kind of value, which determines the tolerance. `times` is a sum of durations.
+    // The kind of value, which determines the tolerance. `total_time` is a sum of durations.
     // `final_state` is an offset or a number of records that timing affects only through the number
     // of records sent.
-    enum class Is : std::uint8_t { count, records, time, times, final_state };
+    enum class Kind : std::uint8_t { count, records, time, total_time, final_state };
 
-    std::string
-        about;         // "cluster", "topic orders", "shop", "group billing"; or `about_violations`.
+    // The subject: "cluster", "topic orders", "shop", "group billing", or `about_violations`.
+    std::string about;
     std::string name;  // "elections", "latency p99", "lost-write"
-    Is is{Is::count};
+    Kind kind{Kind::count};
     std::int64_t value{0};  // Durations are in nanoseconds.
 };
 
@@ -36,13 +36,13 @@ struct RunMetric {
 std::vector<RunMetric> run_metrics(RunRecord const& run,
                                    std::map<std::string, sim::Duration> const& without_leader);
 
-inline bool is_time(RunMetric::Is is)
+inline bool is_time(RunMetric::Kind kind)
 {
-    return is == RunMetric::Is::time || is == RunMetric::Is::times;
+    return kind == RunMetric::Kind::time || kind == RunMetric::Kind::total_time;
 }
 
 // "27.0 s", "4.2 ms", "650".
-std::string value_text(RunMetric::Is is, std::int64_t value);
+std::string value_text(RunMetric::Kind kind, std::int64_t value);
 // Formats the time of an event in a real run: "12.0 s".
 std::string moment_text(sim::Instant at);
 

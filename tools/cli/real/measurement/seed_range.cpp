@@ -40,21 +40,21 @@ std::optional<MetadataFrom> migrated_to(kafka::Cluster const& cluster, std::stri
 }
 
 // Updates the migration history from a trace event.
-void see_migration(MigrationHistory& course, kafka::Cluster const& cluster,
-                   sim::StoryEvent const& event)
+void track_migration(MigrationHistory& history, kafka::Cluster const& cluster,
+                     sim::StoryEvent const& event)
 {
-    constexpr std::string_view back = " is back in sync";
+    constexpr std::string_view in_sync_suffix = " is back in sync";
     if (event.what == "start" && event.time > sim::Instant{})
         if (auto const from = migrated_to(cluster, event.node))
-            course.starts(event.time, event.node, *from);
+            history.on_server_start(event.time, event.node, *from);
     for (std::string const& note : event.notes) {
-        if (std::size_t const end = note.find(back); end != std::string::npos)
-            course.is_back(event.time, note.substr(0, end));
+        if (std::size_t const end = note.find(in_sync_suffix); end != std::string::npos)
+            history.on_back_in_sync(event.time, note.substr(0, end));
         else if (note.starts_with("migration: "))
             if (auto const states = driver_states_in(note)) {
                 if (states->before == kafka::MigrationDriverState::uninitialized)
-                    course.starts(event.time, event.node, MetadataFrom::both);
-                course.enters(event.time, event.node, *states);
+                    history.on_server_start(event.time, event.node, MetadataFrom::both);
+                history.on_driver_state(event.time, event.node, *states);
             }
     }
 }
@@ -71,7 +71,7 @@ static SimulatedRun simulate(std::shared_ptr<kafka::Scenario const> const& scena
         kafka::Cluster cluster(scenario, seed);
         if (scenario->cluster.zookeeper && kafka::controllers_to_come(*scenario) > 0)
             cluster.listen([&](sim::StoryEvent const& event) {
-                see_migration(run.migration, cluster, event);
+                track_migration(run.migration, cluster, event);
             });
         while (!cluster.over() && !interrupted) {
             constexpr sim::Duration step{50'000'000};
@@ -96,11 +96,11 @@ std::vector<SimulatedRun> simulate_seeds(std::shared_ptr<kafka::Scenario const> 
                                          std::function<void(std::size_t done)> const& tick)
 {
     std::vector<SimulatedRun> runs(count);
-    std::size_t so_far = 0;
+    std::size_t finished = 0;
     std::size_t const done = in_order(
         runs.size(), std::max(1U, std::thread::hardware_concurrency()),
         [&](std::size_t i) { runs[i] = simulate(scenario, first + i, interrupted_flag()); },
-        [&](std::size_t i) { so_far = i + 1; }, [&] { tick(so_far); }, interrupted_flag());
+        [&](std::size_t i) { finished = i + 1; }, [&] { tick(finished); }, interrupted_flag());
     runs.resize(done);
     std::erase_if(
         runs, [](SimulatedRun const& run) { return run.record.outcome == Outcome::interrupted; });

@@ -6,8 +6,8 @@
 
 namespace odradek::cli {
 
-void WithoutLeader::look(sim::Instant now, kafka::MetadataImage const& image,
-                         IsServing const& is_serving)
+void WithoutLeader::sample_partitions(sim::Instant now, kafka::MetadataImage const& image,
+                                      IsServing const& is_serving)
 {
     std::map<kafka::BrokerId, bool> serving;
     for (kafka::BrokerRegistration const& broker : image.brokers())

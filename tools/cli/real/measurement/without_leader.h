@@ -17,7 +17,8 @@ namespace odradek::cli {
 class WithoutLeader {
 public:
     using IsServing = std::function<bool(kafka::BrokerId)>;
-    void look(sim::Instant now, kafka::MetadataImage const& image, IsServing const& is_serving);
+    void sample_partitions(sim::Instant now, kafka::MetadataImage const& image,
+                           IsServing const& is_serving);
     // One sample of one partition. The time before its first leader does not count.
     void sample(sim::Instant now, std::string const& partition, bool has_leader);
     // The faults are over: outages that begin later do not count.

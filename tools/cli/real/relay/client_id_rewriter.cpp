@@ -34,8 +34,8 @@ std::size_t ClientIdRewriter::header_size() const
 
 std::string ClientIdRewriter::rewrite(std::string_view bytes)
 {
-    auto const take = [&bytes](std::size_t most) {
-        std::string_view const front = bytes.substr(0, most);
+    auto const take = [&bytes](std::size_t limit) {
+        std::string_view const front = bytes.substr(0, limit);
         bytes.remove_prefix(front.size());
         return front;
     };

@@ -20,9 +20,9 @@ std::optional<std::int32_t> node_number(std::string_view text)
 {
     std::int32_t number{0};
     char const* const end = text.data() + text.size();
-    auto const [stopped, error] = std::from_chars(text.data(), end, number);
-    bool const is_one = error == std::errc{} && stopped == end && text.front() != '-';
-    return is_one ? std::optional{number} : std::nullopt;
+    auto const [parsed_end, error] = std::from_chars(text.data(), end, number);
+    bool const is_valid = error == std::errc{} && parsed_end == end && text.front() != '-';
+    return is_valid ? std::optional{number} : std::nullopt;
 }
 
 }  // namespace
@@ -30,17 +30,17 @@ std::optional<std::int32_t> node_number(std::string_view text)
 std::optional<std::string> client_id_of(std::string_view bytes)
 {
     // The request size, API key, API version, correlation id and client id length (-1 for null).
-    constexpr std::size_t fixed = 4 + 2 + 2 + 4 + 2;
+    constexpr std::size_t fixed_size = 4 + 2 + 2 + 4 + 2;
     constexpr std::uint32_t longest_request = 104'857'600;  // socket.request.max.bytes
     constexpr std::size_t longest_id = 0x7fff;
-    if (bytes.size() < fixed)
+    if (bytes.size() < fixed_size)
         return std::nullopt;
-    std::size_t const length = big_endian(bytes.substr(fixed - 2, 2));
+    std::size_t const length = big_endian(bytes.substr(fixed_size - 2, 2));
     if (big_endian(bytes.substr(0, 4)) > longest_request || length > longest_id)
         return std::string{};
-    if (bytes.size() < fixed + length)
+    if (bytes.size() < fixed_size + length)
         return std::nullopt;
-    return std::string{bytes.substr(fixed, length)};
+    return std::string{bytes.substr(fixed_size, length)};
 }
 
 std::optional<std::int32_t> calling_server(std::string_view client_id)

@@ -124,7 +124,7 @@ void RelayConnection::deliver(Side& to, sim::Instant now)
     Side& from = peer_of(to);
     RelayLane& lane = *from.lane;
     while (!is_closed() && to.accepts_more()) {
-        RelayLane::Arrival const arrival = lane.arrives(now);
+        RelayLane::Arrival const arrival = lane.next_arrival(now);
         if (lane.has_given_up())
             from.end.reset();
         if (arrival == RelayLane::Arrival::nothing)

@@ -12,27 +12,27 @@ constexpr std::size_t piece_size = 64 * 1024;
 
 }  // namespace
 
-MessageBounds::Stretch MessageBounds::next(std::string_view bytes)
+MessageBounds::Span MessageBounds::next(std::string_view bytes)
 {
-    Stretch stretch;
-    while (left_ == 0 && stretch.length < bytes.size()) {
-        length_ = length_ << 8 | static_cast<unsigned char>(bytes[stretch.length++]);
+    Span span;
+    while (left_ == 0 && span.length < bytes.size()) {
+        length_ = length_ << 8 | static_cast<unsigned char>(bytes[span.length++]);
         if (++length_bytes_ == 4) {
             left_ = length_;
-            stretch.begins = left_ + 4;
+            span.message_size = left_ + 4;
             length_bytes_ = 0;
             length_ = 0;
             break;
         }
     }
     std::size_t const more =
-        static_cast<std::size_t>(std::min<std::uint64_t>(left_, bytes.size() - stretch.length));
+        static_cast<std::size_t>(std::min<std::uint64_t>(left_, bytes.size() - span.length));
     left_ -= more;
-    stretch.length += more;
-    return stretch;
+    span.length += more;
+    return span;
 }
 
-void RelayLane::put(Piece piece)
+void RelayLane::enqueue(Piece piece)
 {
     piece.arrival = last_arrival_ = std::max(piece.arrival, last_arrival_);
     bytes_ += piece.bytes.size();
@@ -48,55 +48,55 @@ void RelayLane::skip(std::string_view bytes)
 void RelayLane::send(sim::Instant now, std::string_view bytes)
 {
     while (!bytes.empty() && !closed_) {
-        MessageBounds::Stretch const stretch =
-            is_framed_ ? bounds_.next(bytes) : MessageBounds::Stretch{bytes.size(), bytes.size()};
-        std::string_view const now_sent = bytes.substr(0, stretch.length);
-        bytes.remove_prefix(stretch.length);
+        MessageBounds::Span const span =
+            is_framed_ ? bounds_.next(bytes) : MessageBounds::Span{bytes.size(), bytes.size()};
+        std::string_view const chunk = bytes.substr(0, span.length);
+        bytes.remove_prefix(span.length);
         // A message arrives as a whole, so its arrival time is drawn once, at its first bytes.
         sim::Instant arrival = std::max(now, last_arrival_);
-        if (stretch.begins != 0 && !there_.is_free()) {
-            sim::Link::Crossing const crossing = there_.cross(chance_, now, stretch.begins);
+        if (span.message_size != 0 && !forward_.is_free()) {
+            sim::Link::Crossing const crossing = forward_.cross(chance_, now, span.message_size);
             arrival = crossing.arrival;
             if (crossing.fate != sim::Link::Crossing::Fate::arrives) {
-                put({Arrival::reset, arrival});
+                enqueue({Arrival::reset, arrival});
                 closed_ = true;
                 return;
             }
         }
-        bool const is_joined = !in_flight_.empty() && in_flight_.back().is == Arrival::bytes &&
+        bool const is_joined = !in_flight_.empty() && in_flight_.back().kind == Arrival::bytes &&
                                arrival <= in_flight_.back().arrival &&
                                in_flight_.back().bytes.size() < piece_size;
         if (is_joined) {
-            in_flight_.back().bytes += now_sent;
-            bytes_ += now_sent.size();
+            in_flight_.back().bytes += chunk;
+            bytes_ += chunk.size();
         } else
-            put({Arrival::bytes, arrival, std::string{now_sent}});
+            enqueue({Arrival::bytes, arrival, std::string{chunk}});
     }
 }
 
 void RelayLane::close(sim::Instant now)
 {
     if (!std::exchange(closed_, true))
-        put({Arrival::end, now + there_.latency(chance_)});
+        enqueue({Arrival::end, now + forward_.latency(chance_)});
 }
 
 void RelayLane::reset(sim::Instant now)
 {
-    if (forgotten_ && !in_flight_.empty())
+    if (sender_dropped_ && !in_flight_.empty())
         return;
-    closed_ = forgotten_ = true;
+    closed_ = sender_dropped_ = true;
     if (stuck_)
-        forget_all();
-    put({Arrival::reset, now + there_.latency(chance_)});
+        discard_all();
+    enqueue({Arrival::reset, now + forward_.latency(chance_)});
 }
 
-void RelayLane::forget_all()
+void RelayLane::discard_all()
 {
     in_flight_.clear();
     bytes_ = taken_ = 0;
     retry_at_.reset();
     retries_ = 0;
-    stuck_ = unacknowledged_ = one_gets_through_ = false;
+    stuck_ = unacknowledged_ = oldest_passes_ = false;
 }
 
 void RelayLane::retry_later(sim::Instant now) { retry_at_ = now + tcp.retransmit_after(retries_); }
@@ -106,33 +106,33 @@ void RelayLane::retry(sim::Instant now)
 {
     retry_at_.reset();
     if (retries_ >= (closed_ ? tcp.orphan_retransmissions_max : tcp.retransmissions_max)) {
-        forget_all();
+        discard_all();
         closed_ = given_up_ = true;
         return;
     }
     ++retries_;
-    if (!there_.is_cut() && !back_.is_cut()) {
+    if (!forward_.is_cut() && !back_.is_cut()) {
         retries_ = 0;
-        stuck_ = unacknowledged_ = one_gets_through_ = false;
+        stuck_ = unacknowledged_ = oldest_passes_ = false;
         return;
     }
     // Only the oldest piece is retransmitted until an acknowledgement arrives.
-    one_gets_through_ = !there_.is_cut() && !unacknowledged_;
+    oldest_passes_ = !forward_.is_cut() && !unacknowledged_;
     stuck_ = true;
     retry_later(now);
 }
 
-RelayLane::Arrival RelayLane::arrives(sim::Instant now)
+RelayLane::Arrival RelayLane::next_arrival(sim::Instant now)
 {
     if (retry_at_ && *retry_at_ <= now)
         retry(now);
     if (in_flight_.empty() || in_flight_.front().arrival > now)
         return Arrival::nothing;
-    if (stuck_ && !one_gets_through_)
+    if (stuck_ && !oldest_passes_)
         return Arrival::nothing;
-    if (there_.is_cut()) {
-        if (forgotten_) {
-            forget_all();
+    if (forward_.is_cut()) {
+        if (sender_dropped_) {
+            discard_all();
             return Arrival::nothing;
         }
         stuck_ = true;
@@ -140,14 +140,14 @@ RelayLane::Arrival RelayLane::arrives(sim::Instant now)
             retry_later(now);
         return Arrival::nothing;
     }
-    if (there_.is_held())
+    if (forward_.is_held())
         return Arrival::nothing;
     if (back_.is_cut()) {
         unacknowledged_ = true;
         if (!retry_at_)
             retry_later(now);
     }
-    return in_flight_.front().is;
+    return in_flight_.front().kind;
 }
 
 std::string_view RelayLane::bytes() const
@@ -163,17 +163,17 @@ void RelayLane::take(std::size_t count)
         return;
     in_flight_.pop_front();
     taken_ = 0;
-    one_gets_through_ = false;
+    oldest_passes_ = false;
 }
 
 bool RelayLane::refuse(sim::Instant now)
 {
     if (!back_.is_cut()) {
-        forget_all();
+        discard_all();
         return true;
     }
     stuck_ = true;
-    unacknowledged_ = one_gets_through_ = false;
+    unacknowledged_ = oldest_passes_ = false;
     if (!retry_at_)
         retry_later(now);
     return false;
@@ -182,8 +182,8 @@ bool RelayLane::refuse(sim::Instant now)
 sim::Instant RelayLane::next() const
 {
     sim::Instant at = retry_at_.value_or(sim::Instant::never());
-    bool const waits_for_nobody = !stuck_ && !there_.is_held();
-    if (!in_flight_.empty() && waits_for_nobody)
+    bool const is_unblocked = !stuck_ && !forward_.is_held();
+    if (!in_flight_.empty() && is_unblocked)
         at = std::min(at, in_flight_.front().arrival);
     return at;
 }

@@ -18,12 +18,13 @@ namespace odradek::cli {
 // Finds the boundaries of Kafka messages in a byte stream. Each has a four-byte length prefix.
 class MessageBounds {
 public:
-    struct Stretch {
-        std::size_t length{0};    // The number of input bytes consumed.
-        std::uint64_t begins{0};  // The size, with prefix, of a message that starts here; or 0.
+    struct Span {
+        std::size_t length{0};  // The number of input bytes consumed.
+        std::uint64_t message_size{
+            0};  // The size, with prefix, of a message that starts here; or 0.
     };
     // Consumes the leading bytes that belong to one message. `bytes` must not be empty.
-    Stretch next(std::string_view bytes);
+    Span next(std::string_view bytes);
 
 private:
     std::uint64_t left_{0};  // The remaining bytes of the current message.
@@ -33,9 +34,9 @@ private:
 
 class RelayLane {
 public:
-    // `there` is the path to the receiver, and `back` carries the acknowledgements.
-    RelayLane(RelayPath& there, RelayPath& back, sim::Chance& chance)
-        : there_(there), back_(back), chance_(chance)
+    // `forward` is the path to the receiver, and `back` carries the acknowledgements.
+    RelayLane(RelayPath& forward, RelayPath& back, sim::Chance& chance)
+        : forward_(forward), back_(back), chance_(chance)
     {
     }
 
@@ -47,7 +48,7 @@ public:
     // Whether bytes may bypass the queue. Report the bytes that do with skip().
     bool is_idle() const
     {
-        return in_flight_.empty() && !retry_at_ && there_.is_free() && back_.is_free();
+        return in_flight_.empty() && !retry_at_ && forward_.is_free() && back_.is_free();
     }
     void skip(std::string_view bytes);
     void send(sim::Instant now, std::string_view bytes);
@@ -59,30 +60,30 @@ public:
     // -- The receiver
 
     enum class Arrival : std::uint8_t { nothing, bytes, end, reset };
-    Arrival arrives(sim::Instant now);
+    Arrival next_arrival(sim::Instant now);
     std::string_view bytes() const;  // After Arrival::bytes.
     void take(std::size_t count);    // Consumes `count` of those bytes.
     // Rejects an arrival because the receiver is closed. Returns false if the sender cannot be
     // notified now, in which case it retransmits.
     bool refuse(sim::Instant now);
-    // When to call arrives() again; never() means only after a path changes.
+    // When to call next_arrival() again; never() means only after a path changes.
     sim::Instant next() const;
     // Whether the sender has exhausted its retransmissions and dropped the connection.
     bool has_given_up() const { return given_up_; }
 
 private:
     struct Piece {
-        Arrival is{Arrival::bytes};
+        Arrival kind{Arrival::bytes};
         sim::Instant arrival;
         std::string bytes{};
     };
 
-    void put(Piece piece);
+    void enqueue(Piece piece);
     void retry_later(sim::Instant now);
     void retry(sim::Instant now);
-    void forget_all();
+    void discard_all();
 
-    RelayPath& there_;
+    RelayPath& forward_;
     RelayPath& back_;
     sim::Chance& chance_;
     MessageBounds bounds_;
@@ -93,11 +94,11 @@ private:
     sim::Instant last_arrival_;
     std::optional<sim::Instant> retry_at_;
     int retries_{0};
-    bool stuck_{false};             // Nothing gets through until a retransmission does.
-    bool unacknowledged_{false};    // Data has arrived, but its acknowledgement is blocked.
-    bool one_gets_through_{false};  // The oldest piece passes although no ACK does.
+    bool stuck_{false};           // Nothing gets through until a retransmission does.
+    bool unacknowledged_{false};  // Data has arrived, but its acknowledgement is blocked.
+    bool oldest_passes_{false};   // The oldest piece passes although no ACK does.
     bool closed_{false};
-    bool forgotten_{false};  // The sender's host has dropped it: no retransmissions.
+    bool sender_dropped_{false};  // The sender's host has dropped it: no retransmissions.
     bool given_up_{false};
 };
 

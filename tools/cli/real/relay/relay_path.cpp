@@ -12,11 +12,11 @@ RelayPath::RelayPath(sim::Actor number, std::optional<sim::LinkQuality> const& q
     link_.set_quality(quality_);
 }
 
-void RelayPath::set(PathFaults const& way)
+void RelayPath::set(PathFaults const& faults)
 {
     for (std::uint32_t i = 0; i < faults_.links.size(); ++i)
         link_.remove_fault(quality_, i);
-    faults_ = way;
+    faults_ = faults;
     for (std::uint32_t i = 0; i < faults_.links.size(); ++i)
         link_.add_fault(quality_, i, kafka::link_fault(faults_.links[i]));
 }

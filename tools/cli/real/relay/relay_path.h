@@ -32,7 +32,7 @@ public:
     // Without `quality`, only faults delay a message.
     explicit RelayPath(sim::Actor number, std::optional<sim::LinkQuality> const& quality = {});
 
-    void set(PathFaults const& way);
+    void set(PathFaults const& faults);
     void set_unpowered(bool is_unpowered) { is_unpowered_ = is_unpowered; }  // Either end.
     bool is_cut() const { return faults_.cut || is_unpowered_; }
     bool is_held() const { return faults_.held; }

@@ -34,8 +34,8 @@ void RelayRouter::set_powered(std::string const& process, bool is_powered)
         unpowered_.erase(process);
     else
         unpowered_.insert(process);
-    for (auto& [pair, known] : paths_)
-        known.set_unpowered(is_unpowered(pair));
+    for (auto& [pair, existing] : paths_)
+        existing.set_unpowered(is_unpowered(pair));
 }
 
 bool RelayRouter::is_unpowered(ProcessPair const& pair) const

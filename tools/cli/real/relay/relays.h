@@ -20,9 +20,9 @@ public:
     std::uint16_t open_for(std::string const& caller, std::string const& server,
                            std::uint16_t server_port) override;
     void set(std::map<ProcessPair, PathFaults> const& pairs) override;
-    void set(std::string const& from, std::string const& to, PathFaults const& way)
+    void set(std::string const& from, std::string const& to, PathFaults const& faults)
     {
-        set({{{from, to}, way}});
+        set({{{from, to}, faults}});
     }
     void rewrite_client_ids(std::map<std::string, QuotaClientIds> const& ids) override;
     void disconnect(std::string const& process) override;

@@ -28,7 +28,7 @@ namespace fs = std::filesystem;
 using namespace sim::literals;
 
 // A combined broker and controller, which loads the classes of both roles.
-PlannedServer lone_server(KafkaHome const& kafka, std::string const& folder)
+PlannedServer combined_server(KafkaHome const& kafka, std::string const& folder)
 {
     kafka::Scenario scenario;
     scenario.run.kafka = kafka.version;
@@ -52,9 +52,9 @@ PlannedServer lone_server(KafkaHome const& kafka, std::string const& folder)
 // Returns whether a complete archive was written.
 bool make_archive(KafkaHome const& kafka, std::string const& folder, std::string const& archive)
 {
-    PlannedServer const server = lone_server(kafka, folder);
+    PlannedServer const server = combined_server(kafka, folder);
     std::vector<std::string> command{kafka.java, "-XX:ArchiveClassesAtExit=" + archive};
-    for (std::string const& option : small_jvm(folder))
+    for (std::string const& option : small_jvm_options(folder))
         command.push_back(option);
     for (std::string const& word : {std::string("-cp"), kafka.class_path,
                                     std::string("kafka.Kafka"), server.properties_file()})
@@ -78,20 +78,20 @@ std::string cached_class_archive(KafkaHome const& kafka, std::string const& fold
     // An archive is specific to one Java release.
     std::string const archive = fmt::format("{}-java-{}.jsa", folder, java_release(kafka.java));
     if (!fs::exists(archive)) {
-        FileLock const turn(fs::path(folder).parent_path().string() + "/.lock");
+        FileLock const lock(fs::path(folder).parent_path().string() + "/.lock");
         if (!fs::exists(archive)) {
             fmt::print(stderr,
                        "odradek: building a JVM class archive so that Kafka {} starts faster "
                        "(first use only)\n",
                        kafka.release);
-            std::string const work = archive + ".new";
-            fs::remove_all(work);
-            fs::create_directories(work);
-            std::string const made = work + "/classes.jsa";
-            if (!make_archive(kafka, work, made))
-                write_file(made, "");  // The empty file prevents further attempts.
-            fs::rename(made, archive);
-            fs::remove_all(work);
+            std::string const work_folder = archive + ".new";
+            fs::remove_all(work_folder);
+            fs::create_directories(work_folder);
+            std::string const built = work_folder + "/classes.jsa";
+            if (!make_archive(kafka, work_folder, built))
+                write_file(built, "");  // The empty file prevents further attempts.
+            fs::rename(built, archive);
+            fs::remove_all(work_folder);
         }
     }
     return fs::file_size(archive) == 0 ? std::string{} : archive;

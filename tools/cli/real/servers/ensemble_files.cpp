@@ -74,7 +74,7 @@ void delete_znodes(std::vector<std::string> const& paths, std::string const& con
     for (std::string const& path : paths)
         shell->write("delete " + path + "\n");
     shell->close_input();
-    for (RealClock const since(host); shell->is_running() && since.now().ns < (30_s).ns;)
+    for (RealClock const stopwatch(host); shell->is_running() && stopwatch.now().ns < (30_s).ns;)
         host.wait(10_ms);
     if (shell->is_running())
         throw io_error(log, "the ZooKeeper shell did not exit within 30 s");

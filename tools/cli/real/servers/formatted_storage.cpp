@@ -30,9 +30,9 @@ public:
         return bytes;
     }
     std::string text() const override { return "control records\n"; }
-    KeyAndValue record(std::int32_t place) const override
+    KeyAndValue record(std::int32_t index) const override
     {
-        return records_.at(static_cast<std::size_t>(place));
+        return records_.at(static_cast<std::size_t>(index));
     }
 
 private:
@@ -73,18 +73,18 @@ KeyAndValue voters_record(std::vector<NewCluster::Voter> const& voters)
 {
     KeyAndValue record{kafka::control_key(kafka::ControlType::kraft_voters), std::string{}};
     std::string& bytes = *record.value;
-    kafka::FieldWriter to(bytes);
-    to.int16(0);
-    to.array(voters, [&](NewCluster::Voter const& voter) {
-        to.int32(voter.node_id);
-        to.uuid(voter.directory);
+    kafka::FieldWriter writer(bytes);
+    writer.int16(0);
+    writer.array(voters, [&](NewCluster::Voter const& voter) {
+        writer.int32(voter.node_id);
+        writer.uuid(voter.directory);
         kafka::put_unsigned_varint(bytes, 1 + 1);  // One endpoint.
-        to.string("CONTROLLER");
-        to.string("127.0.0.1");
-        to.uint16(voter.port);
+        writer.string("CONTROLLER");
+        writer.string("127.0.0.1");
+        writer.uint16(voter.port);
         kafka::put_no_tagged_fields(bytes);
-        to.int16(0);  // The minimum kraft.version.
-        to.int16(1);  // The maximum kraft.version.
+        writer.int16(0);  // The minimum kraft.version.
+        writer.int16(1);  // The maximum kraft.version.
         kafka::put_no_tagged_fields(bytes);
         kafka::put_no_tagged_fields(bytes);
     });
@@ -118,24 +118,24 @@ std::vector<kafka::MetadataRecord> feature_records(kafka::FeatureLevels const& f
 void write_first_metadata(NewCluster const& cluster, PlannedServer const& server)
 {
     std::string const log = server.metadata_log_dir + "/__cluster_metadata-0";
-    std::string const first = log + "/00000000000000000000-0000000000.checkpoint";
+    std::string const snapshot_path = log + "/00000000000000000000-0000000000.checkpoint";
     SnapshotWriter features;
     // Since 4.4, the bootstrap metadata is part of the initial snapshot, not a separate file.
-    bool const in_one = cluster.version >= kafka::KafkaVersion{4, 4};
-    features.control(in_one ? snapshot_prologue(cluster, server.votes)
-                            : std::vector{kafka::snapshot_header({})});
+    bool const is_in_snapshot = cluster.version >= kafka::KafkaVersion{4, 4};
+    features.control(is_in_snapshot ? snapshot_prologue(cluster, server.votes)
+                                    : std::vector{kafka::snapshot_header({})});
     features.metadata(feature_records(cluster.features));
     features.control({kafka::snapshot_footer()});
-    if (in_one || (cluster.voters && server.votes))
+    if (is_in_snapshot || (cluster.voters && server.votes))
         std::filesystem::create_directories(log);
-    write_file(in_one ? first : server.metadata_log_dir + "/bootstrap.checkpoint",
+    write_file(is_in_snapshot ? snapshot_path : server.metadata_log_dir + "/bootstrap.checkpoint",
                features.bytes());
-    if (in_one || !cluster.voters || !server.votes)
+    if (is_in_snapshot || !cluster.voters || !server.votes)
         return;
     SnapshotWriter quorum;
     quorum.control(snapshot_prologue(cluster, true));
     quorum.control({kafka::snapshot_footer()});
-    write_file(first, quorum.bytes());
+    write_file(snapshot_path, quorum.bytes());
 }
 
 }  // namespace
@@ -163,13 +163,13 @@ void format_storage(NewCluster const& cluster, PlannedServer const& server)
     if (std::find(directories.begin(), directories.end(), server.metadata_log_dir) ==
         directories.end())
         directories.push_back(server.metadata_log_dir);
-    std::uint64_t place = (server.disk_number << 32) + 1;
+    std::uint64_t index = (server.disk_number << 32) + 1;
     for (std::string const& directory : directories) {
         std::filesystem::create_directories(directory);
         kafka::DirectoryId const id =
             directory == server.metadata_log_dir
                 ? metadata_directory_id(cluster, server)
-                : kafka::made_uuid(static_cast<std::uint64_t>(server.node_id), cluster.id, place++);
+                : kafka::made_uuid(static_cast<std::uint64_t>(server.node_id), cluster.id, index++);
         write_file(
             directory + "/meta.properties",
             kafka::MetaPropertiesFile(cluster.id, kafka::BrokerId{server.node_id}, id).text());

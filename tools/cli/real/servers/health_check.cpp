@@ -33,8 +33,9 @@ std::string health_problem(kafka::MetadataImage const& image,
 
 void mark_not_recovered(RunRecord& record, std::string const& problem)
 {
-    std::string const what = "the cluster did not recover after the faults were healed: " + problem;
-    mark_inconclusive(record, {"not-recovered", "", what, true});
+    std::string const message =
+        "the cluster did not recover after the faults were healed: " + problem;
+    mark_inconclusive(record, {"not-recovered", "", message, true});
 }
 
 void mark_inconclusive(RunRecord& record, kafka::Notice const& notice)
@@ -57,25 +58,26 @@ TrafficMonitor::TrafficMonitor(kafka::Scenario const& scenario)
 {
 }
 
-void TrafficMonitor::see(sim::Instant at, kafka::Observation const& fact, std::uint32_t workload)
+void TrafficMonitor::observe(sim::Instant at, kafka::Observation const& observation,
+                             std::uint32_t workload)
 {
-    last_ = std::max(last_, at);
-    track_producers(at, fact);
-    if (auto const* written = get_if<kafka::RecordsAcknowledged>(&fact)) {
+    last_activity_ = std::max(last_activity_, at);
+    track_producers(at, observation);
+    if (auto const* written = get_if<kafka::RecordsAcknowledged>(&observation)) {
         std::int64_t& end = written_[written->partition];
         if (written->base_offset != kafka::no_offset)
             end = std::max(end, written->base_offset.value + 1);
-    } else if (auto const* read = get_if<kafka::RecordsConsumed>(&fact)) {
+    } else if (auto const* read = get_if<kafka::RecordsConsumed>(&observation)) {
         std::int64_t& end = read_[{workload, read->partition}];
         end = std::max(end, read->to.value);
-    } else if (auto const* shared = get_if<kafka::ShareConsumerEvent>(&fact);
+    } else if (auto const* shared = get_if<kafka::ShareConsumerEvent>(&observation);
                shared != nullptr && shared->kind == kafka::ShareConsumerEvent::Kind::delivered) {
         std::int64_t& end = read_[{workload, shared->partition}];
         end = std::max(end, shared->last.value + 1);
     }
 }
 
-void TrafficMonitor::track_producers(sim::Instant at, kafka::Observation const& fact)
+void TrafficMonitor::track_producers(sim::Instant at, kafka::Observation const& observation)
 {
     auto const complete = [this](auto const& outcome) {
         if (producers_[outcome.client].pending == outcome.batch->first_number)
@@ -83,16 +85,16 @@ void TrafficMonitor::track_producers(sim::Instant at, kafka::Observation const& 
         std::erase_if(producers_[outcome.client].pending_by_partition,
                       [&](auto const& last) { return last.second == outcome.batch->first_number; });
     };
-    if (auto const* sent = get_if<kafka::RecordsSent>(&fact)) {
+    if (auto const* sent = get_if<kafka::RecordsSent>(&observation)) {
         producers_[sent->client].pending = sent->batch->first_number;
         producers_[sent->client].pending_by_partition[sent->partition] = sent->batch->first_number;
         producers_[sent->client].sent_at = at;
-    } else if (auto const* written = get_if<kafka::RecordsAcknowledged>(&fact)) {
+    } else if (auto const* written = get_if<kafka::RecordsAcknowledged>(&observation)) {
         complete(*written);
         producers_[written->client].acknowledged_at = at;
-    } else if (auto const* failed = get_if<kafka::RecordsFailed>(&fact))
+    } else if (auto const* failed = get_if<kafka::RecordsFailed>(&observation))
         complete(*failed);
-    else if (auto const* finished = get_if<kafka::ClientFinished>(&fact))
+    else if (auto const* finished = get_if<kafka::ClientFinished>(&observation))
         producers_.erase(finished->client);
 }
 
@@ -101,7 +103,7 @@ std::optional<std::uint32_t> TrafficMonitor::stalled_producer(sim::Instant heale
 {
     for (auto const& [client, producer] : producers_) {
         bool stalled = producer.pending && producer.acknowledged_at < healed;
-        // A client's last facts may arrive a moment after it was killed.
+        // A client's last reports may arrive a moment after it was killed.
         for (auto const& [at, killed] : kills)
             stalled = stalled && !(killed == client && at + quiet_period >= producer.sent_at);
         if (stalled)
@@ -114,10 +116,11 @@ bool TrafficMonitor::has_backlog(kafka::Scenario const& scenario, kafka::Names c
 {
     for (std::uint32_t i = 0; i < scenario.workloads.size(); ++i) {
         auto const* const reader = std::get_if<kafka::ReaderWorkload>(&scenario.workloads[i].is);
-        auto const* const pipe = std::get_if<kafka::TransformWorkload>(&scenario.workloads[i].is);
-        if (reader == nullptr && pipe == nullptr)
+        auto const* const transform =
+            std::get_if<kafka::TransformWorkload>(&scenario.workloads[i].is);
+        if (reader == nullptr && transform == nullptr)
             continue;
-        auto const& topics = reader != nullptr ? reader->topics : pipe->topics;
+        auto const& topics = reader != nullptr ? reader->topics : transform->topics;
         for (auto const& [partition, end] : written_)
             if (auto const read = read_.find({i, partition});
                 (read == read_.end() || read->second < end) &&
@@ -130,18 +133,18 @@ bool TrafficMonitor::has_backlog(kafka::Scenario const& scenario, kafka::Names c
 bool TrafficMonitor::has_pending_sends() const
 {
     return std::ranges::any_of(
-        producers_, [](auto const& one) { return !one.second.pending_by_partition.empty(); });
+        producers_, [](auto const& entry) { return !entry.second.pending_by_partition.empty(); });
 }
 
 bool TrafficMonitor::is_drained(sim::Instant now) const
 {
-    constexpr sim::Duration long_enough{12'000'000'000};  // Time to find a new coordinator.
-    bool const all_read = std::all_of(read_.begin(), read_.end(), [&](auto const& one) {
-        auto const written = written_.find(one.first.second);
-        return written == written_.end() || one.second >= written->second;
+    constexpr sim::Duration long_quiet_period{12'000'000'000};  // Time to find a new coordinator.
+    bool const all_read = std::all_of(read_.begin(), read_.end(), [&](auto const& entry) {
+        auto const written = written_.find(entry.first.second);
+        return written == written_.end() || entry.second >= written->second;
     });
     bool const is_complete = all_read && !(read_.empty() && has_consumers_) && !has_pending_sends();
-    return now - last_ >= (is_complete ? quiet_period : long_enough);
+    return now - last_activity_ >= (is_complete ? quiet_period : long_quiet_period);
 }
 
 }  // namespace odradek::cli

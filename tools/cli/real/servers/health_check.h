@@ -36,14 +36,14 @@ public:
     explicit TrafficMonitor(kafka::Scenario const& scenario);
 
     // `workload` is the index of the reporting client's workload in the scenario.
-    void see(sim::Instant at, kafka::Observation const& fact, std::uint32_t workload);
+    void observe(sim::Instant at, kafka::Observation const& observation, std::uint32_t workload);
     // True after a short quiet period if no send is pending and the consumers have read all
     // acknowledged records of their partitions, and otherwise after a long one.
     bool is_drained(sim::Instant now) const;
     // A producer waits for a result, or a workload has yet to read a record of its topics.
     bool has_backlog(kafka::Scenario const& scenario, kafka::Names const& names) const;
     // Whether a record was recently written or read.
-    bool is_flowing(sim::Instant now) const { return now - last_ < quiet_period; }
+    bool is_flowing(sim::Instant now) const { return now - last_activity_ < quiet_period; }
     // A producer that still waits for its last record, and has had no acknowledgement since the
     // faults were healed. `kills` lists the time and client of each kill.
     using Kills = std::vector<std::pair<sim::Instant, std::uint32_t>>;
@@ -57,7 +57,7 @@ private:
         sim::Instant acknowledged_at;
     };
     bool has_pending_sends() const;
-    void track_producers(sim::Instant at, kafka::Observation const& fact);
+    void track_producers(sim::Instant at, kafka::Observation const& observation);
 
     // Longer than the interval between two polls of a live consumer.
     static constexpr sim::Duration quiet_period{2'000'000'000};
@@ -65,7 +65,7 @@ private:
     std::map<kafka::TopicPartition, std::int64_t> written_;  // Exclusive end offsets.
     std::map<std::pair<std::uint32_t, kafka::TopicPartition>, std::int64_t> read_;  // By workload.
     std::map<std::uint32_t, Producer> producers_;
-    sim::Instant last_;
+    sim::Instant last_activity_;
     bool has_consumers_;
 };
 

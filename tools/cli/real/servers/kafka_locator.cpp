@@ -48,8 +48,8 @@ Jars jars_in(std::filesystem::path const& folder)
 Jars jars_of(std::string const& folder)
 {
     std::filesystem::path const path = std::filesystem::absolute(folder);
-    Jars const below = jars_in(path / "libs");
-    return below.release.empty() ? jars_in(path) : below;
+    Jars const libs = jars_in(path / "libs");
+    return libs.release.empty() ? jars_in(path) : libs;
 }
 
 // Returns 4.4 for "4.4.0" and "4.4.0-rc1".
@@ -123,31 +123,32 @@ KafkaHome find_kafka_of(kafka::KafkaVersion version)
             jars.has_server && version_in_release(jars.release) == version)
             return home_of(jars);
     int newest = 0;
-    std::string const first = kafka::to_string(version) + ".";
-    std::error_code none;
-    for (auto const& entry : std::filesystem::directory_iterator(kafka_cache(), none))
+    std::string const prefix = kafka::to_string(version) + ".";
+    std::error_code ignored;
+    for (auto const& entry : std::filesystem::directory_iterator(kafka_cache(), ignored))
         if (std::string const name = entry.path().filename().string();
-            name.starts_with(first) && numbers_in(name) == 3)
-            newest = std::max(newest, std::stoi(name.substr(first.size())));
-    return find_kafka(first + std::to_string(newest));
+            name.starts_with(prefix) && numbers_in(name) == 3)
+            newest = std::max(newest, std::stoi(name.substr(prefix.size())));
+    return find_kafka(prefix + std::to_string(newest));
 }
 
-KafkaHome find_kafka(std::string const& given)
+KafkaHome find_kafka(std::string const& release_or_folder)
 {
-    int const numbers = numbers_in(given);
-    if (numbers == 0 || std::filesystem::is_directory(given))
-        return home_in_folder(given);
-    kafka::KafkaVersion const version = simulated_version(given);
+    int const numbers = numbers_in(release_or_folder);
+    if (numbers == 0 || std::filesystem::is_directory(release_or_folder))
+        return home_in_folder(release_or_folder);
+    kafka::KafkaVersion const version = simulated_version(release_or_folder);
     if (numbers != 3)
         throw usage_error(
-            fmt::format("{} is not a full Kafka release number", given),
+            fmt::format("{} is not a full Kafka release number", release_or_folder),
             fmt::format("use three numbers, such as {}.0", kafka::to_string(version)));
     if (char const* const home = std::getenv("KAFKA_HOME"); home != nullptr && *home != '\0')
-        if (Jars const jars = jars_of(home); jars.release == given && jars.has_server)
+        if (Jars const jars = jars_of(home); jars.release == release_or_folder && jars.has_server)
             return home_of(jars);
     std::string const java = find_java();  // Fail before any download.
-    std::string const jars = published_kafka(given);
-    KafkaHome kafka{.release = given, .version = version, .class_path = jars + "/*", .java = java};
+    std::string const jars = published_kafka(release_or_folder);
+    KafkaHome kafka{
+        .release = release_or_folder, .version = version, .class_path = jars + "/*", .java = java};
     kafka.class_archive = class_archive(kafka, jars);
     return kafka;
 }

@@ -18,17 +18,17 @@ constexpr sim::Site kept_by_disk("real.power-loss");
 
 std::vector<std::filesystem::path> segments_in(std::string const& log_dir)
 {
-    std::vector<std::filesystem::path> all;
-    std::error_code absent;
-    for (auto const& partition : std::filesystem::directory_iterator(log_dir, absent)) {
+    std::vector<std::filesystem::path> segments;
+    std::error_code ignored;
+    for (auto const& partition : std::filesystem::directory_iterator(log_dir, ignored)) {
         if (!partition.is_directory())
             continue;
         for (auto const& file : std::filesystem::directory_iterator(partition))
             if (file.path().extension() == ".log")
-                all.push_back(file.path());
+                segments.push_back(file.path());
     }
-    std::sort(all.begin(), all.end());
-    return all;
+    std::sort(segments.begin(), segments.end());
+    return segments;
 }
 
 // Returns `durable` and the end position of each later batch. A file grows by whole batches, so
@@ -54,24 +54,24 @@ std::vector<std::string> cut_segments(std::vector<std::string> const& log_dirs,
     sim::Actor file_number = 0;
     for (std::string const& log_dir : log_dirs)
         for (std::filesystem::path const& segment : segments_in(log_dir)) {
-            std::uint64_t const whole = std::filesystem::file_size(segment);
+            std::uint64_t const full_size = std::filesystem::file_size(segment);
             std::vector<std::uint64_t> ends = unflushed(segment.string());
-            std::erase_if(ends, [&](std::uint64_t end) { return end >= whole; });
+            std::erase_if(ends, [&](std::uint64_t end) { return end >= full_size; });
             if (ends.empty() || model == kafka::PowerLoss::keep_all)
                 continue;
-            ends.push_back(whole);
+            ends.push_back(full_size);
             std::uint64_t const kept = model == kafka::PowerLoss::lose_unsynced
                                            ? 0
                                            : chance.below(kept_by_disk, file_number++, ends.size());
             std::uint64_t size = ends[kept];
             if (model == kafka::PowerLoss::torn_tail && kept > 0)
                 size = ends[kept - 1] + (ends[kept] - ends[kept - 1]) / 2;
-            if (size == whole)
+            if (size == full_size)
                 continue;
             std::filesystem::resize_file(segment, size);
             lines.push_back(fmt::format("{}/{} keeps {} of {} bytes",
                                         segment.parent_path().filename().string(),
-                                        segment.filename().string(), size, whole));
+                                        segment.filename().string(), size, full_size));
         }
     return lines;
 }
@@ -101,7 +101,7 @@ std::vector<std::string> UnflushedFiles::lose_power(std::string const& server,
         return {};
     Disk const disk = std::move(found->second);
     disks_.erase(found);
-    auto told = cut_segments(disk.log_dirs, model, seed, [&](std::string const& segment) {
+    auto lines = cut_segments(disk.log_dirs, model, seed, [&](std::string const& segment) {
         if (segment.find("/__cluster_metadata-") != std::string::npos)
             return std::vector<std::uint64_t>{};
         auto const known = disk.durable.find(segment);
@@ -109,7 +109,7 @@ std::vector<std::string> UnflushedFiles::lose_power(std::string const& server,
     });
     for (auto const& [path, text] : disk.checkpoints)
         write_file(path, text);
-    return told;
+    return lines;
 }
 
 }  // namespace odradek::cli

@@ -32,8 +32,8 @@ std::vector<std::string> ProcessRoster::all_names() const
 
 std::optional<kafka::NodeId> ProcessRoster::find(std::string const& name) const
 {
-    for (std::vector<kafka::NodeId> const* const some : {&roster().servers(), &roster().clients()})
-        for (kafka::NodeId const node : *some)
+    for (std::vector<kafka::NodeId> const* const nodes : {&roster().servers(), &roster().clients()})
+        for (kafka::NodeId const node : *nodes)
             if (this->name(node) == name)
                 return node;
     return std::nullopt;
@@ -49,28 +49,28 @@ std::optional<kafka::NodeId> ProcessRoster::controller(std::optional<std::int32_
 }
 
 std::optional<kafka::NodeId>
-ProcessRoster::source_of(kafka::Observation const& fact,
+ProcessRoster::source_of(kafka::Observation const& observation,
                          std::optional<std::int32_t> active_controller) const
 {
     using namespace kafka;
     return visit(
-        [&](auto const& is) -> std::optional<NodeId> {
-            using Is = std::decay_t<decltype(is)>;
+        [&](auto const& event) -> std::optional<NodeId> {
+            using Event = std::decay_t<decltype(event)>;
             // The admin client is numbered after all other clients, and has no process.
-            if constexpr (std::is_same_v<Is, ExternalRequest>)
-                return roster().broker_node(is.broker);
-            else if constexpr (requires { roster().clients()[is.client]; })
-                return is.client < roster().clients().size()
-                           ? std::optional(roster().clients()[is.client])
+            if constexpr (std::is_same_v<Event, ExternalRequest>)
+                return roster().broker_node(event.broker);
+            else if constexpr (requires { roster().clients()[event.client]; })
+                return event.client < roster().clients().size()
+                           ? std::optional(roster().clients()[event.client])
                            : std::nullopt;
-            else if constexpr (std::is_same_v<Is, RecordsAppended> ||
-                               std::is_same_v<Is, LogTruncated> ||
-                               std::is_same_v<Is, ReplicaDeleted>)
-                return roster().broker_node(is.broker);
+            else if constexpr (std::is_same_v<Event, RecordsAppended> ||
+                               std::is_same_v<Event, LogTruncated> ||
+                               std::is_same_v<Event, ReplicaDeleted>)
+                return roster().broker_node(event.broker);
             else
                 return controller(active_controller);
         },
-        fact);
+        observation);
 }
 
 std::vector<kafka::Action const*> all_actions(kafka::Scenario const& scenario)
@@ -120,18 +120,18 @@ std::vector<std::string> ProcessRoster::clients_to_pause() const
     std::vector<std::string> paused;
     for (kafka::Action const* const action : all_actions(situation_.scenario))
         for (kafka::SelectorTerm const& term : action->target.terms) {
-            bool const everybody = term.kind == kafka::SelectorKind::clients ||
-                                   term.kind == kafka::SelectorKind::all ||
-                                   term.kind == kafka::SelectorKind::there ||
-                                   term.kind == kafka::SelectorKind::requester;
+            bool const selects_any_client = term.kind == kafka::SelectorKind::clients ||
+                                            term.kind == kafka::SelectorKind::all ||
+                                            term.kind == kafka::SelectorKind::there ||
+                                            term.kind == kafka::SelectorKind::requester;
             if ((action->verb != kafka::Verb::pause && action->verb != kafka::Verb::clock) ||
-                (!everybody && term.kind != kafka::SelectorKind::client))
+                (!selects_any_client && term.kind != kafka::SelectorKind::client))
                 continue;
             for (kafka::NodeId const client : roster().clients())
-                if (std::string const& its = name(client);
-                    (everybody || its.starts_with(term.name + "[")) &&
-                    std::count(paused.begin(), paused.end(), its) == 0)
-                    paused.push_back(its);
+                if (std::string const& client_name = name(client);
+                    (selects_any_client || client_name.starts_with(term.name + "[")) &&
+                    std::count(paused.begin(), paused.end(), client_name) == 0)
+                    paused.push_back(client_name);
         }
     return paused;
 }
@@ -143,12 +143,12 @@ std::vector<kafka::BrokerId> brokers_of(kafka::SelectorTerm const& term,
                                         kafka::MetadataImage const& image)
 {
     using kafka::SelectorKind;
-    std::vector<kafka::BrokerId> meant;
+    std::vector<kafka::BrokerId> selected;
     auto const add = [&](kafka::BrokerId id) {
-        if (id != kafka::no_broker && std::count(meant.begin(), meant.end(), id) == 0)
-            meant.push_back(id);
+        if (id != kafka::no_broker && std::count(selected.begin(), selected.end(), id) == 0)
+            selected.push_back(id);
     };
-    auto const look = [&](kafka::PartitionRegistration const& partition) {
+    auto const select_from = [&](kafka::PartitionRegistration const& partition) {
         if (term.kind == SelectorKind::isr)
             std::for_each(partition.isr.begin(), partition.isr.end(), add);
         else if (term.kind == SelectorKind::preferred)
@@ -162,7 +162,9 @@ std::vector<kafka::BrokerId> brokers_of(kafka::SelectorTerm const& term,
     };
     if (term.kind == SelectorKind::primaries)
         image.for_each_partition(
-            [&](kafka::TopicPartition, kafka::PartitionRegistration const& one) { look(one); });
+            [&](kafka::TopicPartition, kafka::PartitionRegistration const& registration) {
+                select_from(registration);
+            });
     else if (term.kind == SelectorKind::coordinator || term.kind == SelectorKind::txn_coordinator) {
         auto const partition = kafka::internal_partition_in(
             image,
@@ -170,14 +172,14 @@ std::vector<kafka::BrokerId> brokers_of(kafka::SelectorTerm const& term,
                                                    : kafka::transaction_state_topic_name,
             term.name);
         if (partition)
-            look(*image.partition(*partition));
+            select_from(*image.partition(*partition));
     } else if (auto const topic = image.topic(std::string_view(term.name)))
         for (std::int32_t i = 0; i < topic->partition_count(); ++i)
             if (!term.first || (i >= *term.first && i <= term.last.value_or(*term.first)))
-                look(topic->partition(i));
+                select_from(topic->partition(i));
     if (term.kind == SelectorKind::primaries)
-        std::sort(meant.begin(), meant.end());
-    return meant;
+        std::sort(selected.begin(), selected.end());
+    return selected;
 }
 
 bool depends_on_metadata(kafka::SelectorTerm const& term)
@@ -205,9 +207,9 @@ kafka::Selector ProcessRoster::resolve_selector(kafka::Selector const& selector,
                                                 std::function<std::string()> const& ensemble_leader,
                                                 std::uint32_t step, sim::Chance& chance) const
 {
-    kafka::Selector written;
+    kafka::Selector resolved;
     auto const add = [&](kafka::SelectorKind kind, std::int32_t number, bool negated) {
-        kafka::SelectorTerm& term = written.terms.emplace_back();
+        kafka::SelectorTerm& term = resolved.terms.emplace_back();
         term.kind = kind;
         term.first = term.last = number;
         term.negated = negated;
@@ -229,21 +231,21 @@ kafka::Selector ProcessRoster::resolve_selector(kafka::Selector const& selector,
                 add(term.kind, *roster().number_of(kafka::Roster::Role::zookeeper, *node),
                     term.negated);
         } else if (!depends_on_metadata(term))
-            written.terms.push_back(term);
+            resolved.terms.push_back(term);
         else {
-            std::vector<kafka::BrokerId> meant = brokers_of(term, image);
-            if (auto const take = static_cast<std::size_t>(term.count.value_or(INT32_MAX));
-                take < meant.size()) {
+            std::vector<kafka::BrokerId> selected = brokers_of(term, image);
+            if (auto const limit = static_cast<std::size_t>(term.count.value_or(INT32_MAX));
+                limit < selected.size()) {
                 // The same draw as in the simulator (model/cluster/steps/selection.cpp).
                 static constexpr sim::Site site("selector.pick");
-                chance.shuffle(site, step, meant);
-                meant.resize(take);
+                chance.shuffle(site, step, selected);
+                selected.resize(limit);
             }
-            for (kafka::BrokerId const id : meant)
+            for (kafka::BrokerId const id : selected)
                 add(kafka::SelectorKind::broker, id.value, term.negated);
         }
     }
-    return written;
+    return resolved;
 }
 
 }  // namespace odradek::cli

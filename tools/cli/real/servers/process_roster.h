@@ -40,8 +40,8 @@ public:
     std::optional<kafka::NodeId> controller(std::optional<std::int32_t> id) const;
     // The process that an observation belongs to: the broker for replica events, the client for
     // client events, and otherwise the active controller.
-    std::optional<kafka::NodeId> source_of(kafka::Observation const& fact,
-                                           std::optional<std::int32_t> controller) const;
+    std::optional<kafka::NodeId> source_of(kafka::Observation const& observation,
+                                           std::optional<std::int32_t> active_controller) const;
     // Clients that need their own process, because a step pauses them or changes their clock.
     std::vector<std::string> clients_to_pause() const;
 

@@ -166,48 +166,48 @@ std::string quorum_addresses(std::vector<PlannedServer> const& servers,
 std::string server_properties(PlannedServer const& server, ServerPorts const& server_ports,
                               std::string const& quorum, bool can_change, MetadataFrom from)
 {
-    kafka::ConfigMap all;
+    kafka::ConfigMap properties;
     // Each broker allocates this buffer at startup. A short run does not need the default 128 MB.
-    all["log.cleaner.dedupe.buffer.size"] = "33554432";
+    properties["log.cleaner.dedupe.buffer.size"] = "33554432";
     for (auto const& [name, value] : server.config)
         if (applies_to_real_server(name))
-            all[name] =
+            properties[name] =
                 name == "cordoned.log.dirs" ? real_directories(server.folder, value) : value;
     for (auto const& [name, value] : server.store_config)
-        all[name] = value;
+        properties[name] = value;
     if (!server.is_controller)
-        all.erase("controller.quorum.auto.join.enable");
-    all["listeners"] = endpoints(server_ports.broker, server_ports.controller);
-    all["advertised.listeners"] =
+        properties.erase("controller.quorum.auto.join.enable");
+    properties["listeners"] = endpoints(server_ports.broker, server_ports.controller);
+    properties["advertised.listeners"] =
         endpoints(server_ports.broker_relay, server_ports.controller_relay);
-    all["log.dirs"] = fmt::format("{}", fmt::join(server.log_dirs, ","));
-    all["metadata.log.dir"] = server.metadata_log_dir;
+    properties["log.dirs"] = fmt::format("{}", fmt::join(server.log_dirs, ","));
+    properties["metadata.log.dir"] = server.metadata_log_dir;
     if (server.is_broker && from != MetadataFrom::log)
-        all["broker.id"] = std::to_string(server.node_id);
+        properties["broker.id"] = std::to_string(server.node_id);
     else {
-        all["process.roles"] = !server.is_controller ? "broker"
-                               : server.is_broker    ? "broker,controller"
-                                                     : "controller";
-        all["node.id"] = std::to_string(server.node_id);
+        properties["process.roles"] = !server.is_controller ? "broker"
+                                      : server.is_broker    ? "broker,controller"
+                                                            : "controller";
+        properties["node.id"] = std::to_string(server.node_id);
     }
     if (from != MetadataFrom::zookeeper) {
-        all["listener.security.protocol.map"] = "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT";
-        all["controller.listener.names"] = "CONTROLLER";
-        all[can_change ? "controller.quorum.bootstrap.servers" : "controller.quorum.voters"] =
-            quorum;
+        properties["listener.security.protocol.map"] = "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT";
+        properties["controller.listener.names"] = "CONTROLLER";
+        properties[can_change ? "controller.quorum.bootstrap.servers"
+                              : "controller.quorum.voters"] = quorum;
     }
     if (from != MetadataFrom::log)
-        all["zookeeper.connect"] = server_ports.zookeeper;
+        properties["zookeeper.connect"] = server_ports.zookeeper;
     if (from == MetadataFrom::both) {
-        all["zookeeper.metadata.migration.enable"] = "true";
-        all["inter.broker.listener.name"] = "PLAINTEXT";
+        properties["zookeeper.metadata.migration.enable"] = "true";
+        properties["inter.broker.listener.name"] = "PLAINTEXT";
     }
     if (!server.sasl_users.empty())
-        add_sasl_listener(all, server, server_ports);
+        add_sasl_listener(properties, server, server_ports);
     if (!server.rack.empty())
-        all["broker.rack"] = server.rack;
+        properties["broker.rack"] = server.rack;
     std::string text;
-    for (auto const& [name, value] : all)
+    for (auto const& [name, value] : properties)
         text += as_property(name, value);
     return text;
 }

@@ -110,7 +110,7 @@ struct Servers::Server {
 
 Servers::Servers(kafka::Scenario const& scenario, KafkaHome const& kafka, std::string const& folder,
                  ClusterHost& host)
-    : jvm_(small_jvm(folder)),
+    : jvm_(small_jvm_options(folder)),
       host_(host),
       folder_(folder),
       healthy_store_(scenario.cluster.remote_store)
@@ -152,30 +152,30 @@ Servers::Server& Servers::find(std::string const& server) const
 
 void Servers::start()
 {
-    std::vector<std::string> first;
-    std::vector<std::string> then;
+    std::vector<std::string> zookeepers;
+    std::vector<std::string> kafka_servers;
     for (auto const& server : servers_)
         if (server->plan.is_zookeeper)
-            first.push_back(server->plan.name);
+            zookeepers.push_back(server->plan.name);
         else if (!server->plan.is_spare &&
                  (server->metadata == MetadataFrom::log || server->plan.is_broker))
-            then.push_back(server->plan.name);
-    start_and_await(first);
-    start_and_await(then);
+            kafka_servers.push_back(server->plan.name);
+    start_and_await(zookeepers);
+    start_and_await(kafka_servers);
 }
 
 void Servers::start_and_await(std::vector<std::string> const& servers)
 {
     for (std::string const& name : servers)
         start(name);
-    RealClock const since(host_);
+    RealClock const stopwatch(host_);
     for (std::string const& name : servers)
         while (!is_ready(name)) {
             if (interrupted_flag())
                 throw UserError{ExitCode::interrupted, {}, "interrupted"};
             if (!is_running(name))
                 throw UserError{ExitCode::io, name, "failed to start: " + log_excerpt(name)};
-            if (since.now().ns > start_timeout.ns)
+            if (stopwatch.now().ns > start_timeout.ns)
                 throw UserError{ExitCode::io, name,
                                 fmt::format("is not ready after {} s: {}",
                                             start_timeout.ms() / 1'000, log_excerpt(name))};
@@ -259,9 +259,10 @@ bool Servers::is_running(std::string const& server)
 
 bool Servers::is_ready(std::string const& server)
 {
-    Server& one = find(server);
+    Server& target = find(server);
     return is_running(server) &&
-           one.ready.is_in(one.plan.log_file(), one.plan.ready_message(one.metadata));
+           target.ready.has_appeared(target.plan.log_file(),
+                                     target.plan.ready_message(target.metadata));
 }
 
 bool Servers::is_serving(std::string const& server)
@@ -271,10 +272,10 @@ bool Servers::is_serving(std::string const& server)
 
 void Servers::crash(std::string const& server)
 {
-    Server& one = find(server);
+    Server& target = find(server);
     if (!is_running(server))
         return;
-    one.process->kill();
+    target.process->kill();
     host_.network().disconnect(server);
 }
 
@@ -284,75 +285,77 @@ void Servers::shut_down(std::string const& server)
         find(server).process->signal(SIGTERM);
 }
 
-void Servers::start(std::string const& server, KafkaHome const* other)
+void Servers::start(std::string const& server, KafkaHome const* release)
 {
-    Server& one = find(server);
+    Server& target = find(server);
     ENSURE(!is_running(server), "a server is stopped before it is started");
-    if (other != nullptr)
-        one.kafka = *other;
-    std::vector<std::string> command{one.kafka.java, heap(one.plan)};
+    if (release != nullptr)
+        target.kafka = *release;
+    std::vector<std::string> command{target.kafka.java, heap(target.plan)};
     command.insert(command.end(), jvm_.begin(), jvm_.end());
-    if (one.plan.is_zookeeper)
+    if (target.plan.is_zookeeper)
         command.emplace_back("-Dzookeeper.preAllocSize=64");  // In kB; --out saves these logs.
-    if (!one.kafka.class_archive.empty())
+    if (!target.kafka.class_archive.empty())
         // The JVM silently ignores an archive from another Java release.
         for (std::string const& option :
-             {"-XX:SharedArchiveFile=" + one.kafka.class_archive, std::string("-Xlog:disable"),
+             {"-XX:SharedArchiveFile=" + target.kafka.class_archive, std::string("-Xlog:disable"),
               std::string("-Xlog:all=error:stderr")})
             command.push_back(option);
     for (std::string const& word :
-         {std::string("-cp"), one.kafka.class_path,
-          std::string(one.plan.is_zookeeper ? zookeeper_main : "kafka.Kafka"),
-          one.plan.properties_file()})
+         {std::string("-cp"), target.kafka.class_path,
+          std::string(target.plan.is_zookeeper ? zookeeper_main : "kafka.Kafka"),
+          target.plan.properties_file()})
         command.push_back(word);
-    if (!one.plan.store_config.empty())
+    if (!target.plan.store_config.empty())
         command.insert(command.end(), {"--override", "remote.log.storage.manager.class.path=" +
-                                                         store_class_path(one.kafka)});
-    one.paused = false;
-    one.ready.begin_at_end_of(one.plan.log_file());
+                                                         store_class_path(target.kafka)});
+    target.paused = false;
+    target.ready.begin_at_end_of(target.plan.log_file());
     host_.network().allow_reconnect(server);
-    one.process.reset();
-    one.process = host_.start({server, std::move(command), one.plan.log_file(), one.plan.folder});
+    target.process.reset();
+    target.process =
+        host_.start({server, std::move(command), target.plan.log_file(), target.plan.folder});
 }
 
 void Servers::migrate(std::string const& server, MetadataFrom from)
 {
-    Server& one = find(server);
+    Server& target = find(server);
     ENSURE(!is_running(server), "a server is stopped before it is reconfigured for migration");
     // A new controller needs the cluster id that the brokers already use.
     for (auto const& other : servers_)
-        if (from == MetadataFrom::both && !one.plan.is_broker && other->plan.is_broker)
+        if (from == MetadataFrom::both && !target.plan.is_broker && other->plan.is_broker)
             cluster_.id = cluster_id_of(other->plan.folder);
-    if (from == MetadataFrom::both && !one.plan.is_broker && !was_started(server))
-        format_storage(cluster_, one.plan);
-    one.metadata = from;
-    std::filesystem::create_directories(one.plan.folder);
-    write_file(one.plan.properties_file(),
-               host_.with_visible_paths(server_properties(one.plan, one.server_ports, quorum_,
+    if (from == MetadataFrom::both && !target.plan.is_broker && !was_started(server))
+        format_storage(cluster_, target.plan);
+    target.metadata = from;
+    std::filesystem::create_directories(target.plan.folder);
+    write_file(target.plan.properties_file(),
+               host_.with_visible_paths(server_properties(target.plan, target.server_ports, quorum_,
                                                           voters_can_change_, from)));
-    host_.on_files_written(one.plan.properties_file());
+    host_.on_files_written(target.plan.properties_file());
 }
 
 void Servers::wipe(std::string const& server)
 {
-    Server& one = find(server);
+    Server& target = find(server);
     ENSURE(!is_running(server), "a server is stopped before its disk is replaced");
-    std::vector<std::string> directories = one.plan.log_dirs;
-    directories.push_back(one.plan.metadata_log_dir);
-    std::error_code absent;
+    std::vector<std::string> directories = target.plan.log_dirs;
+    directories.push_back(target.plan.metadata_log_dir);
+    std::error_code ignored;
     std::vector<std::filesystem::path> entries;
     for (std::string const& directory : directories)
-        for (auto const& entry : std::filesystem::directory_iterator(directory, absent))
+        for (auto const& entry : std::filesystem::directory_iterator(directory, ignored))
             if (entry.path().filename() != "myid")
                 entries.push_back(entry.path());
     for (std::filesystem::path const& entry : entries)
-        std::filesystem::remove_all(entry, absent);
-    ++one.plan.disk_number;
-    one.plan.votes = false;  // The voters' record names its former disk.
-    one.metadata_directory = to_string(metadata_directory_id(cluster_, one.plan));
-    if (!one.plan.is_zookeeper && (one.metadata == MetadataFrom::log || !one.plan.is_broker))
-        format_storage(cluster_, one.plan);
-    host_.on_files_written(one.plan.folder);
+        std::filesystem::remove_all(entry, ignored);
+    ++target.plan.disk_number;
+    target.plan.votes = false;  // The voters' record names its former disk.
+    target.metadata_directory = to_string(metadata_directory_id(cluster_, target.plan));
+    if (!target.plan.is_zookeeper &&
+        (target.metadata == MetadataFrom::log || !target.plan.is_broker))
+        format_storage(cluster_, target.plan);
+    host_.on_files_written(target.plan.folder);
 }
 
 void Servers::set_store_faults(std::vector<StoreFault> const& faults) const

@@ -49,9 +49,9 @@ public:
 
     void crash(std::string const& server);      // SIGKILL; waits for the exit.
     void shut_down(std::string const& server);  // SIGTERM; returns at once.
-    // Restarts a stopped server on its existing files, and returns at once. If `other` is given,
+    // Restarts a stopped server on its existing files, and returns at once. If `release` is given,
     // the server runs that release from now on.
-    void start(std::string const& server, KafkaHome const* other = nullptr);
+    void start(std::string const& server, KafkaHome const* release = nullptr);
     // Changes the metadata source of a stopped server, to migrate it to KRaft or to roll it back.
     // Throws UserError if its files cannot be written.
     void migrate(std::string const& server, MetadataFrom from);

@@ -37,14 +37,15 @@ public:
     // -- Migration from ZooKeeper to KRaft (KIP-866)
     // Sets the metadata source for the next start of a stopped server.
     virtual void migrate(std::string const& /*server*/, MetadataFrom /*from*/) {}
-    virtual void is_back(std::string const& /*server*/) {}  // It has restarted and is in sync.
+    virtual void on_back_in_sync(std::string const& /*server*/) {
+    }  // It has restarted and is in sync.
     // Whether a KRaft controller is active and mirrors its changes to ZooKeeper.
     virtual bool is_in_dual_write() { return false; }
     virtual void delete_znodes(std::vector<std::string> const& /*paths*/) {}
 
     // -- Loss of unflushed data (tools/cli/real/servers/power_loss.h)
     virtual void stop_flushing(std::string const& /*server*/) {}
-    virtual void flush_again(std::string const& /*server*/) {}
+    virtual void resume_flushing(std::string const& /*server*/) {}
     // The server must be dead. Returns one line for each file that has lost data.
     virtual std::vector<std::string> lose_unflushed(std::string const& /*server*/,
                                                     kafka::PowerLoss /*model*/,
@@ -62,10 +63,10 @@ public:
     virtual void resume(std::string const& process) = 0;
 
     // -- Client and admin commands (tools/cli/real/workloads/client_commands.h)
-    using Answer = std::function<void(nlohmann::json const& answer)>;
+    using ResponseHandler = std::function<void(nlohmann::json const& response)>;
     // Closes the client's connections before it is killed.
-    virtual void kill_client(std::string const& client, Answer then) = 0;
-    virtual void order(nlohmann::json order, Answer then) = 0;
+    virtual void kill_client(std::string const& client, ResponseHandler on_response) = 0;
+    virtual void send_command(nlohmann::json command, ResponseHandler on_response) = 0;
 };
 
 }  // namespace odradek::cli

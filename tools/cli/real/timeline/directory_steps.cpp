@@ -74,7 +74,7 @@ nlohmann::json DirectorySteps::moves(kafka::ResolvedStep const& step, sim::Chanc
 {
     static constexpr sim::Site site("real.move-replica");
     auto const& details = std::get<kafka::MoveReplicaDetails>(step.action.with);
-    nlohmann::json all = nlohmann::json::array();
+    nlohmann::json result = nlohmann::json::array();
     for (kafka::NodeId const node :
          step.action.target.empty() ? roster.roster().brokers() : step.targets) {
         std::int32_t const broker = roster.roster().broker_id(node).value;
@@ -84,11 +84,11 @@ nlohmann::json DirectorySteps::moves(kafka::ResolvedStep const& step, sim::Chanc
         if (!details.from && !details.topic.empty() && details.partition && details.broker &&
             details.directory) {
             auto const index = static_cast<std::size_t>(*details.directory);
-            all.push_back(move_json(details.topic, *details.partition, broker,
-                                    path_on_broker(*this, broker, config.log_dirs.at(index))));
-            return all;
+            result.push_back(move_json(details.topic, *details.partition, broker,
+                                       path_on_broker(*this, broker, config.log_dirs.at(index))));
+            return result;
         }
-        std::size_t turn = details.from ? 0 : random.below(site, 0, config.log_dirs.size());
+        std::size_t next_path = details.from ? 0 : random.below(site, 0, config.log_dirs.size());
         image.for_each_partition([&](kafka::TopicPartition id, auto const&) {
             std::string const topic = image.topic(id.topic)->name();
             if ((!details.topic.empty() && topic != details.topic) ||
@@ -97,23 +97,24 @@ nlohmann::json DirectorySteps::moves(kafka::ResolvedStep const& step, sim::Chanc
                 return;
             auto const paths = destinations_of(*this, details, broker, config, image.name_of(id));
             if (!paths.empty())
-                all.push_back(move_json(topic, id.partition, broker, paths[turn++ % paths.size()]));
+                result.push_back(
+                    move_json(topic, id.partition, broker, paths[next_path++ % paths.size()]));
         });
     }
-    return details.from || all.empty()
-               ? all
-               : nlohmann::json::array({all[random.below(site, 0, all.size())]});
+    return details.from || result.empty()
+               ? result
+               : nlohmann::json::array({result[random.below(site, 0, result.size())]});
 }
 
 void DirectorySteps::add_paths(kafka::Action const& action, nlohmann::json& command) const
 {
     if (auto const* reassign = std::get_if<kafka::ReassignDetails>(&action.with))
-        for (kafka::ReassignDetails::Partition const& one : reassign->partitions)
-            for (std::size_t i = 0; i < one.log_dirs.size(); ++i)
-                if (one.log_dirs[i] != "any")
-                    command["moves"].push_back(
-                        move_json(one.topic, one.partition, one.replicas[i],
-                                  path_on_broker(*this, one.replicas[i], one.log_dirs[i])));
+        for (kafka::ReassignDetails::Partition const& partition : reassign->partitions)
+            for (std::size_t i = 0; i < partition.log_dirs.size(); ++i)
+                if (partition.log_dirs[i] != "any")
+                    command["moves"].push_back(move_json(
+                        partition.topic, partition.partition, partition.replicas[i],
+                        path_on_broker(*this, partition.replicas[i], partition.log_dirs[i])));
     auto const* config = std::get_if<kafka::ConfigDetails>(&action.with);
     if (config == nullptr || !config->broker)
         return;

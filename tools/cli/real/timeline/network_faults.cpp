@@ -9,7 +9,7 @@ namespace odradek::cli {
 
 namespace {
 
-PathFaults way_of(kafka::Action const& action)
+PathFaults path_faults_of(kafka::Action const& action)
 {
     switch (action.verb) {
     case kafka::Verb::link:
@@ -28,66 +28,69 @@ bool is_among(NetworkFaults::Processes const& processes, std::string const& name
 
 }  // namespace
 
-NetworkFaults::NetworkFaults(RelayNetwork& relays, Processes everybody)
-    : relays_(relays), all_processes_(std::move(everybody))
+NetworkFaults::NetworkFaults(RelayNetwork& relays, Processes all_processes)
+    : relays_(relays), all_processes_(std::move(all_processes))
 {
 }
 
-int NetworkFaults::begin(kafka::Action const& by, std::uint32_t step, Processes const& targets,
+int NetworkFaults::begin(kafka::Action const& action, std::uint32_t step, Processes const& targets,
                          std::vector<Processes> const& sides)
 {
     std::set<Pair> pairs;
-    kafka::for_each_link(targets, sides, all_processes_, by.symmetric, [&](auto& from, auto& to) {
-        if (from != to)
-            pairs.emplace(from, to);
-    });
-    ++begun_;
+    kafka::for_each_link(targets, sides, all_processes_, action.symmetric,
+                         [&](auto& from, auto& to) {
+                             if (from != to)
+                                 pairs.emplace(from, to);
+                         });
+    ++last_fault_id_;
     for (Pair const& pair : pairs)
-        faults_.push_back({begun_, step, pair, way_of(by)});
+        faults_.push_back({last_fault_id_, step, pair, path_faults_of(action)});
     update_paths(pairs);
-    return begun_;
+    return last_fault_id_;
 }
 
 void NetworkFaults::end(int fault)
 {
-    remove_faults([&](Fault const& each) { return each.number == fault; });
+    remove_faults([&](Fault const& candidate) { return candidate.number == fault; });
 }
 
-void NetworkFaults::heal(Processes const& of, std::optional<std::uint32_t> step)
+void NetworkFaults::heal(Processes const& processes, std::optional<std::uint32_t> step)
 {
-    remove_faults([&](Fault const& each) {
-        return (!step || *step == each.step) &&
-               (of.empty() || is_among(of, each.pair.first) || is_among(of, each.pair.second));
+    remove_faults([&](Fault const& candidate) {
+        return (!step || *step == candidate.step) &&
+               (processes.empty() || is_among(processes, candidate.pair.first) ||
+                is_among(processes, candidate.pair.second));
     });
 }
 
 void NetworkFaults::remove_faults(std::function<bool(Fault const&)> const& matches)
 {
-    std::set<Pair> mended;
+    std::set<Pair> healed;
     std::erase_if(faults_, [&](Fault const& fault) {
         bool const is_over = matches(fault);
         if (is_over)
-            mended.insert(fault.pair);
+            healed.insert(fault.pair);
         return is_over;
     });
-    update_paths(mended);
+    update_paths(healed);
 }
 
 void NetworkFaults::update_paths(std::set<Pair> const& pairs)
 {
-    std::map<Pair, PathFaults> ways;
+    std::map<Pair, PathFaults> effects;
     for (Pair const& pair : pairs)
-        ways[pair];
+        effects[pair];
     for (Fault const& fault : faults_) {
-        auto const found = ways.find(fault.pair);
-        if (found == ways.end())
+        auto const found = effects.find(fault.pair);
+        if (found == effects.end())
             continue;
-        PathFaults& way = found->second;
-        way.cut |= fault.way.cut;
-        way.held |= fault.way.held;
-        way.links.insert(way.links.end(), fault.way.links.begin(), fault.way.links.end());
+        PathFaults& effect = found->second;
+        effect.cut |= fault.effect.cut;
+        effect.held |= fault.effect.held;
+        effect.links.insert(effect.links.end(), fault.effect.links.begin(),
+                            fault.effect.links.end());
     }
-    relays_.set(ways);
+    relays_.set(effects);
 }
 
 }  // namespace odradek::cli

@@ -19,18 +19,18 @@ class NetworkFaults {
 public:
     using Processes = std::vector<std::string>;  // "broker-1", "controller-0", "shop[0]"
 
-    // `everybody` lists the processes from which an isolated process is cut off.
-    NetworkFaults(RelayNetwork& relays, Processes everybody);
+    // `all_processes` lists the processes from which an isolated process is cut off.
+    NetworkFaults(RelayNetwork& relays, Processes all_processes);
 
     // Starts a partition, isolate, hold or link action, and returns an id for end(). `targets` are
     // its selected processes, or `sides` if it has `between`. `step` identifies it for heal().
-    int begin(kafka::Action const& by, std::uint32_t step, Processes const& targets,
+    int begin(kafka::Action const& action, std::uint32_t step, Processes const& targets,
               std::vector<Processes> const& sides);
     // Does nothing if the fault has already been healed.
     void end(int fault);
     // Removes the faults that affect these processes, or all faults if the list is empty. `step`
     // restricts this to the faults of one step.
-    void heal(Processes const& of = {}, std::optional<std::uint32_t> step = {});
+    void heal(Processes const& processes = {}, std::optional<std::uint32_t> step = {});
 
 private:
     using Pair = std::pair<std::string, std::string>;  // From, to.
@@ -38,7 +38,7 @@ private:
         int number{0};
         std::uint32_t step{0};
         Pair pair;
-        PathFaults way;
+        PathFaults effect;
     };
 
     void remove_faults(std::function<bool(Fault const&)> const& matches);
@@ -47,7 +47,7 @@ private:
     RelayNetwork& relays_;
     Processes all_processes_;
     std::vector<Fault> faults_;  // In the order in which they began.
-    int begun_{0};
+    int last_fault_id_{0};
 };
 
 }  // namespace odradek::cli

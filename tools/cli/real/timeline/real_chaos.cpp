@@ -32,7 +32,7 @@ private:
     RealChaos const& chaos_;
 };
 
-RealChaos::RealChaos(ProcessRoster const& roster, Actors& actors, Sight const& metadata,
+RealChaos::RealChaos(ProcessRoster const& roster, Actors& actors, MetadataView const& metadata,
                      kafka::TimelineState& state, sim::Agenda& agenda, sim::Chance& random)
     : budget(roster.situation().node_count()),
       roster_(roster),

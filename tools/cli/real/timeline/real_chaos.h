@@ -11,7 +11,7 @@ namespace odradek::cli {
 
 class RealChaos {
 public:
-    RealChaos(ProcessRoster const& roster, Actors& actors, Sight const& metadata,
+    RealChaos(ProcessRoster const& roster, Actors& actors, MetadataView const& metadata,
               kafka::TimelineState& state, sim::Agenda& agenda, sim::Chance& random);
 
     void begin();
@@ -26,7 +26,7 @@ private:
 
     ProcessRoster const& roster_;
     Actors& actors_;
-    Sight const& metadata_;
+    MetadataView const& metadata_;
     kafka::TimelineState& state_;
     sim::Agenda& agenda_;
     sim::Chance& random_;

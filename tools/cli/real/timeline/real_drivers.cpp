@@ -16,7 +16,8 @@ void RealProcessDriver::start_client(kafka::Roster::Client const& client)
     running_clients_.insert(client.node);
     layout.roster.for_each_of(client.workload, [&](auto const& member, std::int32_t number) {
         if (member.node == client.node)
-            actors_.order(start_command(layout.scenario, layout.workload(client), number), {});
+            actors_.send_command(start_command(layout.scenario, layout.workload(client), number),
+                                 {});
     });
 }
 
@@ -30,7 +31,7 @@ void RealProcessDriver::start(kafka::NodeId node)
                process_roster_.roster().broker_id(node)});
 }
 
-Actors::Answer RealProcessDriver::on_exit(kafka::NodeId client)
+Actors::ResponseHandler RealProcessDriver::on_exit(kafka::NodeId client)
 {
     return [this, client](nlohmann::json const&) { running_clients_.erase(client); };
 }
@@ -61,7 +62,7 @@ void RealProcessDriver::shut_down(kafka::NodeId node)
     if (states_[node].stopping)
         return;
     if (is_client(node))
-        actors_.order(stop_command(process_roster_.name(node)), on_exit(node));
+        actors_.send_command(stop_command(process_roster_.name(node)), on_exit(node));
     else
         actors_.shut_down(process_roster_.name(node));
 }
@@ -82,9 +83,10 @@ void RealProcessDriver::send(kafka::NodeId client, kafka::Order command)
 {
     std::string const& name = process_roster_.name(client);
     if (auto const* work = std::get_if<kafka::ConsumerOrder>(&command))
-        actors_.order(work->seek ? seek_command(name, *work->seek) : set_command(name, *work), {});
+        actors_.send_command(
+            work->seek ? seek_command(name, *work->seek) : set_command(name, *work), {});
     else
-        actors_.order(set_command(name, std::get<std::optional<kafka::Rate>>(command)), {});
+        actors_.send_command(set_command(name, std::get<std::optional<kafka::Rate>>(command)), {});
 }
 
 void RealUpgrades::restarted(kafka::NodeId server, kafka::Restarts::Round const& round,
@@ -92,7 +94,7 @@ void RealUpgrades::restarted(kafka::NodeId server, kafka::Restarts::Round const&
 {
     std::string const& name = process_roster_.name(server);
     if (round.migrates)
-        actors_.is_back(name);
+        actors_.on_back_in_sync(name);
     trace_(name + (actors_.is_running(name) ? " is back in sync" : " has stopped") +
            (round.left.empty()
                 ? ""

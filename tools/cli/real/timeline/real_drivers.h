@@ -18,7 +18,7 @@
 namespace odradek::cli {
 
 // The cluster's current metadata. The image is updated in place.
-struct Sight {
+struct MetadataView {
     kafka::MetadataImage const& image;
     std::function<std::optional<std::int32_t>()> controller;  // The active controller's node.id.
     // The ZooKeeper leader, such as "zk-1"; empty if there is none.
@@ -60,7 +60,7 @@ private:
     {
         return process_roster_.roster().client_number(node).has_value();
     }
-    Actors::Answer on_exit(kafka::NodeId client);
+    Actors::ResponseHandler on_exit(kafka::NodeId client);
 
     ProcessRoster const& process_roster_;
     Actors& actors_;
@@ -74,7 +74,7 @@ private:
 class RealUpgrades final : public kafka::RestartDriver, public kafka::MigrationDriver {
 public:
     RealUpgrades(ProcessRoster const& process_roster, Actors& actors, RealProcessDriver& processes,
-                 Sight const& metadata, TraceLine trace)
+                 MetadataView const& metadata, TraceLine trace)
         : process_roster_(process_roster),
           actors_(actors),
           processes_(processes),
@@ -105,7 +105,7 @@ private:
     ProcessRoster const& process_roster_;
     Actors& actors_;
     RealProcessDriver& processes_;
-    Sight const& metadata_;
+    MetadataView const& metadata_;
     TraceLine trace_;
     std::map<kafka::NodeId, bool> in_kraft_mode_;
 };

@@ -14,28 +14,28 @@
 namespace odradek::cli {
 
 // Called before any server starts.
-RealProcesses::Releases RealProcesses::find_others(kafka::Scenario const& scenario)
+RealProcesses::Releases RealProcesses::find_upgrade_releases(kafka::Scenario const& scenario)
 {
-    Releases others;
+    Releases releases;
     for (kafka::Step const& step : scenario.timeline) {
         auto const* restart = std::get_if<kafka::CleanRestartDetails>(&step.action.with);
         if (restart == nullptr || !restart->kafka || *restart->kafka == scenario.run.kafka ||
-            others.contains(*restart->kafka))
+            releases.contains(*restart->kafka))
             continue;
         KafkaHome const& other =
-            others.emplace(*restart->kafka, find_kafka_of(*restart->kafka)).first->second;
+            releases.emplace(*restart->kafka, find_kafka_of(*restart->kafka)).first->second;
         fmt::print(stderr, "odradek: the upgrade to {} uses Kafka release {}\n",
                    to_string(other.version), other.release);
         if (kafka::uses_tiered_storage(scenario))
             store_class_path(other);
     }
-    return others;
+    return releases;
 }
 
-RealProcesses::RealProcesses(Servers& servers, Releases const& others, Clients& clients,
+RealProcesses::RealProcesses(Servers& servers, Releases const& releases, Clients& clients,
                              RelayNetwork& relays, Journal& journal, RealClock const& clock)
     : servers_(servers),
-      others_(others),
+      upgrade_releases_(releases),
       clients_(clients),
       relays_(relays),
       journal_(journal),
@@ -48,7 +48,7 @@ bool RealProcesses::is_ready(std::string const& server) { return servers_.is_rea
 
 void RealProcesses::crash(std::string const& server)
 {
-    journal_.crashed(clock_.now(), server);
+    journal_.on_crash(clock_.now(), server);
     servers_.crash(server);
     starting_.erase(server);
 }
@@ -58,10 +58,10 @@ void RealProcesses::shut_down(std::string const& server) { servers_.shut_down(se
 void RealProcesses::start(std::string const& server, std::optional<kafka::KafkaVersion> version)
 {
     starting_[server] = clock_.now();
-    if (auto const changed = to_start_with_.extract(server))
-        migrated_.push_back({clock_.now(), server, changed.mapped()});
-    auto const other = version ? others_.find(*version) : others_.end();
-    servers_.start(server, other == others_.end() ? nullptr : &other->second);
+    if (auto const changed = next_metadata_source_.extract(server))
+        migration_events_.push_back({clock_.now(), server, changed.mapped()});
+    auto const other = version ? upgrade_releases_.find(*version) : upgrade_releases_.end();
+    servers_.start(server, other == upgrade_releases_.end() ? nullptr : &other->second);
 }
 
 Voter RealProcesses::voter(std::string const& controller)
@@ -73,12 +73,12 @@ Voter RealProcesses::voter(std::string const& controller)
 void RealProcesses::migrate(std::string const& server, MetadataFrom from)
 {
     servers_.migrate(server, from);
-    to_start_with_.insert_or_assign(server, from);
+    next_metadata_source_.insert_or_assign(server, from);
 }
 
-void RealProcesses::is_back(std::string const& server)
+void RealProcesses::on_back_in_sync(std::string const& server)
 {
-    migrated_.push_back({clock_.now(), server, std::nullopt});
+    migration_events_.push_back({clock_.now(), server, std::nullopt});
 }
 
 bool RealProcesses::is_in_dual_write()
@@ -101,32 +101,34 @@ void RealProcesses::delete_znodes(std::vector<std::string> const& paths)
 
 MigrationHistory RealProcesses::migration(std::int64_t zero_ms) const
 {
-    struct Entered {
+    struct DriverTransition {
         std::string controller;
         DriverEntry entry;
     };
-    std::vector<Entered> entered;
+    std::vector<DriverTransition> transitions;
     for (std::string const& name : servers_.names())
         if (!servers_.is_broker(name))
             for (DriverEntry const& entry : driver_entries(servers_.log_file(name), zero_ms))
-                entered.push_back({name, entry});
-    std::stable_sort(entered.begin(), entered.end(),
-                     [](Entered const& a, Entered const& b) { return a.entry.at < b.entry.at; });
-    MigrationHistory course;
-    auto next = entered.begin();
+                transitions.push_back({name, entry});
+    std::stable_sort(transitions.begin(), transitions.end(),
+                     [](DriverTransition const& a, DriverTransition const& b) {
+                         return a.entry.at < b.entry.at;
+                     });
+    MigrationHistory history;
+    auto next = transitions.begin();
     auto const enter_until = [&](sim::Instant at) {
-        for (; next != entered.end() && next->entry.at <= at; ++next)
-            course.enters(next->entry.at, next->controller, next->entry.states);
+        for (; next != transitions.end() && next->entry.at <= at; ++next)
+            history.on_driver_state(next->entry.at, next->controller, next->entry.states);
     };
-    for (Migrated const& one : migrated_) {
-        enter_until(one.at);
-        if (one.starts_with)
-            course.starts(one.at, one.server, *one.starts_with);
+    for (MigrationEvent const& event : migration_events_) {
+        enter_until(event.at);
+        if (event.starts_with)
+            history.on_server_start(event.at, event.server, *event.starts_with);
         else
-            course.is_back(one.at, one.server);
+            history.on_back_in_sync(event.at, event.server);
     }
     enter_until(sim::Instant::never());
-    return course;
+    return history;
 }
 
 void RealProcesses::stop_flushing(std::string const& server)
@@ -134,7 +136,7 @@ void RealProcesses::stop_flushing(std::string const& server)
     unflushed_.begin(server, servers_.log_dirs(server));
 }
 
-void RealProcesses::flush_again(std::string const& server) { unflushed_.end(server); }
+void RealProcesses::resume_flushing(std::string const& server) { unflushed_.end(server); }
 
 std::vector<std::string> RealProcesses::lose_unflushed(std::string const& server,
                                                        kafka::PowerLoss model, std::uint64_t seed)
@@ -158,40 +160,40 @@ void RealProcesses::resume(std::string const& process)
     is_server(process) ? servers_.resume(process) : clients_.resume(process);
 }
 
-void RealProcesses::kill_client(std::string const& client, Answer then)
+void RealProcesses::kill_client(std::string const& client, ResponseHandler on_response)
 {
-    journal_.crashed(clock_.now(), client);
+    journal_.on_crash(clock_.now(), client);
     relays_.disconnect(client);
-    order(kill_command(client), [this, client, then](nlohmann::json const& answer) {
+    send_command(kill_command(client), [this, client, on_response](nlohmann::json const& response) {
         relays_.allow_reconnect(client);
-        if (then)
-            then(answer);
+        if (on_response)
+            on_response(response);
     });
 }
 
-void RealProcesses::order(nlohmann::json order, Answer then)
+void RealProcesses::send_command(nlohmann::json command, ResponseHandler on_response)
 {
-    std::int64_t const number = clients_.send(std::move(order));
-    if (then)
-        awaited_.emplace(number, std::move(then));
+    std::int64_t const number = clients_.send(std::move(command));
+    if (on_response)
+        response_handlers_.emplace(number, std::move(on_response));
 }
 
-std::vector<nlohmann::json> RealProcesses::heard()
+std::vector<nlohmann::json> RealProcesses::take_reports()
 {
-    std::vector<nlohmann::json> facts;
-    for (nlohmann::json& said : clients_.take_output()) {
-        auto const answer = said.find("answer");
-        if (answer == said.end()) {
-            facts.push_back(std::move(said));
+    std::vector<nlohmann::json> reports;
+    for (nlohmann::json& line : clients_.take_output()) {
+        auto const command_id = line.find("answer");
+        if (command_id == line.end()) {
+            reports.push_back(std::move(line));
             continue;
         }
-        if (auto awaited = awaited_.extract(answer->get<std::int64_t>()))
-            awaited.mapped()(said);
+        if (auto handler = response_handlers_.extract(command_id->get<std::int64_t>()))
+            handler.mapped()(line);
     }
-    return facts;
+    return reports;
 }
 
-bool RealProcesses::all_serve(std::vector<std::string> const& removed)
+bool RealProcesses::all_servers_ready(std::vector<std::string> const& removed)
 {
     std::vector<std::string> const& names = servers_.names();
     return std::all_of(names.begin(), names.end(), [&](std::string const& name) {
@@ -200,15 +202,15 @@ bool RealProcesses::all_serve(std::vector<std::string> const& removed)
     });
 }
 
-void RealProcesses::look()
+void RealProcesses::record_startups()
 {
-    for (auto at = starting_.begin(); at != starting_.end();) {
-        if (!servers_.is_ready(at->first)) {
-            ++at;
+    for (auto entry = starting_.begin(); entry != starting_.end();) {
+        if (!servers_.is_ready(entry->first)) {
+            ++entry;
             continue;
         }
-        starts_.push_back({at->first, at->second, clock_.now() - at->second});
-        at = starting_.erase(at);
+        starts_.push_back({entry->first, entry->second, clock_.now() - entry->second});
+        entry = starting_.erase(entry);
     }
 }
 

@@ -27,9 +27,9 @@ class RealProcesses final : public Actors {
 public:
     // The releases to which the scenario upgrades servers.
     using Releases = std::map<kafka::KafkaVersion, KafkaHome>;
-    static Releases find_others(kafka::Scenario const& scenario);
-    RealProcesses(Servers& servers, Releases const& others, Clients& clients, RelayNetwork& relays,
-                  Journal& journal, RealClock const& clock);
+    static Releases find_upgrade_releases(kafka::Scenario const& scenario);
+    RealProcesses(Servers& servers, Releases const& releases, Clients& clients,
+                  RelayNetwork& relays, Journal& journal, RealClock const& clock);
 
     bool is_running(std::string const& server) override;
     bool is_ready(std::string const& server) override;
@@ -38,11 +38,11 @@ public:
     void start(std::string const& server, std::optional<kafka::KafkaVersion> version) override;
     Voter voter(std::string const& controller) override;
     void migrate(std::string const& server, MetadataFrom from) override;
-    void is_back(std::string const& server) override;
+    void on_back_in_sync(std::string const& server) override;
     bool is_in_dual_write() override;
     void delete_znodes(std::vector<std::string> const& paths) override;
     void stop_flushing(std::string const& server) override;
-    void flush_again(std::string const& server) override;
+    void resume_flushing(std::string const& server) override;
     std::vector<std::string> lose_unflushed(std::string const& server, kafka::PowerLoss model,
                                             std::uint64_t seed) override;
     void set_store_faults(std::vector<StoreFault> const& faults) override
@@ -52,14 +52,14 @@ public:
     std::string folder(std::string const& server) override { return servers_.folder(server); }
     void pause(std::string const& process) override;
     void resume(std::string const& process) override;
-    void kill_client(std::string const& client, Answer then) override;
-    void order(nlohmann::json order, Answer then) override;
+    void kill_client(std::string const& client, ResponseHandler on_response) override;
+    void send_command(nlohmann::json command, ResponseHandler on_response) override;
 
     // Returns the clients' new observations, and passes command responses to their callbacks.
-    std::vector<nlohmann::json> heard();
+    std::vector<nlohmann::json> take_reports();
     // Records the startup time of servers that have become ready.
-    void look();
-    bool all_serve(std::vector<std::string> const& removed);
+    void record_startups();
+    bool all_servers_ready(std::vector<std::string> const& removed);
     std::vector<ServerStart> const& starts() const { return starts_; }
     // The migration history so far. `zero_ms` is MetadataTail::zero_ms().
     MigrationHistory migration(std::int64_t zero_ms) const;
@@ -68,22 +68,22 @@ private:
     bool is_server(std::string const& process) const;
 
     Servers& servers_;
-    Releases const& others_;
+    Releases const& upgrade_releases_;
     Clients& clients_;
     RelayNetwork& relays_;
     Journal& journal_;
     RealClock const& clock_;
-    std::map<std::int64_t, Answer> awaited_;        // By command id.
+    std::map<std::int64_t, ResponseHandler> response_handlers_;  // By command id.
     std::map<std::string, sim::Instant> starting_;  // The launch time of each starting server.
     std::vector<ServerStart> starts_;
     // A migration event: a server starts with a new metadata source, or is back in sync.
-    struct Migrated {
+    struct MigrationEvent {
         sim::Instant at;
         std::string server;
         std::optional<MetadataFrom> starts_with;
     };
-    std::map<std::string, MetadataFrom> to_start_with_;
-    std::vector<Migrated> migrated_;
+    std::map<std::string, MetadataFrom> next_metadata_source_;
+    std::vector<MigrationEvent> migration_events_;
     UnflushedFiles unflushed_;
 };
 

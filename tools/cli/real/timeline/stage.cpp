@@ -30,27 +30,28 @@ std::optional<std::int64_t> metadata_metric(kafka::MetricCondition const& condit
         return std::count_if(brokers.begin(), brokers.end(),
                              [](auto const& broker) { return !broker.fenced; });
     }
-    std::optional<std::int64_t> least;
-    auto const names_it = [&](char const* label, std::string const& value) {
-        auto const wanted = condition.labels.find(label);
-        return wanted == condition.labels.end() || wanted->second == value;
+    std::optional<std::int64_t> minimum;
+    auto const label_matches = [&](char const* label, std::string const& value) {
+        auto const filter = condition.labels.find(label);
+        return filter == condition.labels.end() || filter->second == value;
     };
     for (kafka::TopicView const& topic : image.topics())
         for (std::int32_t i = 0; i < topic.partition_count(); ++i) {
-            if (!names_it("topic", topic.name()) || !names_it("partition", std::to_string(i)))
+            if (!label_matches("topic", topic.name()) ||
+                !label_matches("partition", std::to_string(i)))
                 continue;
             kafka::PartitionRegistration const& partition = topic.partition(i);
             std::int64_t const value = condition.metric == "partition.isr"
                                            ? static_cast<std::int64_t>(partition.isr.size())
                                            : partition.leader.value;
-            least = std::min(least.value_or(value), value);
+            minimum = std::min(minimum.value_or(value), value);
         }
-    return least;
+    return minimum;
 }
 
 // Replaces share-coordinator and remote-metadata by the leaders of the internal partitions. These
 // depend on topic IDs, which differ from the simulated ones.
-kafka::Selector with_internal_leaders(kafka::Selector const& selector, Sight const& metadata)
+kafka::Selector with_internal_leaders(kafka::Selector const& selector, MetadataView const& metadata)
 {
     kafka::Selector result;
     for (kafka::SelectorTerm const& term : selector.terms) {
@@ -93,7 +94,7 @@ std::optional<kafka::TopicOperation> topic_operation_of(kafka::Action const& act
 
 Stage::Stage(std::shared_ptr<kafka::Scenario const> const& scenario,
              ProcessRoster const& process_roster, Actors& actors, RelayNetwork& relays,
-             Sight metadata, TraceLine trace, MachineFaults* machines)
+             MetadataView metadata, TraceLine trace, MachineFaults* machines)
     : process_roster_(process_roster),
       actors_(actors),
       metadata_(std::move(metadata)),
@@ -142,7 +143,7 @@ void Stage::begin()
     chaos_.begin();
 }
 
-void Stage::go_on(sim::Instant now)
+void Stage::advance_to(sim::Instant now)
 {
     while (agenda_.next_time() <= now) {
         sim::Event const event = agenda_.take();
@@ -155,17 +156,17 @@ void Stage::go_on(sim::Instant now)
     check_conditions(std::nullopt);
 }
 
-void Stage::see(sim::Instant now, kafka::Observation const& fact, kafka::Names const& names,
-                std::optional<kafka::NodeId> there)
+void Stage::observe(sim::Instant now, kafka::Observation const& observation,
+                    kafka::Names const& names, std::optional<kafka::NodeId> source)
 {
-    go_on(now);
-    state_.watches.see(fact, names);
-    chaos_.triggers.see(fact, names, now);
-    state_.scalings.observe(now, fact);
-    if (auto const* event = get_if<kafka::ShareConsumerEvent>(&fact);
-        event != nullptr && there && event->kind == kafka::ShareConsumerEvent::Kind::crashed)
-        crash_client(*there);
-    check_conditions(there);
+    advance_to(now);
+    state_.watches.see(observation, names);
+    chaos_.triggers.see(observation, names, now);
+    state_.scalings.observe(now, observation);
+    if (auto const* event = get_if<kafka::ShareConsumerEvent>(&observation);
+        event != nullptr && source && event->kind == kafka::ShareConsumerEvent::Kind::crashed)
+        crash_client(*source);
+    check_conditions(source);
 }
 
 // A poison record has crashed the application.
@@ -178,13 +179,13 @@ void Stage::crash_client(kafka::NodeId client)
         lifecycle_.start_later(client, sim::Duration{1'000'000'000});
 }
 
-void Stage::check_conditions(std::optional<kafka::NodeId> there)
+void Stage::check_conditions(std::optional<kafka::NodeId> source)
 {
-    kafka::MetricSource const metrics = [this](kafka::MetricCondition const& of) {
-        return metadata_metric(of, metadata_.image);
+    kafka::MetricSource const metrics = [this](kafka::MetricCondition const& condition) {
+        return metadata_metric(condition, metadata_.image);
     };
-    state_.watches.check(agenda_, state_.script, there, metrics);
-    chaos_.triggers.spring(agenda_, random_, state_.script, there, metrics);
+    state_.watches.check(agenda_, state_.script, source, metrics);
+    chaos_.triggers.spring(agenda_, random_, state_.script, source, metrics);
 }
 
 void Stage::on_process_event(kafka::WorldEvent const& event)
@@ -204,11 +205,11 @@ kafka::Scenario Stage::explicit_scenario() const
 
 void Stage::heal(sim::Instant now)
 {
-    go_on(now);
+    advance_to(now);
     sequencer_.heal();
 }
 
-bool Stage::gave_up(kafka::NodeId server)
+bool Stage::exited_unexpectedly(kafka::NodeId server)
 {
     kafka::ProcessStates::State const& process = state_.processes[server];
     return !processes_.is_running(server) && !process.must_stay_down() && !process.stopping;
@@ -230,17 +231,17 @@ std::vector<std::uint64_t> Stage::sometimes() const
 
 std::vector<kafka::Notice> Stage::notices() const
 {
-    std::vector<kafka::Notice> all = rejections_;
+    std::vector<kafka::Notice> result = rejections_;
     for (kafka::Asked const& step : in_flight_)
         if (!state_.script.is_chaos(step.step))
-            all.push_back(
+            result.push_back(
                 {"step-refused", "",
                  step_label(state_.script, step) + " received no response before the run ended",
                  true});
-    add_step_notices(state_, process_roster_.situation(), all);
+    add_step_notices(state_, process_roster_.situation(), result);
     if (machines_ != nullptr)
-        add_unfired_fault_notices(state_.script, machines_->request_faults(), all);
-    return all;
+        add_unfired_fault_notices(state_.script, machines_->request_faults(), result);
+    return result;
 }
 
 Stage::Nodes Stage::resolve(kafka::Selector const& selector, kafka::Selection& selection,
@@ -301,12 +302,13 @@ void Stage::apply(kafka::ResolvedStep& step, kafka::Deed& /*record*/)
     default:
         break;
     }
-    if (auto order = admin_command(step.action)) {
-        DirectorySteps{process_roster_, actors_, metadata_.image}.add_paths(step.action, *order);
+    if (auto command = admin_command(step.action)) {
+        DirectorySteps{process_roster_, actors_, metadata_.image}.add_paths(step.action, *command);
         if (step.action.verb != Verb::config &&
-            kafka::is_share_group(process_roster_.situation().scenario, order->value("group", "")))
-            (*order)["shareGroup"] = true;
-        return send_admin_request(step.number(), std::move(*order));
+            kafka::is_share_group(process_roster_.situation().scenario,
+                                  command->value("group", "")))
+            (*command)["shareGroup"] = true;
+        return send_admin_request(step.number(), std::move(*command));
     }
     for (kafka::NodeId const node : step.targets)
         apply_to_process(step, node);
@@ -407,7 +409,7 @@ void Stage::revert(kafka::Undo const& change)
     if (machines_ != nullptr && machines_->revert(change))
         return;
     if (auto const* disk = std::get_if<kafka::DiskFault>(&change))
-        actors_.flush_again(process_roster_.name(disk->node));
+        actors_.resume_flushing(process_roster_.name(disk->node));
     else if (auto const* store = std::get_if<kafka::RemoteStoreFault>(&change)) {
         std::erase_if(store_faults_,
                       [&](StoreFault const& fault) { return fault.number == store->number; });
@@ -416,9 +418,9 @@ void Stage::revert(kafka::Undo const& change)
         network_.end(std::get<kafka::ProxyFault>(change).number);
 }
 
-void Stage::send_admin_request(std::uint32_t step, nlohmann::json order)
+void Stage::send_admin_request(std::uint32_t step, nlohmann::json command)
 {
-    send_admin_request(kafka::Asked{step, agenda_.now()}, std::move(order));
+    send_admin_request(kafka::Asked{step, agenda_.now()}, std::move(command));
 }
 
 void Stage::submit(kafka::Asked step, std::vector<kafka::Action> const& actions)
@@ -432,10 +434,10 @@ void Stage::announce(kafka::Asked step, std::string const& progress)
     trace_(fmt::format("{}: {}", to_string(state_.script.action(step.step).verb), progress));
 }
 
-void Stage::send_admin_request(kafka::Asked sent, nlohmann::json order)
+void Stage::send_admin_request(kafka::Asked sent, nlohmann::json command)
 {
     in_flight_.push_back(sent);
-    actors_.order(std::move(order), [this, sent](nlohmann::json const& response) {
+    actors_.send_command(std::move(command), [this, sent](nlohmann::json const& response) {
         in_flight_.erase(std::find(in_flight_.begin(), in_flight_.end(), sent));
         if (auto const operation = topic_operation_of(state_.script.action(sent.step)))
             requests_.push_back({*operation, sent.at, agenda_.now()});

@@ -22,24 +22,24 @@ class Stage final : kafka::StepDriver {
 public:
     // `machines` is null in real time.
     Stage(std::shared_ptr<kafka::Scenario const> const& scenario,
-          ProcessRoster const& process_roster, Actors& actors, RelayNetwork& relays, Sight metadata,
-          TraceLine trace, MachineFaults* machines = nullptr);
+          ProcessRoster const& process_roster, Actors& actors, RelayNetwork& relays,
+          MetadataView metadata, TraceLine trace, MachineFaults* machines = nullptr);
     Stage(Stage const&) = delete;
 
     // Starts the clients and the timeline at time 0.
     void begin();
-    // Passes an observation, made by the process `there`, to the triggers that wait for it.
-    void see(sim::Instant now, kafka::Observation const& fact, kafka::Names const& names,
-             std::optional<kafka::NodeId> there);
+    // Passes an observation, made by the process `source`, to the triggers that wait for it.
+    void observe(sim::Instant now, kafka::Observation const& observation, kafka::Names const& names,
+                 std::optional<kafka::NodeId> source);
     // Executes everything that is due by `now`.
-    void go_on(sim::Instant now);
+    void advance_to(sim::Instant now);
     // The next due time, unless an observation triggers a step earlier.
     sim::Instant next() const { return agenda_.next_time(); }
     // Begins the settle phase.
     void heal(sim::Instant now);
 
     // Whether the server has exited although no step stopped it.
-    bool gave_up(kafka::NodeId server);
+    bool exited_unexpectedly(kafka::NodeId server);
     void restart_later(kafka::NodeId server, sim::Duration delay);  // One that has exited.
     std::vector<kafka::BrokerId> present_brokers() const;
     std::vector<std::string> absent_brokers() const;
@@ -49,8 +49,8 @@ public:
     // Topics that steps have created and deleted.
     struct TopicRequest {
         kafka::TopicOperation operation;
-        sim::Instant asked;
-        sim::Instant answered;
+        sim::Instant sent_at;
+        sim::Instant completed_at;
     };
     std::vector<TopicRequest> const& requests() const { return requests_; }
     std::vector<kafka::Deed> const& applied() const { return state_.applied; }
@@ -81,14 +81,14 @@ private:
     void apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node);
     void lose_power(kafka::ResolvedStep& step, kafka::NodeId node);
     void on_process_event(kafka::WorldEvent const& event);
-    void send_admin_request(std::uint32_t step, nlohmann::json order);
-    void send_admin_request(kafka::Asked sent, nlohmann::json order);
+    void send_admin_request(std::uint32_t step, nlohmann::json command);
+    void send_admin_request(kafka::Asked sent, nlohmann::json command);
     kafka::Situation layout() const;
-    void check_conditions(std::optional<kafka::NodeId> there);
+    void check_conditions(std::optional<kafka::NodeId> source);
 
     ProcessRoster const& process_roster_;
     Actors& actors_;
-    Sight metadata_;
+    MetadataView metadata_;
     TraceLine trace_;
     NetworkFaults network_;
     MachineFaults* machines_;

@@ -61,9 +61,9 @@ inline constexpr std::array real_run_invariants = {
     std::string_view("share-dead-letter-written"),
 };
 
-constexpr bool is_checked_in_real_runs(std::string_view law)
+constexpr bool is_checked_in_real_runs(std::string_view invariant)
 {
-    return std::find(real_run_invariants.begin(), real_run_invariants.end(), law) !=
+    return std::find(real_run_invariants.begin(), real_run_invariants.end(), invariant) !=
            real_run_invariants.end();
 }
 

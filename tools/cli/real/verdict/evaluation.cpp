@@ -40,20 +40,21 @@ using kafka::TopicPartition;
 // The scenario's invariants that a real run can check. Opt-in invariants must be named in it.
 kafka::check::Judges::Options checked_in_real_runs(kafka::Expect const& expect)
 {
-    auto const named = [&](std::string_view law) {
-        auto const is_it = [&](auto const& one) { return one.violation == law; };
-        return std::find(expect.invariants.begin(), expect.invariants.end(), law) !=
+    auto const named = [&](std::string_view invariant) {
+        auto const matches = [&](auto const& entry) { return entry.violation == invariant; };
+        return std::find(expect.invariants.begin(), expect.invariants.end(), invariant) !=
                    expect.invariants.end() ||
                (expect.all_invariants &&
-                (std::any_of(expect.require.begin(), expect.require.end(), is_it) ||
-                 std::any_of(expect.allow.begin(), expect.allow.end(), is_it)));
+                (std::any_of(expect.require.begin(), expect.require.end(), matches) ||
+                 std::any_of(expect.allow.begin(), expect.allow.end(), matches)));
     };
     kafka::check::Judges::Options options{false, {}, expect.skip};
-    for (kafka::Law const& law : kafka::laws) {
-        bool const always = expect.all_invariants &&
-                            (law.judged == kafka::Law::Judged::always || law.needs_feature());
-        if (is_checked_in_real_runs(law.name) && (always || named(law.name)))
-            options.only.emplace_back(law.name);
+    for (kafka::Law const& invariant : kafka::laws) {
+        bool const always =
+            expect.all_invariants &&
+            (invariant.judged == kafka::Law::Judged::always || invariant.needs_feature());
+        if (is_checked_in_real_runs(invariant.name) && (always || named(invariant.name)))
+            options.only.emplace_back(invariant.name);
     }
     return options;
 }
@@ -75,15 +76,15 @@ void report_silent_producers(kafka::Scenario const& scenario, kafka::RunResult& 
 // Computes the result of a run from its journal.
 class RunEvaluator {
 public:
-    RunEvaluator(Journal::Facts& facts, ClusterOnDisk& disks, EndOfRun const& how)
+    RunEvaluator(Journal::Facts& facts, ClusterOnDisk& disks, EndOfRun const& ending)
         : facts_(facts),
           scenario_(*facts.scenario),
           names_(facts.clients.names()),
           disks_(disks),
-          how_(how),
-          judges_(checked_in_real_runs(scenario_.expect)),
+          ending_(ending),
+          checkers_(checked_in_real_runs(scenario_.expect)),
           clients_(scenario_),
-          metrics_(scenario_, names_, clients_, figures_,
+          metrics_(scenario_, names_, clients_, statistics_,
                    [this](kafka::MetricBound const& bound) { return feature_metric(bound); })
     {
     }
@@ -91,13 +92,13 @@ public:
 
 private:
     void describe_end();
-    void announce_compaction();
+    void infer_compaction();
     void raise_log_starts();
     void add_feature_checkers();
     void finish_checkers();
     void report_metadata_loss(MetadataLoss const& loss);
     std::optional<std::int64_t> feature_metric(kafka::MetricBound const& bound) const;
-    void see(OrderedFact const& fact);
+    void observe(OrderedObservation const& ordered);
     std::vector<kafka::StartedClient> started_clients() const;
     std::vector<kafka::ReceiptResult> active_group_receipts() const;
 
@@ -105,11 +106,11 @@ private:
     kafka::Scenario const& scenario_;
     kafka::Names const& names_;
     ClusterOnDisk& disks_;
-    EndOfRun const& how_;
-    kafka::check::Judges judges_;
+    EndOfRun const& ending_;
+    kafka::check::Judges checkers_;
     kafka::check::ClusterEnd end_;
-    kafka::Figures figures_;
-    ConsumerTracker readers_;
+    kafka::Figures statistics_;
+    ConsumerTracker consumers_;
     ClientResults clients_;
     RealMetrics metrics_;
     std::optional<TierChecker> tiers_;
@@ -121,18 +122,18 @@ private:
 void RunEvaluator::describe_end()
 {
     Offset metadata_end{0};
-    for (Journal::Facts::TimedFact const& one : facts_.stated)
-        if (auto const* committed = get_if<kafka::MetadataCommitted>(&one.is);
-            committed != nullptr && one.at <= how_.at)
+    for (Journal::Facts::TimedObservation const& entry : facts_.observations)
+        if (auto const* committed = get_if<kafka::MetadataCommitted>(&entry.observation);
+            committed != nullptr && entry.at <= ending_.at)
             metadata_end = std::max(metadata_end, committed->to);
     disks_.rewind_to(metadata_end);
-    end_.time = how_.at;
-    end_.settled_for = how_.settled_for;
+    end_.time = ending_.at;
+    end_.settled_for = ending_.settled_for;
     end_.controller = disks_.controller();
     for (ServerFolder const& server : disks_.servers()) {
         kafka::check::NodeEnd& node = end_.nodes.emplace_back();
         node.name = server.name;
-        node.running = std::count(how_.running.begin(), how_.running.end(), server.name) != 0;
+        node.running = std::count(ending_.running.begin(), ending_.running.end(), server.name) != 0;
         node.image = disks_.image();
         if (auto const id = node_id_of(server.path))
             if (auto const* broker = disks_.image().broker(kafka::BrokerId{*id})) {
@@ -145,7 +146,7 @@ void RunEvaluator::describe_end()
             end_.partitions.push_back({id, partition.leader, partition.leader_epoch,
                                        partition.replicas, partition.isr, partition.elr});
         });
-    end_.replicas = disks_.replicas(facts_.records, how_.at);
+    end_.replicas = disks_.replicas(facts_.records, ending_.at);
     for (kafka::check::ReplicaEnd& replica : end_.replicas)
         for (kafka::check::NodeEnd const& node : end_.nodes)
             replica.running |= node.running && node.broker == replica.broker;
@@ -156,20 +157,20 @@ void RunEvaluator::describe_end()
 void RunEvaluator::raise_log_starts()
 {
     std::map<kafka::BrokerId, sim::Instant> registered;
-    for (Journal::Facts::TimedFact const& one : facts_.stated)
-        if (auto const* broker = get_if<kafka::BrokerRegistered>(&one.is))
-            registered[broker->broker] = one.at;
-    for (Journal::Facts::TimedFact const& one : facts_.stated)
-        if (auto const* deleted = get_if<kafka::RecordsDeleted>(&one.is))
+    for (Journal::Facts::TimedObservation const& entry : facts_.observations)
+        if (auto const* broker = get_if<kafka::BrokerRegistered>(&entry.observation))
+            registered[broker->broker] = entry.at;
+    for (Journal::Facts::TimedObservation const& entry : facts_.observations)
+        if (auto const* deleted = get_if<kafka::RecordsDeleted>(&entry.observation))
             for (kafka::check::ReplicaEnd& log : end_.replicas)
-                if (log.partition == deleted->partition && registered[log.broker] < one.at &&
+                if (log.partition == deleted->partition && registered[log.broker] < entry.at &&
                     deleted->low_watermark <= log.high_watermark)
                     log.log_start = std::max(log.log_start, deleted->low_watermark);
 }
 
 // A broker does not report that it compacts, and the policy may come from any level of its
 // configuration. A compacted log has fewer records than offsets.
-void RunEvaluator::announce_compaction()
+void RunEvaluator::infer_compaction()
 {
     for (kafka::check::ReplicaEnd const& log : end_.replicas) {
         auto const policy = scenario_.cluster.config.find("log.cleanup.policy");
@@ -179,7 +180,7 @@ void RunEvaluator::announce_compaction()
              facts_.brokers_compact) &&
             static_cast<std::int64_t>(log.batches.size()) < log.log_end - log.log_start) {
             kafka::LogCompacted cleaning{log.broker, log.partition, {}, {}, {}, {}, {}, {}};
-            judges_.see({how_.at, 0, nullptr, kafka::Observation{cleaning}}, names_);
+            checkers_.see({ending_.at, 0, nullptr, kafka::Observation{cleaning}}, names_);
             if (!log.leads)
                 continue;
             // The checkers of transactions and groups need the gaps. The record account still
@@ -188,7 +189,8 @@ void RunEvaluator::announce_compaction()
             cleaning.to = cleaning.mapped = cleaning.high_watermark = log.log_end;
             for (kafka::BatchRef const& batch : log.batches.one_by_one())
                 cleaning.batches.push_back(batch);
-            judges_.see({how_.at, 0, nullptr, kafka::Observation{std::move(cleaning)}}, names_);
+            checkers_.see({ending_.at, 0, nullptr, kafka::Observation{std::move(cleaning)}},
+                          names_);
         }
     }
 }
@@ -196,40 +198,40 @@ void RunEvaluator::announce_compaction()
 void RunEvaluator::add_feature_checkers()
 {
     if (kafka::uses_tiered_storage(scenario_))
-        tiers_.emplace(scenario_, names_, judges_, disks_.zero_ms());
+        tiers_.emplace(scenario_, names_, checkers_, disks_.zero_ms());
     // This reason excuses no record in the account; the TierChecker decides that.
-    for (ClusterOnDisk::StartIncrease const& one : disks_.start_increases())
-        facts_.stated.push_back(
-            {one.at, one.at,
-             kafka::LogStartRaised{one.broker, one.partition, kafka::no_epoch,
+    for (ClusterOnDisk::StartIncrease const& entry : disks_.start_increases())
+        facts_.observations.push_back(
+            {entry.at, entry.at,
+             kafka::LogStartRaised{entry.broker, entry.partition, kafka::no_epoch,
                                    kafka::LogStartReason::leader_offset_incremented,
-                                   kafka::Offset{0}, one.to, one.to}});
+                                   kafka::Offset{0}, entry.to, entry.to}});
     if (kafka::uses_share_groups(scenario_)) {
         share_groups_.emplace(scenario_);
         add_share_states(disks_, facts_);
     }
     if (kafka::uses_replica_moves(scenario_))
-        judges_.verdicts().enable(kafka::Law::Judged::with_replica_moves);
+        checkers_.verdicts().enable(kafka::Law::Judged::with_replica_moves);
 }
 
 void RunEvaluator::finish_checkers()
 {
     if (tiers_)
         tiers_->finish(end_);
-    if (how_.faults)
-        end_.had_fault = std::bind_front(&kafka::FaultPeriods::overlaps, *how_.faults);
-    judges_.finish(end_, names_);
-    compare_log_bytes(disks_, end_, names_, judges_.verdicts());
+    if (ending_.faults)
+        end_.had_fault = std::bind_front(&kafka::FaultPeriods::overlaps, *ending_.faults);
+    checkers_.finish(end_, names_);
+    compare_log_bytes(disks_, end_, names_, checkers_.verdicts());
     if (share_groups_)
-        share_groups_->finish(end_, names_, judges_.verdicts());
+        share_groups_->finish(end_, names_, checkers_.verdicts());
 }
 
 void RunEvaluator::report_metadata_loss(MetadataLoss const& loss)
 {
-    judges_.verdicts().violated(
+    checkers_.verdicts().violated(
         kafka::law("metadata-committed-kept"),
         kafka::check::violation_of(
-            {kafka::metadata_topic, 0}, {how_.at, 0},
+            {kafka::metadata_topic, 0}, {ending_.at, 0},
             static_cast<std::uint64_t>(loss.end - loss.begin),
             fmt::format("a majority of the voters replaced the committed {} of the metadata log",
                         kafka::check::offsets_text(loss.begin, loss.end))));
@@ -247,20 +249,21 @@ std::optional<std::int64_t> RunEvaluator::feature_metric(kafka::MetricBound cons
     return share_groups_ ? share_groups_->metric(bound.metric, labels, names_) : std::nullopt;
 }
 
-void RunEvaluator::see(OrderedFact const& fact)
+void RunEvaluator::observe(OrderedObservation const& ordered)
 {
-    if (tiers_ && !tiers_->see(fact.at, fact.is))
+    if (tiers_ && !tiers_->observe(ordered.at, ordered.observation))
         return;
     if (share_groups_)
-        share_groups_->see({fact.at, fact.event, nullptr, fact.is}, names_, judges_.verdicts());
-    metrics_.see(fact.at, fact.is);
-    figures_.see(fact.at, fact.is, result_);
+        share_groups_->see({ordered.at, ordered.event, nullptr, ordered.observation}, names_,
+                           checkers_.verdicts());
+    metrics_.observe(ordered.at, ordered.observation);
+    statistics_.see(ordered.at, ordered.observation, result_);
     // Changes from ZooKeeper are not commits of the metadata log.
-    auto const* const committed = get_if<kafka::MetadataCommitted>(&fact.is);
+    auto const* const committed = get_if<kafka::MetadataCommitted>(&ordered.observation);
     if (committed == nullptr || committed->epoch != kafka::no_epoch)
-        judges_.see({fact.at, fact.event, nullptr, fact.is}, names_);
-    readers_.see(fact.is);
-    clients_.see(fact.at, fact.is);
+        checkers_.see({ordered.at, ordered.event, nullptr, ordered.observation}, names_);
+    consumers_.observe(ordered.observation);
+    clients_.observe(ordered.at, ordered.observation);
 }
 
 std::vector<kafka::StartedClient> RunEvaluator::started_clients() const
@@ -279,8 +282,8 @@ std::vector<kafka::ReceiptResult> RunEvaluator::active_group_receipts() const
 {
     std::set<std::string> active;
     for (kafka::StartedClient const& client : started_clients())
-        if (readers_.owned().contains(client.number) ||
-            (how_.failed_clients.contains(client.name) && !client.workload->stop))
+        if (consumers_.owned().contains(client.number) ||
+            (ending_.failed_clients.contains(client.name) && !client.workload->stop))
             active.insert(kafka::group_of(*client.workload));
     std::vector<kafka::ReceiptResult> receipts = result_.receipts;
     std::erase_if(receipts, [&](kafka::ReceiptResult const& receipt) {
@@ -291,55 +294,55 @@ std::vector<kafka::ReceiptResult> RunEvaluator::active_group_receipts() const
 
 Evaluation RunEvaluator::evaluate()
 {
-    judges_.keep_history();
+    checkers_.keep_history();
     describe_end();
     raise_log_starts();
     add_feature_checkers();
-    auto gone = facts_.gone.begin();
-    for (OrderedFact const& fact :
-         facts_in_order(std::exchange(facts_.stated, {}), facts_.epoch_starts, facts_.crashes,
-                        facts_.records, how_.at)) {
-        for (; gone != facts_.gone.end() && gone->first <= fact.at; ++gone) {
-            figures_.gone(gone->first, gone->second);
-            clients_.killed(gone->first, gone->second);
-            readers_.gone(gone->second);
+    auto kill = facts_.client_kills.begin();
+    for (OrderedObservation const& ordered :
+         facts_in_order(std::exchange(facts_.observations, {}), facts_.epoch_starts, facts_.crashes,
+                        facts_.records, ending_.at)) {
+        for (; kill != facts_.client_kills.end() && kill->first <= ordered.at; ++kill) {
+            statistics_.gone(kill->first, kill->second);
+            clients_.killed(kill->first, kill->second);
+            consumers_.remove_client(kill->second);
             if (share_groups_)
-                share_groups_->stopped(gone->second);
+                share_groups_->stopped(kill->second);
         }
-        see(fact);
+        observe(ordered);
     }
-    for (; gone != facts_.gone.end(); ++gone)
-        clients_.killed(gone->first, gone->second);
-    announce_compaction();
-    bool const ended = how_.interrupted.empty() && !how_.metadata_loss;
+    for (; kill != facts_.client_kills.end(); ++kill)
+        clients_.killed(kill->first, kill->second);
+    infer_compaction();
+    bool const ended = ending_.interrupted.empty() && !ending_.metadata_loss;
     if (ended)
         finish_checkers();
-    else if (how_.metadata_loss)
-        report_metadata_loss(*how_.metadata_loss);
+    else if (ending_.metadata_loss)
+        report_metadata_loss(*ending_.metadata_loss);
     else
-        result_.inconclusive_because = how_.interrupted;
+        result_.inconclusive_because = ending_.interrupted;
     result_.scenario = scenario_.name;
     result_.variant = scenario_.variant;
-    result_.end = how_.at;
-    result_.violations = judges_.violations();
-    result_.properties = judges_.properties();
-    result_.groups = figures_.groups().results(how_.at);
+    result_.end = ending_.at;
+    result_.violations = checkers_.violations();
+    result_.properties = checkers_.properties();
+    result_.groups = statistics_.groups().results(ending_.at);
     for (kafka::GroupResult& group : result_.groups)
-        group.delivery = judges_.delivery(group.name, group.delivery);
+        group.delivery = checkers_.delivery(group.name, group.delivery);
     result_.clients = clients_.results();
-    result_.client_errors = figures_.failures().results(result_.clients);
+    result_.client_errors = statistics_.failures().results(result_.clients);
     result_.partitions = kafka::partition_results(end_, names_);
     if (ended) {
-        result_.records = kafka::record_account(judges_, result_.clients);
-        result_.receipts = kafka::receipt_results(figures_.receipts(), judges_, end_,
+        result_.records = kafka::record_account(checkers_, result_.clients);
+        result_.receipts = kafka::receipt_results(statistics_.receipts(), checkers_, end_,
                                                   started_clients(), disks_.image());
         result_.notices =
-            kafka::notices_of_records({scenario_, names_, disks_.image(), judges_}, result_);
+            kafka::notices_of_records({scenario_, names_, disks_.image(), checkers_}, result_);
         report_silent_producers(scenario_, result_);
         storage_.report(result_);
         if (share_groups_)
             share_groups_->report(scenario_, names_, result_);
-        kafka::close_accounts(scenario_, end_, judges_, result_);
+        kafka::close_accounts(scenario_, end_, checkers_, result_);
         kafka::weigh(result_.notices, scenario_.expect);
     }
     for (sim::Property& property : result_.properties)
@@ -348,26 +351,26 @@ Evaluation RunEvaluator::evaluate()
     result_.truncations = facts_.truncations;
     result_.process_crashes = facts_.crashes.size();
     result_.process_halts = facts_.halts;
-    std::vector<std::uint64_t> seen = how_.sometimes;
-    seen.resize(scenario_.expect.sometimes.size());
-    RealState const state(scenario_, names_, disks_, readers_, end_, active_group_receipts());
-    kafka::judge_expectations(scenario_, names_, seen, metrics_.judge(how_.at), end_, state,
-                              judges_, result_);
+    std::vector<std::uint64_t> sometimes_counts = ending_.sometimes;
+    sometimes_counts.resize(scenario_.expect.sometimes.size());
+    RealState const state(scenario_, names_, disks_, consumers_, end_, active_group_receipts());
+    kafka::judge_expectations(scenario_, names_, sometimes_counts, metrics_.evaluate(ending_.at),
+                              end_, state, checkers_, result_);
     // Drop unobservable `sometimes` conditions, because they may have held.
-    std::erase_if(result_.expectations, [&](kafka::ExpectationResult const& one) {
-        return one.kind == kafka::ExpectationResult::Kind::sometimes &&
+    std::erase_if(result_.expectations, [&](kafka::ExpectationResult const& entry) {
+        return entry.kind == kafka::ExpectationResult::Kind::sometimes &&
                std::any_of(scenario_.expect.sometimes.begin(), scenario_.expect.sometimes.end(),
                            [&](kafka::Sometimes const& sometimes) {
-                               return sometimes.name == one.name &&
+                               return sometimes.name == entry.name &&
                                       !first_unobservable(sometimes.when).empty();
                            });
     });
     Evaluation evaluation;
-    evaluation.history = judges_.history(end_, names_);
+    evaluation.history = checkers_.history(end_, names_);
     evaluation.metadata_end = disks_.image().end_offset();
     evaluation.record.result = std::move(result_);
     name_outcome(scenario_, names_, evaluation.record);
-    if (!how_.interrupted.empty())
+    if (!ending_.interrupted.empty())
         evaluation.record.outcome = Outcome::interrupted;
     return evaluation;
 }
@@ -375,11 +378,12 @@ Evaluation RunEvaluator::evaluate()
 void add_notices(RunRecord& record, std::vector<kafka::Notice> notices, kafka::Expect const& expect)
 {
     for (kafka::Notice& notice : notices) {
-        auto const is_it = [&](auto const& one) {
-            return one.violation == notice.name && (one.topic.empty() || one.topic == notice.about);
+        auto const matches = [&](auto const& entry) {
+            return entry.violation == notice.name &&
+                   (entry.topic.empty() || entry.topic == notice.about);
         };
-        notice.expected = std::any_of(expect.allow.begin(), expect.allow.end(), is_it) ||
-                          std::any_of(expect.require.begin(), expect.require.end(), is_it) ||
+        notice.expected = std::any_of(expect.allow.begin(), expect.allow.end(), matches) ||
+                          std::any_of(expect.require.begin(), expect.require.end(), matches) ||
                           std::count(expect.skip.begin(), expect.skip.end(), notice.name) != 0;
         if (notice.untried && !notice.expected &&
             record.result.verdict == kafka::RunResult::Verdict::held) {

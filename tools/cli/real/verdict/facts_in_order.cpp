@@ -15,20 +15,20 @@ namespace {
 using kafka::BrokerId;
 using kafka::Offset;
 using kafka::TopicPartition;
-using TimedFact = Journal::Facts::TimedFact;
+using TimedObservation = Journal::Facts::TimedObservation;
 
 // The order of observations that have the same time.
 enum class Rank : std::uint8_t { metadata, logs, leaders, clients };
 
-struct Placed {
+struct SortKey {
     sim::Instant at;
     Rank rank{Rank::clients};
-    std::size_t place{0};
+    std::size_t index{0};
 };
 
 struct Acknowledged {
     sim::Instant at;
-    bool by_all{false};
+    bool acks_all{false};
 };
 
 struct LeadershipStart {
@@ -40,7 +40,7 @@ using Leaderships = std::set<std::pair<TopicPartition, kafka::Epoch>>;
 
 // The leaderships that began and ended while their broker's port was closed after a crash. They
 // served no client or follower, so simulated brokers do not report them either.
-Leaderships closed_leaderships(std::vector<TimedFact> const& stated,
+Leaderships closed_leaderships(std::vector<TimedObservation> const& observations,
                                Journal::Facts::Crashes const& crashes)
 {
     Leaderships ended;
@@ -49,18 +49,18 @@ Leaderships closed_leaderships(std::vector<TimedFact> const& stated,
     auto const name_of = [](BrokerId broker) { return "broker-" + std::to_string(broker.value); };
     auto const open = [&](BrokerId broker) {
         closed.erase(name_of(broker));
-        std::erase_if(current, [&](auto const& one) { return one.second.first == broker; });
+        std::erase_if(current, [&](auto const& entry) { return entry.second.first == broker; });
     };
     auto crash = crashes.begin();
-    for (TimedFact const& one : stated) {
-        for (; one.change != 0 && crash != crashes.end() && crash->first < one.at; ++crash)
+    for (TimedObservation const& entry : observations) {
+        for (; entry.change != 0 && crash != crashes.end() && crash->first < entry.at; ++crash)
             closed.insert(crash->second);
-        if (auto const* unfenced = get_if<kafka::BrokerUnfenced>(&one.is))
+        if (auto const* unfenced = get_if<kafka::BrokerUnfenced>(&entry.observation))
             open(unfenced->broker);
-        if (auto const* broker = get_if<kafka::BrokerRegistered>(&one.is);
+        if (auto const* broker = get_if<kafka::BrokerRegistered>(&entry.observation);
             broker != nullptr && !broker->fenced)
             open(broker->broker);
-        auto const* const change = get_if<kafka::PartitionChanged>(&one.is);
+        auto const* const change = get_if<kafka::PartitionChanged>(&entry.observation);
         if (change == nullptr)
             continue;
         if (auto const last = current.find(change->partition);
@@ -76,55 +76,57 @@ Leaderships closed_leaderships(std::vector<TimedFact> const& stated,
 
 // A commit is seen when it is appended. Later coordinators need its record only if it was
 // replicated, which an acknowledgement before the next election proves.
-void forget_unconfirmed_positions(std::vector<TimedFact>& stated)
+void forget_unconfirmed_positions(std::vector<TimedObservation>& observations)
 {
     std::map<std::tuple<std::string, TopicPartition, Offset>, std::set<sim::Instant>> responses;
     std::set<sim::Instant> elections{sim::Instant::never()};
-    for (TimedFact const& one : stated)
-        if (auto const* response = get_if<kafka::OffsetsAcknowledged>(&one.is)) {
-            for (kafka::CommitOffset const& each : response->offsets)
-                responses[{response->group, each.partition, each.offset}].insert(one.at);
-        } else if (auto const* change = get_if<kafka::PartitionChanged>(&one.is);
+    for (TimedObservation const& entry : observations)
+        if (auto const* response = get_if<kafka::OffsetsAcknowledged>(&entry.observation)) {
+            for (kafka::CommitOffset const& committed : response->offsets)
+                responses[{response->group, committed.partition, committed.offset}].insert(
+                    entry.at);
+        } else if (auto const* change = get_if<kafka::PartitionChanged>(&entry.observation);
                    change != nullptr && change->leader_changed)
-            elections.insert(one.at);
-    for (TimedFact& one : stated)
-        if (auto* const commit = get_if<kafka::OffsetCommitted>(&one.is)) {
+            elections.insert(entry.at);
+    for (TimedObservation& entry : observations)
+        if (auto* const commit = get_if<kafka::OffsetCommitted>(&entry.observation)) {
             // Of several commits of one offset, a response proves only the first.
             auto const times =
                 std::exchange(responses[{commit->group, commit->partition, commit->offset}], {});
-            auto const response = times.lower_bound(one.since);
-            if (response == times.end() || *response >= *elections.lower_bound(one.since))
+            auto const response = times.lower_bound(entry.since);
+            if (response == times.end() || *response >= *elections.lower_bound(entry.since))
                 commit->record_end = kafka::no_offset;
         }
 }
 
-class Order {
+class ObservationSorter {
 public:
-    Order(std::vector<TimedFact>& stated,
-          std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts,
-          Leaderships omitted)
-        : stated_(stated), epoch_starts_(epoch_starts), known_(std::move(omitted))
+    ObservationSorter(std::vector<TimedObservation>& observations,
+                      std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts,
+                      Leaderships omitted)
+        : observations_(observations), epoch_starts_(epoch_starts), known_(std::move(omitted))
     {
-        std::size_t const count = stated.size();
+        std::size_t const count = observations.size();
         for (std::size_t i = 0; i < count; ++i) {
-            if (auto const* ack = get_if<kafka::RecordsAcknowledged>(&stated[i].is))
+            if (auto const* ack = get_if<kafka::RecordsAcknowledged>(&observations[i].observation))
                 acknowledged_.insert(
-                    {{ack->partition, ack->base_offset}, {stated[i].at, ack->acks == -1}});
-            else if (auto const* change = get_if<kafka::PartitionChanged>(&stated[i].is))
-                add_leadership(*change, stated[i].at);
+                    {{ack->partition, ack->base_offset}, {observations[i].at, ack->acks == -1}});
+            else if (auto const* change =
+                         get_if<kafka::PartitionChanged>(&observations[i].observation))
+                add_leadership(*change, observations[i].at);
         }
-        std::move(leaders_.begin(), leaders_.end(), std::back_inserter(stated));
+        std::move(leaders_.begin(), leaders_.end(), std::back_inserter(observations));
     }
 
-    std::vector<Placed> places() const
+    std::vector<SortKey> sorted_keys() const
     {
-        std::vector<Placed> all;
-        for (std::size_t i = 0; i < stated_.size(); ++i)
-            all.push_back(place(i));
-        std::stable_sort(all.begin(), all.end(), [](Placed const& a, Placed const& b) {
+        std::vector<SortKey> keys;
+        for (std::size_t i = 0; i < observations_.size(); ++i)
+            keys.push_back(key_of(i));
+        std::stable_sort(keys.begin(), keys.end(), [](SortKey const& a, SortKey const& b) {
             return std::pair(a.at, a.rank) < std::pair(b.at, b.rank);
         });
-        return all;
+        return keys;
     }
 
 private:
@@ -145,46 +147,49 @@ private:
                                  change.partition_epoch, log_end, log_end, Offset{0}},
              0});
     }
-    Placed place(std::size_t i) const
+    SortKey key_of(std::size_t i) const
     {
-        TimedFact const& one = stated_[i];
-        if (one.change != 0)
-            return {one.at, Rank::metadata, i};
-        if (holds_alternative<kafka::BecameLeader>(one.is))
-            return {one.at, Rank::leaders, i};
-        if (auto const* appended = get_if<kafka::RecordsAppended>(&one.is))
-            return {appended_at(one, *appended), Rank::logs, i};
-        if (auto const* cut = get_if<kafka::LogTruncated>(&one.is))
-            return {before_leadership(one, cut->broker, cut->partition, cut->to), Rank::logs, i};
-        return {one.at, Rank::clients, i};
+        TimedObservation const& entry = observations_[i];
+        if (entry.change != 0)
+            return {entry.at, Rank::metadata, i};
+        if (holds_alternative<kafka::BecameLeader>(entry.observation))
+            return {entry.at, Rank::leaders, i};
+        if (auto const* appended = get_if<kafka::RecordsAppended>(&entry.observation))
+            return {appended_at(entry, *appended), Rank::logs, i};
+        if (auto const* truncated = get_if<kafka::LogTruncated>(&entry.observation))
+            return {
+                before_leadership(entry, truncated->broker, truncated->partition, truncated->to),
+                Rank::logs, i};
+        return {entry.at, Rank::clients, i};
     }
-    sim::Instant appended_at(TimedFact const& one, kafka::RecordsAppended const& fact) const
+    sim::Instant appended_at(TimedObservation const& entry,
+                             kafka::RecordsAppended const& append) const
     {
-        Offset const offset = fact.batch->base_offset;
-        sim::Instant at = before_leadership(one, fact.broker, fact.partition, offset);
+        Offset const offset = append.batch->base_offset;
+        sim::Instant at = before_leadership(entry, append.broker, append.partition, offset);
         // After a truncation, one offset can be acknowledged again.
-        for (auto [ack, end] = acknowledged_.equal_range({fact.partition, offset}); ack != end;
+        for (auto [ack, end] = acknowledged_.equal_range({append.partition, offset}); ack != end;
              ++ack)
-            if (ack->second.at > one.since && ack->second.at < at &&
-                (fact.as_leader || ack->second.by_all))
+            if (ack->second.at > entry.since && ack->second.at < at &&
+                (append.as_leader || ack->second.acks_all))
                 at = ack->second.at;
         return at;
     }
     // A change below the start offset of a broker's leader epoch happened before it became leader.
-    sim::Instant before_leadership(TimedFact const& one, BrokerId broker, TopicPartition partition,
-                                   Offset offset) const
+    sim::Instant before_leadership(TimedObservation const& entry, BrokerId broker,
+                                   TopicPartition partition, Offset offset) const
     {
         auto const epoch_starts = leaderships_.find({broker, partition});
         if (epoch_starts != leaderships_.end())
             for (LeadershipStart const& leadership : epoch_starts->second)
-                if (leadership.from > one.since && leadership.from < one.at &&
+                if (leadership.from > entry.since && leadership.from < entry.at &&
                     offset < leadership.log_end)
                     return leadership.from;
-        return one.at;
+        return entry.at;
     }
 
-    std::vector<TimedFact> const& stated_;
-    std::vector<TimedFact> leaders_;
+    std::vector<TimedObservation> const& observations_;
+    std::vector<TimedObservation> leaders_;
     std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts_;
     std::multimap<std::pair<TopicPartition, Offset>, Acknowledged> acknowledged_;
     std::map<std::pair<BrokerId, TopicPartition>, std::vector<LeadershipStart>> leaderships_;
@@ -192,7 +197,8 @@ private:
 };
 
 // Gives consumed records the leader epochs that they have in the logs.
-void give_epochs(kafka::RecordsConsumed& consumed, RecordsOnDisk const& records, kafka::Epoch epoch)
+void assign_epochs(kafka::RecordsConsumed& consumed, RecordsOnDisk const& records,
+                   kafka::Epoch epoch)
 {
     for (kafka::BatchRef& batch : consumed.batches) {
         kafka::BatchRef const* const known = records.find(consumed.partition, batch->base_offset);
@@ -204,37 +210,38 @@ void give_epochs(kafka::RecordsConsumed& consumed, RecordsOnDisk const& records,
 
 }  // namespace
 
-std::vector<OrderedFact>
-facts_in_order(std::vector<TimedFact> stated,
+std::vector<OrderedObservation>
+facts_in_order(std::vector<TimedObservation> observations,
                std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts,
                Journal::Facts::Crashes const& crashes, RecordsOnDisk const& records,
                sim::Instant end)
 {
-    forget_unconfirmed_positions(stated);
-    std::vector<Placed> const places =
-        Order(stated, epoch_starts, closed_leaderships(stated, crashes)).places();
-    std::vector<OrderedFact> facts;
+    forget_unconfirmed_positions(observations);
+    std::vector<SortKey> const keys =
+        ObservationSorter(observations, epoch_starts, closed_leaderships(observations, crashes))
+            .sorted_keys();
+    std::vector<OrderedObservation> ordered;
     std::map<TopicPartition, kafka::Epoch> epochs;
     GroupMembers members;
     std::uint64_t change = 0;
     std::uint64_t event = 0;
-    for (Placed const& placed : places) {
-        if (placed.at > end)
+    for (SortKey const& key : keys) {
+        if (key.at > end)
             break;
-        TimedFact& one = stated[placed.place];
-        if (one.change == 0 || one.change != change)
+        TimedObservation& entry = observations[key.index];
+        if (entry.change == 0 || entry.change != change)
             ++event;
-        change = one.change;
-        if (auto const* partition = get_if<kafka::PartitionChanged>(&one.is))
+        change = entry.change;
+        if (auto const* partition = get_if<kafka::PartitionChanged>(&entry.observation))
             epochs[partition->partition] = partition->leader_epoch;
-        else if (auto* consumed = get_if<kafka::RecordsConsumed>(&one.is))
-            give_epochs(*consumed, records, epochs[consumed->partition]);
-        else if (auto* committed = get_if<kafka::OffsetCommitted>(&one.is))
-            members.name(*committed);
-        members.see(one.is);
-        facts.push_back({placed.at, event, std::move(one.is)});
+        else if (auto* consumed = get_if<kafka::RecordsConsumed>(&entry.observation))
+            assign_epochs(*consumed, records, epochs[consumed->partition]);
+        else if (auto* committed = get_if<kafka::OffsetCommitted>(&entry.observation))
+            members.attribute(*committed);
+        members.observe(entry.observation);
+        ordered.push_back({key.at, event, std::move(entry.observation)});
     }
-    return facts;
+    return ordered;
 }
 
 }  // namespace odradek::cli

@@ -10,15 +10,15 @@
 
 namespace odradek::cli {
 
-struct OrderedFact {
+struct OrderedObservation {
     sim::Instant at;
     std::uint64_t event{0};  // Starts at 1. Observations of one event share the number.
-    kafka::Observation is;
+    kafka::Observation observation;
 };
 
 // Drops observations after `end`. Adds BecameLeader observations with the leader's log end offset.
-std::vector<OrderedFact>
-facts_in_order(std::vector<Journal::Facts::TimedFact> stated,
+std::vector<OrderedObservation>
+facts_in_order(std::vector<Journal::Facts::TimedObservation> observations,
                std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts,
                Journal::Facts::Crashes const& crashes, RecordsOnDisk const& records,
                sim::Instant end);

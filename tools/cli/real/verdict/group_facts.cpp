@@ -12,63 +12,65 @@ using kafka::GroupState;
 kafka::GroupStateChanged GroupFacts::change(std::string const& name, Group const& group,
                                             GroupState from, GroupState to)
 {
-    kafka::GroupStateChanged is;
-    is.group = name;
-    is.generation = group.generation;
-    is.from = from;
-    is.to = to;
-    is.members = group.members.size();
-    return is;
+    kafka::GroupStateChanged event;
+    event.group = name;
+    event.generation = group.generation;
+    event.from = from;
+    event.to = to;
+    event.members = group.members.size();
+    return event;
 }
 
 // A rebalance begins when the first member gives up partitions, and ends when a member receives its
 // assignment for the next generation.
-void GroupFacts::see(kafka::Observation const& fact, std::vector<kafka::Observation>& also)
+void GroupFacts::observe(kafka::Observation const& observation,
+                         std::vector<kafka::Observation>& implied)
 {
-    auto const begins = [&](std::string const& name, Group& group) {
-        if (!group.rebalances)
-            also.emplace_back(
+    auto const begin_rebalance = [&](std::string const& name, Group& group) {
+        if (!group.is_rebalancing)
+            implied.emplace_back(
                 change(name, group, GroupState::stable, GroupState::preparing_rebalance));
-        group.rebalances = true;
+        group.is_rebalancing = true;
     };
-    if (auto const* got = get_if<kafka::PartitionsAssigned>(&fact)) {
-        Group& group = groups_[got->group];
-        group_by_client_[got->client] = got->group;
-        group.members.insert(got->client);
-        if (got->generation <= group.generation)
+    if (auto const* assigned = get_if<kafka::PartitionsAssigned>(&observation)) {
+        Group& group = groups_[assigned->group];
+        group_by_client_[assigned->client] = assigned->group;
+        group.members.insert(assigned->client);
+        if (assigned->generation <= group.generation)
             return;
-        begins(got->group, group);
-        group.generation = got->generation;
-        group.rebalances = false;
-        also.emplace_back(
-            change(got->group, group, GroupState::completing_rebalance, GroupState::stable));
-    } else if (auto const* revoked = get_if<kafka::PartitionsRevoked>(&fact)) {
-        begins(revoked->group, groups_[revoked->group]);
-    } else if (auto const* done = get_if<kafka::ClientFinished>(&fact)) {
-        auto const name = group_by_client_.find(done->client);
+        begin_rebalance(assigned->group, group);
+        group.generation = assigned->generation;
+        group.is_rebalancing = false;
+        implied.emplace_back(
+            change(assigned->group, group, GroupState::completing_rebalance, GroupState::stable));
+    } else if (auto const* revoked = get_if<kafka::PartitionsRevoked>(&observation)) {
+        begin_rebalance(revoked->group, groups_[revoked->group]);
+    } else if (auto const* finished = get_if<kafka::ClientFinished>(&observation)) {
+        auto const name = group_by_client_.find(finished->client);
         if (name == group_by_client_.end())
             return;
         Group& group = groups_[name->second];
-        group.members.erase(done->client);
+        group.members.erase(finished->client);
         if (!group.members.empty())
             return;
-        group.rebalances = false;
-        also.emplace_back(change(name->second, group, GroupState::stable, GroupState::empty));
+        group.is_rebalancing = false;
+        implied.emplace_back(change(name->second, group, GroupState::stable, GroupState::empty));
     }
 }
 
-void GroupMembers::see(kafka::Observation const& fact)
+void GroupMembers::observe(kafka::Observation const& observation)
 {
-    if (auto const* got = get_if<kafka::PartitionsAssigned>(&fact)) {
-        group_by_client_[got->client] = got->group;
-        members_[got->group][got->client] = got->generation;
-    } else if (auto const* done = get_if<kafka::ClientFinished>(&fact)) {
-        if (auto const name = group_by_client_.find(done->client); name != group_by_client_.end())
-            members_[name->second].erase(done->client);
+    if (auto const* assigned = get_if<kafka::PartitionsAssigned>(&observation)) {
+        group_by_client_[assigned->client] = assigned->group;
+        members_[assigned->group][assigned->client] = assigned->generation;
+    } else if (auto const* finished = get_if<kafka::ClientFinished>(&observation)) {
+        if (auto const name = group_by_client_.find(finished->client);
+            name != group_by_client_.end())
+            members_[name->second].erase(finished->client);
     }
 }
 
-void GroupMembers::name(kafka::OffsetCommitted& commit) const
+void GroupMembers::attribute(kafka::OffsetCommitted& commit) const
 {
     auto const group = members_.find(commit.group);
     if (group == members_.end() || group->second.empty())
@@ -78,7 +80,7 @@ void GroupMembers::name(kafka::OffsetCommitted& commit) const
         commit.generation = std::max({commit.generation, generation, 0});
 }
 
-void GroupFacts::gone(std::uint32_t client)
+void GroupFacts::remove_client(std::uint32_t client)
 {
     if (auto const name = group_by_client_.find(client); name != group_by_client_.end())
         groups_[name->second].members.erase(client);
@@ -87,30 +89,30 @@ void GroupFacts::gone(std::uint32_t client)
 kafka::OffsetCommitted GroupFacts::commit(kafka::BrokerId coordinator, std::string const& name,
                                           kafka::TopicPartition partition, kafka::Offset offset)
 {
-    kafka::OffsetCommitted is;
-    is.broker = coordinator;
-    is.group = name;
-    is.partition = partition;
-    is.offset = offset;
-    return is;
+    kafka::OffsetCommitted event;
+    event.broker = coordinator;
+    event.group = name;
+    event.partition = partition;
+    event.offset = offset;
+    return event;
 }
 
 std::vector<kafka::Observation> GroupFacts::committed(kafka::BrokerId coordinator,
                                                       kafka::BatchInFile const& batch,
                                                       ClientFacts const& clients)
 {
-    std::vector<kafka::Observation> facts;
-    auto const state = [&](std::string const& group, kafka::GroupPartition const& partition,
-                           kafka::Offset offset, bool transactional) {
+    std::vector<kafka::Observation> observations;
+    auto const add_commit = [&](std::string const& group, kafka::GroupPartition const& partition,
+                                kafka::Offset offset, bool transactional) {
         if (auto const topic = clients.topic(partition.topic)) {
-            kafka::OffsetCommitted is =
+            kafka::OffsetCommitted event =
                 commit(coordinator, group, {*topic, partition.partition}, offset);
-            is.transactional = transactional;
+            event.transactional = transactional;
             if (!transactional) {
-                is.record_epoch = kafka::Epoch{batch.leader_epoch};
-                is.record_end = kafka::Offset{batch.last_offset() + 1};
+                event.record_epoch = kafka::Epoch{batch.leader_epoch};
+                event.record_end = kafka::Offset{batch.last_offset() + 1};
             }
-            facts.emplace_back(std::move(is));
+            observations.emplace_back(std::move(event));
         }
     };
     kafka::ProducerId const producer{batch.producer_id};
@@ -120,25 +122,25 @@ std::vector<kafka::Observation> GroupFacts::committed(kafka::BrokerId coordinato
                 kafka::control_type_of(record.key.value_or("")) == kafka::ControlType::commit;
             for (auto const& decided : offsets_.complete(producer, commits, true))
                 if (commits && !decided.overtaken)
-                    state(decided.group, decided.partition, decided.is.offset, true);
+                    add_commit(decided.group, decided.partition, decided.is.offset, true);
             continue;
         }
-        auto const is = read_group_record({record.key, record.value});
-        if (!is || !is->partition)
+        auto const decoded = read_group_record({record.key, record.value});
+        if (!decoded || !decoded->partition)
             continue;
-        if (!is->committed) {
-            offsets_.forget(is->group, *is->partition);
-            if (auto const topic = clients.topic(is->partition->topic))
-                facts.emplace_back(kafka::OffsetDeleted{
-                    coordinator, is->group, {*topic, is->partition->partition}});
+        if (!decoded->committed) {
+            offsets_.forget(decoded->group, *decoded->partition);
+            if (auto const topic = clients.topic(decoded->partition->topic))
+                observations.emplace_back(kafka::OffsetDeleted{
+                    coordinator, decoded->group, {*topic, decoded->partition->partition}});
             continue;
         }
-        offsets_.apply(is->group, *is->partition, *is->committed, ++position_,
+        offsets_.apply(decoded->group, *decoded->partition, *decoded->committed, ++position_,
                        batch.transactional() ? producer : kafka::no_producer);
         if (!batch.transactional())
-            state(is->group, *is->partition, is->committed->offset, false);
+            add_commit(decoded->group, *decoded->partition, decoded->committed->offset, false);
     }
-    return facts;
+    return observations;
 }
 
 }  // namespace odradek::cli

@@ -16,9 +16,9 @@ namespace odradek::cli {
 
 class GroupFacts {
 public:
-    // Takes a member's observation, and appends the group events that it implies to `also`.
-    void see(kafka::Observation const& fact, std::vector<kafka::Observation>& also);
-    void gone(std::uint32_t client);  // The client died without leaving its group.
+    // Takes a member's observation, and appends the group events that it implies to `implied`.
+    void observe(kafka::Observation const& observation, std::vector<kafka::Observation>& implied);
+    void remove_client(std::uint32_t client);  // The client died without leaving its group.
     // The offset commits that take effect with this batch.
     std::vector<kafka::Observation> committed(kafka::BrokerId coordinator,
                                               kafka::BatchInFile const& batch,
@@ -27,7 +27,7 @@ public:
 private:
     struct Group {
         std::int32_t generation{-1};
-        bool rebalances{false};
+        bool is_rebalancing{false};
         std::set<std::uint32_t> members;
     };
     static kafka::OffsetCommitted commit(kafka::BrokerId coordinator, std::string const& group,
@@ -45,8 +45,8 @@ private:
 // an empty group is attributed to an operator.
 class GroupMembers {
 public:
-    void see(kafka::Observation const& fact);
-    void name(kafka::OffsetCommitted& commit) const;
+    void observe(kafka::Observation const& observation);
+    void attribute(kafka::OffsetCommitted& commit) const;
 
 private:
     std::map<std::uint32_t, std::string> group_by_client_;

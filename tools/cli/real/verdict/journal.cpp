@@ -29,19 +29,19 @@ std::string change_text(kafka::PartitionChanged const& change, kafka::Names cons
 }
 
 // The trace line for a metadata change. Empty for routine events.
-std::string story_line(kafka::Observation const& fact, kafka::Names const& names)
+std::string trace_line_of(kafka::Observation const& observation, kafka::Names const& names)
 {
-    if (auto const* fenced = get_if<kafka::BrokerFenced>(&fact))
+    if (auto const* fenced = get_if<kafka::BrokerFenced>(&observation))
         return fmt::format("broker-{} is fenced", fenced->broker.value);
-    if (auto const* unfenced = get_if<kafka::BrokerUnfenced>(&fact))
+    if (auto const* unfenced = get_if<kafka::BrokerUnfenced>(&observation))
         return fmt::format("broker-{} is unfenced", unfenced->broker.value);
-    if (auto const* created = get_if<kafka::TopicCreated>(&fact))
+    if (auto const* created = get_if<kafka::TopicCreated>(&observation))
         return fmt::format("topic {} is created", created->name);
-    if (auto const* deleted = get_if<kafka::TopicDeleted>(&fact))
+    if (auto const* deleted = get_if<kafka::TopicDeleted>(&observation))
         return fmt::format("topic {} is deleted", deleted->name);
-    if (auto const* config = get_if<kafka::ConfigChanged>(&fact))
+    if (auto const* config = get_if<kafka::ConfigChanged>(&observation))
         return fmt::format("{}: {}={}", config->resource, config->key, config->value);
-    if (auto const* change = get_if<kafka::PartitionChanged>(&fact))
+    if (auto const* change = get_if<kafka::PartitionChanged>(&observation))
         return change_text(*change, names);
     return {};
 }
@@ -50,28 +50,32 @@ bool is_internal(std::string const& topic) { return topic.starts_with("__"); }
 
 }  // namespace
 
-Journal::Facts::Facts(std::shared_ptr<kafka::Scenario const> of, std::vector<ServerFolder> brokers)
-    : scenario(std::move(of)), clients(*scenario), records(clients), tails(std::move(brokers))
+Journal::Facts::Facts(std::shared_ptr<kafka::Scenario const> run_scenario,
+                      std::vector<ServerFolder> brokers)
+    : scenario(std::move(run_scenario)),
+      clients(*scenario),
+      records(clients),
+      tails(std::move(brokers))
 {
 }
 Journal::Facts::~Facts() = default;
 
-void Journal::Facts::state(sim::Instant at, sim::Instant since, kafka::Observation is,
-                           std::uint64_t change)
+void Journal::Facts::add_observation(sim::Instant at, sim::Instant since,
+                                     kafka::Observation observation, std::uint64_t change)
 {
-    if (auto const* partition = get_if<kafka::PartitionChanged>(&is))
+    if (auto const* partition = get_if<kafka::PartitionChanged>(&observation))
         leaders[partition->partition] = partition->leader;
-    if (std::string line = story_line(is, clients.names()); !line.empty())
+    if (std::string line = trace_line_of(observation, clients.names()); !line.empty())
         lines.push_back({at, std::move(line)});
     if (listener)
-        listener(at, is);
-    stated.push_back({at, since, std::move(is), change});
+        listener(at, observation);
+    observations.push_back({at, since, std::move(observation), change});
 }
 
 // Tracks the configurations that enable compaction, which can explain missing records.
-void Journal::Facts::compacts(sim::Instant at, kafka::Observation const& fact)
+void Journal::Facts::track_compaction(sim::Instant at, kafka::Observation const& observation)
 {
-    auto const* const config = get_if<kafka::ConfigChanged>(&fact);
+    auto const* const config = get_if<kafka::ConfigChanged>(&observation);
     if (config != nullptr && config->key == "log.cleanup.policy")
         brokers_compact |= config->value.find("compact") != std::string::npos;
     if (config == nullptr || config->key != "cleanup.policy" ||
@@ -83,135 +87,139 @@ void Journal::Facts::compacts(sim::Instant at, kafka::Observation const& fact)
         compacted_topics.insert(*topic);
     for (auto const& [partition, leader] : leaders)
         if (partition.topic == topic)
-            state(at, at, kafka::LogCompacted{leader, partition, {}, {}, {}, {}, {}, {}});
+            add_observation(at, at, kafka::LogCompacted{leader, partition, {}, {}, {}, {}, {}, {}});
 }
 
-void Journal::Facts::change_isr(sim::Instant at, kafka::Observation const& fact)
+void Journal::Facts::track_isr_change(sim::Instant at, kafka::Observation const& observation)
 {
-    auto const* const change = get_if<kafka::PartitionChanged>(&fact);
+    auto const* const change = get_if<kafka::PartitionChanged>(&observation);
     if (change == nullptr)
         return;
     std::size_t const before = std::exchange(isr_sizes[change->partition], change->isr.size());
     if (change->leader_changed || before == 0 || change->isr.size() == before)
         return;
     if (change->isr.size() < before)
-        state(at, at, kafka::IsrShrunk{change->leader, change->partition, change->isr});
+        add_observation(at, at, kafka::IsrShrunk{change->leader, change->partition, change->isr});
     else
-        state(at, at, kafka::IsrExpanded{change->leader, change->partition, change->isr});
+        add_observation(at, at, kafka::IsrExpanded{change->leader, change->partition, change->isr});
 }
 
 // A replica keeps the id of the topic that had its name when the replica was first seen.
-std::optional<kafka::TopicId> Journal::Facts::topic_of(ReplicaChanges const& news)
+std::optional<kafka::TopicId> Journal::Facts::topic_of(ReplicaChanges const& replica_changes)
 {
-    std::string const name =
-        fmt::format("{}-{}", news.is.partition.topic, news.is.partition.partition);
-    auto known = replicas.find({news.is.broker, name});
+    std::string const name = fmt::format("{}-{}", replica_changes.log.partition.topic,
+                                         replica_changes.log.partition.partition);
+    auto known = replicas.find({replica_changes.log.broker, name});
     if (known == replicas.end()) {
-        auto const topic = clients.topic(news.is.partition.topic, news.seen);
+        auto const topic = clients.topic(replica_changes.log.partition.topic, replica_changes.at);
         if (!topic)
             return std::nullopt;
-        known = replicas.emplace(std::pair(news.is.broker, name), *topic).first;
+        known = replicas.emplace(std::pair(replica_changes.log.broker, name), *topic).first;
     }
     kafka::TopicId const topic = known->second;
-    if (news.is.deleted)
+    if (replica_changes.log.deleted)
         replicas.erase(known);
     return topic;
 }
 
-bool Journal::Facts::tell(ReplicaChanges const& of_replica)
+bool Journal::Facts::try_add(ReplicaChanges const& replica_changes)
 {
-    auto const& [since, now, news] = of_replica;
-    auto const topic = topic_of(of_replica);
+    auto const& [since, now, log] = replica_changes;
+    auto const topic = topic_of(replica_changes);
     if (!topic)
         return false;
-    kafka::TopicPartition const partition{*topic, news.partition.partition};
-    for (auto const& [epoch, start] : news.epochs)
-        epoch_starts.try_emplace({news.broker, partition, epoch}, start);
-    if (news.deleted) {
-        state(now, since, kafka::ReplicaDeleted{news.broker, partition});
+    kafka::TopicPartition const partition{*topic, log.partition.partition};
+    for (auto const& [epoch, start] : log.epochs)
+        epoch_starts.try_emplace({log.broker, partition, epoch}, start);
+    if (log.deleted) {
+        add_observation(now, since, kafka::ReplicaDeleted{log.broker, partition});
         return true;
     }
-    if (news.truncated_to && *news.truncated_to < news.end_before && !news.while_stopped) {
+    if (log.truncated_to && *log.truncated_to < log.end_before && !log.while_stopped) {
         ++truncations;
         lines.push_back({now, fmt::format("broker-{} truncates {} from offset {} to {}",
-                                          news.broker.value, clients.names().partition(partition),
-                                          news.end_before, *news.truncated_to)});
+                                          log.broker.value, clients.names().partition(partition),
+                                          log.end_before, *log.truncated_to)});
     }
-    if (news.truncated_to)
-        state(now, since,
-              kafka::LogTruncated{news.broker, partition, kafka::Offset{news.end_before},
-                                  kafka::Offset{*news.truncated_to}, kafka::no_offset});
+    if (log.truncated_to)
+        add_observation(now, since,
+                        kafka::LogTruncated{log.broker, partition, kafka::Offset{log.end_before},
+                                            kafka::Offset{*log.truncated_to}, kafka::no_offset});
     // The cause is retention, or the leader's log start offset.
-    if (news.start > news.start_before)
-        state(now, since,
-              kafka::SegmentDeleted{news.broker, partition, kafka::DeletionReason::log_start,
-                                    kafka::Offset{news.start_before}, kafka::Offset{news.start},
-                                    now, now, sim::Duration{}, kafka::Offset{news.start}});
-    bool const leads = leaders[partition] == news.broker;
-    if (leads && news.partition.topic == group_log_name)
-        for (std::string const& bytes : news.batches)
+    if (log.start > log.start_before)
+        add_observation(
+            now, since,
+            kafka::SegmentDeleted{log.broker, partition, kafka::DeletionReason::log_start,
+                                  kafka::Offset{log.start_before}, kafka::Offset{log.start}, now,
+                                  now, sim::Duration{}, kafka::Offset{log.start}});
+    bool const leads = leaders[partition] == log.broker;
+    if (leads && log.partition.topic == group_log_name)
+        for (std::string const& bytes : log.batches)
             if (auto const batch = kafka::BatchReader(bytes).next())
-                for (kafka::Observation& fact : groups.committed(news.broker, *batch, clients))
-                    state(now, since, std::move(fact));
-    if (leads && news.partition.topic == transaction_log_name)
-        for (std::string const& bytes : news.batches)
+                for (kafka::Observation& observation :
+                     groups.committed(log.broker, *batch, clients))
+                    add_observation(now, since, std::move(observation));
+    if (leads && log.partition.topic == transaction_log_name)
+        for (std::string const& bytes : log.batches)
             if (auto const batch = kafka::BatchReader(bytes).next())
-                for (kafka::Observation& fact :
-                     coordinators.written(news.broker, news.partition.partition, *batch))
-                    state(now, since, std::move(fact));
-    if (is_internal(news.partition.topic))
+                for (kafka::Observation& observation :
+                     coordinators.written(log.broker, log.partition.partition, *batch))
+                    add_observation(now, since, std::move(observation));
+    if (is_internal(log.partition.topic))
         return true;
-    for (std::string const& bytes : news.batches)
+    for (std::string const& bytes : log.batches)
         if (auto const batch = kafka::BatchReader(bytes).next())
             for (kafka::BatchRef& record : records.records_of(*batch, partition, false))
-                state(now, since,
-                      kafka::RecordsAppended{news.broker, partition, leads, std::move(record)});
+                add_observation(
+                    now, since,
+                    kafka::RecordsAppended{log.broker, partition, leads, std::move(record)});
     return true;
 }
 
 // Records buffered in a producer when their topic is deleted go to the next topic with that name.
-void Journal::Facts::follow(kafka::RecordsAcknowledged const& told)
+void Journal::Facts::retarget_send(kafka::RecordsAcknowledged const& acknowledged)
 {
-    std::uint64_t const number = told.batch->first_number;
-    kafka::TopicId const meant = clients.sent_to(told.client, number).topic;
-    if (meant == told.partition.topic || meant == kafka::metadata_topic)
+    std::uint64_t const number = acknowledged.batch->first_number;
+    kafka::TopicId const sent_topic = clients.sent_to(acknowledged.client, number).topic;
+    if (sent_topic == acknowledged.partition.topic || sent_topic == kafka::metadata_topic)
         return;
-    for (auto one = stated.rbegin(); one != stated.rend(); ++one)
-        if (auto* sent = get_if<kafka::RecordsSent>(&one->is);
-            sent != nullptr && sent->client == told.client && sent->batch->first_number == number) {
-            sent->partition = told.partition;
+    for (auto entry = observations.rbegin(); entry != observations.rend(); ++entry)
+        if (auto* sent = get_if<kafka::RecordsSent>(&entry->observation);
+            sent != nullptr && sent->client == acknowledged.client &&
+            sent->batch->first_number == number) {
+            sent->partition = acknowledged.partition;
             return;
         }
 }
 
-bool Journal::Facts::tell(nlohmann::json const& fact)
+bool Journal::Facts::try_add(nlohmann::json const& report)
 {
-    std::optional<kafka::Observation> is = clients.read(fact);
-    if (!is)
+    std::optional<kafka::Observation> observation = clients.read(report);
+    if (!observation)
         return false;
-    sim::Instant const at{fact.at("at").get<std::int64_t>()};
+    sim::Instant const at{report.at("at").get<std::int64_t>()};
     // A killed client never reports the outcome of its open transaction.
-    if (auto const* began = get_if<kafka::TransactionBegan>(&*is)) {
+    if (auto const* began = get_if<kafka::TransactionBegan>(&*observation)) {
         if (auto const open = transactions.find(began->client); open != transactions.end())
-            state(at, at, kafka::TransactionEnded{began->client, open->second});
+            add_observation(at, at, kafka::TransactionEnded{began->client, open->second});
         transactions[began->client] = began->number;
-    } else if (auto const* ended = get_if<kafka::TransactionEnded>(&*is)) {
+    } else if (auto const* ended = get_if<kafka::TransactionEnded>(&*observation)) {
         transactions.erase(ended->client);
     }
-    if (auto const* told = get_if<kafka::RecordsAcknowledged>(&*is))
-        follow(*told);
-    std::vector<kafka::Observation> also;
-    groups.see(*is, also);
-    if (auto refused = coordinators.see(*is))
-        also.push_back(*std::move(refused));
-    if (auto const* deleted = get_if<kafka::RecordsDeleted>(&*is))
-        also.emplace_back(
+    if (auto const* acknowledged = get_if<kafka::RecordsAcknowledged>(&*observation))
+        retarget_send(*acknowledged);
+    std::vector<kafka::Observation> implied;
+    groups.observe(*observation, implied);
+    if (auto refused = coordinators.observe(*observation))
+        implied.push_back(*std::move(refused));
+    if (auto const* deleted = get_if<kafka::RecordsDeleted>(&*observation))
+        implied.emplace_back(
             kafka::LogStartRaised{leaders[deleted->partition], deleted->partition, kafka::no_epoch,
                                   kafka::LogStartReason::client_record_deletion, kafka::Offset{0},
                                   deleted->low_watermark, deleted->low_watermark});
-    state(at, at, *std::move(is));
-    for (kafka::Observation& one : also)
-        state(at, at, std::move(one));
+    add_observation(at, at, *std::move(observation));
+    for (kafka::Observation& entry : implied)
+        add_observation(at, at, std::move(entry));
     return true;
 }
 
@@ -229,56 +237,56 @@ kafka::Names const& Journal::names() const { return facts_->clients.names(); }
 void Journal::add(MetadataChange const& change)
 {
     ++facts_->changes;
-    for (kafka::Observation const& fact : change.means) {
-        facts_->clients.see(change.at, fact);
-        facts_->state(change.at, change.at, fact, facts_->changes);
-        facts_->compacts(change.at, fact);
-        facts_->change_isr(change.at, fact);
+    for (kafka::Observation const& observation : change.observations) {
+        facts_->clients.observe(change.at, observation);
+        facts_->add_observation(change.at, change.at, observation, facts_->changes);
+        facts_->track_compaction(change.at, observation);
+        facts_->track_isr_change(change.at, observation);
     }
 }
 
 void Journal::metadata_until(sim::Instant moment) { facts_->clients.metadata_until(moment); }
 
-void Journal::look(sim::Instant now, std::set<std::string> const& stopped)
+void Journal::poll_logs(sim::Instant now, std::set<std::string> const& stopped)
 {
     Facts& facts = *facts_;
-    for (ReplicaTails::Changes& news : facts.tails.look(stopped))
-        facts.waiting_news.push_back({facts.looked, now, std::move(news)});
-    for (auto news = std::move(facts.waiting_news); !news.empty(); news.pop_front())
-        if (!facts.tell(news.front()))
-            facts.waiting_news.push_back(std::move(news.front()));
-    facts.looked = now;
-    for (nlohmann::json& fact : std::exchange(facts.waiting, {}))
-        if (!facts.tell(fact))
-            facts.waiting.push_back(std::move(fact));
+    for (ReplicaTails::Changes& log : facts.tails.poll(stopped))
+        facts.deferred_log_changes.push_back({facts.last_poll, now, std::move(log)});
+    for (auto queue = std::move(facts.deferred_log_changes); !queue.empty(); queue.pop_front())
+        if (!facts.try_add(queue.front()))
+            facts.deferred_log_changes.push_back(std::move(queue.front()));
+    facts.last_poll = now;
+    for (nlohmann::json& report : std::exchange(facts.deferred_reports, {}))
+        if (!facts.try_add(report))
+            facts.deferred_reports.push_back(std::move(report));
 }
 
-void Journal::add(nlohmann::json const& fact)
+void Journal::add(nlohmann::json const& report)
 {
     // Queue behind any deferred reports, to preserve each client's order.
-    if (!facts_->waiting.empty() || !facts_->tell(fact))
-        facts_->waiting.push_back(fact);
+    if (!facts_->deferred_reports.empty() || !facts_->try_add(report))
+        facts_->deferred_reports.push_back(report);
 }
 
-void Journal::happened(sim::Instant at, std::string line)
+void Journal::add_trace_line(sim::Instant at, std::string line)
 {
     facts_->lines.push_back({at, std::move(line)});
 }
 
-void Journal::crashed(sim::Instant at, std::string const& process)
+void Journal::on_crash(sim::Instant at, std::string const& process)
 {
     if (auto const client = facts_->clients.client(process)) {
-        facts_->gone.emplace_back(at, *client);
-        facts_->groups.gone(*client);
+        facts_->client_kills.emplace_back(at, *client);
+        facts_->groups.remove_client(*client);
     } else
         facts_->crashes.emplace_back(at, process);
-    happened(at, process + " crashes");
+    add_trace_line(at, process + " crashes");
 }
 
-void Journal::gave_up(sim::Instant at, std::string const& server)
+void Journal::on_unexpected_exit(sim::Instant at, std::string const& server)
 {
     ++facts_->halts;
-    happened(at, server + " exits unexpectedly");
+    add_trace_line(at, server + " exits unexpectedly");
 }
 
 std::vector<Journal::Line> Journal::story() const

@@ -39,15 +39,15 @@ public:
     // Declares that all metadata committed by `moment` has been added.
     void metadata_until(sim::Instant moment);
     // Reads the new changes in the brokers' logs. `stopped` names the servers that are down.
-    void look(sim::Instant now, std::set<std::string> const& stopped = {});
+    void poll_logs(sim::Instant now, std::set<std::string> const& stopped = {});
     // Adds a client report: {"at":NS,"is":"RecordsSent","client":"shop[0]",...}. Throws if it is
     // malformed, which indicates a bug in the client program.
-    void add(nlohmann::json const& fact);
+    void add(nlohmann::json const& report);
 
     // -- Actions on the cluster, as trace lines: "broker-1 crashes".
-    void happened(sim::Instant at, std::string line);
-    void crashed(sim::Instant at, std::string const& process);  // A server or a client.
-    void gave_up(sim::Instant at, std::string const& server);   // It exited unexpectedly.
+    void add_trace_line(sim::Instant at, std::string line);
+    void on_crash(sim::Instant at, std::string const& process);           // A server or a client.
+    void on_unexpected_exit(sim::Instant at, std::string const& server);  // It exited unexpectedly.
 
     struct Line {
         sim::Instant at;

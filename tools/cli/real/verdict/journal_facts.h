@@ -26,14 +26,14 @@ namespace odradek::cli {
 struct Journal::Facts {
     // An observation and its time. A change in a log is only known to lie between two polls,
     // `since` and `at`.
-    struct TimedFact {
+    struct TimedObservation {
         sim::Instant at;
         sim::Instant since;  // Equal to `at`, except for changes in logs.
-        kafka::Observation is;
+        kafka::Observation observation;
         std::uint64_t change{0};  // The number of its metadata change, from 1; otherwise 0.
     };
 
-    Facts(std::shared_ptr<kafka::Scenario const> of, std::vector<ServerFolder> brokers);
+    Facts(std::shared_ptr<kafka::Scenario const> run_scenario, std::vector<ServerFolder> brokers);
     Facts(Facts const&) = delete;
     Facts& operator=(Facts const&) = delete;
     ~Facts();
@@ -42,7 +42,7 @@ struct Journal::Facts {
     ClientFacts clients;
     RecordsOnDisk records;
     ReplicaTails tails;
-    std::vector<TimedFact> stated;  // In order of arrival.
+    std::vector<TimedObservation> observations;  // In order of arrival.
     std::vector<Line> lines;
     Listener listener;
     std::uint64_t changes{0};  // Metadata changes.
@@ -52,20 +52,20 @@ struct Journal::Facts {
     bool brokers_compact{false};  // A step has altered log.cleanup.policy.
     std::uint64_t halts{0};
     std::uint64_t truncations{0};  // By brokers; a power loss also shortens logs.
-    std::vector<std::pair<sim::Instant, std::uint32_t>> gone;  // Clients that were killed.
+    std::vector<std::pair<sim::Instant, std::uint32_t>> client_kills;  // The time and the client.
 
     // The changes of a log between two polls.
     struct ReplicaChanges {
         sim::Instant since;
-        sim::Instant seen;
-        ReplicaTails::Changes is;
+        sim::Instant at;
+        ReplicaTails::Changes log;
     };
 
     // Deferred until their topics appear in the metadata.
-    std::vector<nlohmann::json> waiting;
-    std::deque<ReplicaChanges> waiting_news;
+    std::vector<nlohmann::json> deferred_reports;
+    std::deque<ReplicaChanges> deferred_log_changes;
     std::map<std::pair<kafka::BrokerId, std::string>, kafka::TopicId> replicas;  // "orders-0"
-    sim::Instant looked;
+    sim::Instant last_poll;
     std::map<kafka::TopicPartition, kafka::BrokerId> leaders;
     std::map<kafka::TopicPartition, std::size_t> isr_sizes;
     std::map<std::uint32_t, std::uint64_t> transactions;  // Open transactions, by client.
@@ -80,16 +80,16 @@ struct Journal::Facts {
     GroupFacts groups;
     TransactionFacts coordinators;
 
-    void state(sim::Instant at, sim::Instant since, kafka::Observation is,
-               std::uint64_t change = 0);
+    void add_observation(sim::Instant at, sim::Instant since, kafka::Observation observation,
+                         std::uint64_t change = 0);
     // These return false if the topic is not known yet.
-    bool tell(ReplicaChanges const& of_replica);
-    bool tell(nlohmann::json const& fact);
-    void follow(kafka::RecordsAcknowledged const& told);
-    std::optional<kafka::TopicId> topic_of(ReplicaChanges const& news);
-    void compacts(sim::Instant at, kafka::Observation const& fact);
+    bool try_add(ReplicaChanges const& replica_changes);
+    bool try_add(nlohmann::json const& report);
+    void retarget_send(kafka::RecordsAcknowledged const& acknowledged);
+    std::optional<kafka::TopicId> topic_of(ReplicaChanges const& replica_changes);
+    void track_compaction(sim::Instant at, kafka::Observation const& observation);
     // Adds the leader's observation of an ISR change that the controller has committed.
-    void change_isr(sim::Instant at, kafka::Observation const& fact);
+    void track_isr_change(sim::Instant at, kafka::Observation const& observation);
 };
 
 }  // namespace odradek::cli

@@ -47,8 +47,8 @@ auto fields_kept_by_cleaner(kafka::BatchInFile const& batch)
 bool is_equal_record(kafka::RecordInFile const& a, kafka::RecordInFile const& b)
 {
     return a.timestamp == b.timestamp && a.key == b.key && a.value == b.value &&
-           std::ranges::equal(a.headers, b.headers, [](auto const& one, auto const& other) {
-               return one.key == other.key && one.value == other.value;
+           std::ranges::equal(a.headers, b.headers, [](auto const& left, auto const& right) {
+               return left.key == right.key && left.value == right.value;
            });
 }
 
@@ -58,10 +58,10 @@ bool are_copies_of_one_batch(kafka::BatchInFile const& a, kafka::BatchInFile con
         return a.bytes == b.bytes;
     std::vector<kafka::RecordInFile> const others = kafka::read_records(b).records;
     auto const agrees = [&](kafka::RecordInFile const& record) {
-        auto const other =
+        auto const right =
             std::ranges::lower_bound(others, record.offset, {}, &kafka::RecordInFile::offset);
-        return other == others.end() || other->offset != record.offset ||
-               is_equal_record(record, *other);
+        return right == others.end() || right->offset != record.offset ||
+               is_equal_record(record, *right);
     };
     return fields_kept_by_cleaner(a) == fields_kept_by_cleaner(b) &&
            std::ranges::all_of(kafka::read_records(a).records, agrees);
@@ -143,17 +143,18 @@ std::optional<std::int64_t> first_byte_difference(std::vector<std::string> const
 void compare_log_bytes(ClusterOnDisk const& disks, kafka::check::ClusterEnd const& end,
                        kafka::Names const& names, kafka::check::Verdicts& verdicts)
 {
-    auto const report = [&](kafka::LawId invariant, kafka::TopicPartition id, std::string what) {
+    auto const report = [&](kafka::LawId invariant, kafka::TopicPartition id,
+                            std::string description) {
         if (verdicts.find(invariant, id) == nullptr)
-            verdicts.violated(invariant,
-                              kafka::check::violation_of(id, {end.time, 0}, 1, std::move(what)));
+            verdicts.violated(invariant, kafka::check::violation_of(id, {end.time, 0}, 1,
+                                                                    std::move(description)));
     };
     for (kafka::check::PartitionEnd const& partition : end.partitions)
-        if (auto const what = partition_byte_difference(disks, end, partition))
+        if (auto const description = partition_byte_difference(disks, end, partition))
             report(kafka::law("replicas-identical-after-settle"), partition.partition,
-                   fmt::format("{}: {}", names.partition(partition.partition), *what));
-    if (auto const what = metadata_byte_difference(disks, verdicts))
-        report(kafka::law("metadata-log-agree"), {kafka::metadata_topic, 0}, *what);
+                   fmt::format("{}: {}", names.partition(partition.partition), *description));
+    if (auto const description = metadata_byte_difference(disks, verdicts))
+        report(kafka::law("metadata-log-agree"), {kafka::metadata_topic, 0}, *description);
 }
 
 }  // namespace odradek::cli

@@ -11,7 +11,7 @@ namespace {
 
 // The events that are observable during a real run, from the metadata log, client reports and the
 // brokers' logs.
-constexpr std::array<std::string_view, 47> seen_events{
+constexpr std::array<std::string_view, 47> observable_events{
     "ShareRecordsDelivered", "ShareAcknowledgementCompleted",
     "BrokerRegistered",      "BrokerFenced",
     "BrokerUnfenced",        "BrokerUnregistered",
@@ -36,14 +36,14 @@ constexpr std::array<std::string_view, 47> seen_events{
     "OffsetsInTransaction",  "RecordsDeleted",
     "DeletionAsked",         "ProcessCrashed",
     "ProcessStarted"};
-constexpr std::array<std::string_view, 3> seen_metrics{"brokers.alive", "partition.isr",
-                                                       "partition.leader"};
+constexpr std::array<std::string_view, 3> observable_metrics{"brokers.alive", "partition.isr",
+                                                             "partition.leader"};
 
 }  // namespace
 
 std::string first_unobservable(kafka::Condition const& condition, bool virtual_time)
 {
-    auto const among = [](auto const& known, std::string const& name) {
+    auto const contains = [](auto const& known, std::string const& name) {
         return std::find(known.begin(), known.end(), name) != known.end();
     };
     auto const* const event = std::get_if<kafka::EventCondition>(&condition.is);
@@ -52,20 +52,21 @@ std::string first_unobservable(kafka::Condition const& condition, bool virtual_t
         return {};
     if (event != nullptr)
         // Real clients report each record separately.
-        return !among(seen_events, event->event) ? event->event
+        return !contains(observable_events, event->event) ? event->event
                : event->event.starts_with("Share") && event->where.contains("offsets")
                    ? "the offset range of " + event->event
                    : "";
     if (auto const* metric = std::get_if<kafka::MetricCondition>(&condition.is))
-        return among(seen_metrics, metric->metric) ? "" : metric->metric;
+        return contains(observable_metrics, metric->metric) ? "" : metric->metric;
     auto const* all = std::get_if<kafka::AllOf>(&condition.is);
     auto const* any = std::get_if<kafka::AnyOf>(&condition.is);
     for (kafka::Condition const& inner : all != nullptr ? all->of
                                          : any != nullptr
                                              ? any->of
                                              : std::get<kafka::NoneOf>(condition.is).of)
-        if (std::string unseen = first_unobservable(inner, virtual_time); !unseen.empty())
-            return unseen;
+        if (std::string unobservable = first_unobservable(inner, virtual_time);
+            !unobservable.empty())
+            return unobservable;
     return {};
 }
 

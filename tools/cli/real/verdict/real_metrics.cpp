@@ -42,7 +42,7 @@ bool is_among(auto const& known, std::string_view metric)
     return std::find(known.begin(), known.end(), metric) != known.end();
 }
 
-std::vector<kafka::MetricBound> with_allowance(std::vector<kafka::MetricBound> bounds)
+std::vector<kafka::MetricBound> with_timing_tolerance(std::vector<kafka::MetricBound> bounds)
 {
     for (kafka::MetricBound& bound : bounds)
         for (kafka::Bound& limit : bound.bounds) {
@@ -58,8 +58,8 @@ std::vector<kafka::MetricBound> with_allowance(std::vector<kafka::MetricBound> b
 
 bool label_accepts(kafka::Labels const& labels, char const* label, std::string const& value)
 {
-    auto const wanted = labels.find(label);
-    return wanted == labels.end() || wanted->second == value;
+    auto const filter = labels.find(label);
+    return filter == labels.end() || filter->second == value;
 }
 
 bool names_partition(kafka::Labels const& labels, kafka::Names const& names,
@@ -88,32 +88,32 @@ RealMetrics::RealMetrics(kafka::Scenario const& scenario, kafka::Names const& na
       clients_(clients),
       figures_(figures),
       feature_metric_(std::move(feature_metric)),
-      measures_(with_allowance(scenario.expect.metrics))
+      measures_(with_timing_tolerance(scenario.expect.metrics))
 {
 }
 
-void RealMetrics::see(sim::Instant at, kafka::Observation const& fact)
+void RealMetrics::observe(sim::Instant at, kafka::Observation const& observation)
 {
     // Sample at each window boundary up to `at`.
     while (measures_.next_look() && *measures_.next_look() <= at) {
         sim::Instant const now = *measures_.next_look();
         measures_.look(now, [&](kafka::MetricBound const& bound) { return read(bound, now); });
     }
-    if (auto const* appended = get_if<kafka::RecordsAppended>(&fact)) {
+    if (auto const* appended = get_if<kafka::RecordsAppended>(&observation)) {
         if (appended->as_leader)
             ends_[appended->partition] = appended->batch->end_offset().value;
-    } else if (auto const* given = get_if<kafka::RecordsConsumed>(&fact))
-        positions_[{given->client, given->partition}] = given->to.value;
+    } else if (auto const* consumed = get_if<kafka::RecordsConsumed>(&observation))
+        positions_[{consumed->client, consumed->partition}] = consumed->to.value;
 }
 
-std::vector<kafka::ExpectationResult> RealMetrics::judge(sim::Instant end)
+std::vector<kafka::ExpectationResult> RealMetrics::evaluate(sim::Instant end)
 {
     has_ended_ = true;
     auto const now = [&](kafka::MetricBound const& bound) { return read(bound, end); };
     measures_.end(end, now);
     std::vector<kafka::ExpectationResult> results = measures_.judge(now);
-    std::erase_if(results, [&](kafka::ExpectationResult const& one) {
-        return !is_measured_for_real(scenario_.expect.metrics[*one.bound]);
+    std::erase_if(results, [&](kafka::ExpectationResult const& result) {
+        return !is_measured_for_real(scenario_.expect.metrics[*result.bound]);
     });
     return results;
 }
@@ -158,11 +158,11 @@ kafka::Measure::Reading RealMetrics::read(kafka::MetricBound const& bound, sim::
 // As in a simulated run: the smallest of the partitions that the labels name.
 std::optional<std::int64_t> RealMetrics::log_end(kafka::Labels const& labels) const
 {
-    std::optional<std::int64_t> least;
+    std::optional<std::int64_t> minimum;
     for (auto const& [partition, end] : ends_)
         if (names_partition(labels, names_, partition))
-            least = std::min(least.value_or(end), end);
-    return least;
+            minimum = std::min(minimum.value_or(end), end);
+    return minimum;
 }
 
 std::optional<std::int64_t> RealMetrics::lag(kafka::MetricBound const& bound) const

@@ -25,14 +25,14 @@ public:
     // Returns the final value of a tiered.*, share.* or directory.* metric.
     using FeatureMetric = std::function<std::optional<std::int64_t>(kafka::MetricBound const&)>;
 
-    // Pass each observation to see() before `clients` and `figures` receive it.
+    // Pass each observation to observe() before `clients` and `figures` receive it.
     RealMetrics(kafka::Scenario const& scenario, kafka::Names const& names,
                 ClientResults const& clients, kafka::Figures const& figures,
                 FeatureMetric feature_metric);
 
-    void see(sim::Instant at, kafka::Observation const& fact);
+    void observe(sim::Instant at, kafka::Observation const& observation);
     // Evaluates the measurable bounds at the end of the run.
-    std::vector<kafka::ExpectationResult> judge(sim::Instant end);
+    std::vector<kafka::ExpectationResult> evaluate(sim::Instant end);
 
 private:
     kafka::Measure::Reading read(kafka::MetricBound const& bound, sim::Instant now) const;

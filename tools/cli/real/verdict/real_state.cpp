@@ -14,24 +14,24 @@ namespace odradek::cli {
 using kafka::Offset;
 using kafka::TopicPartition;
 
-void ConsumerTracker::see(kafka::Observation const& fact)
+void ConsumerTracker::observe(kafka::Observation const& observation)
 {
-    if (auto const* given = get_if<kafka::RecordsConsumed>(&fact))
-        positions_[{given->client, given->partition}] = given->to;
-    else if (auto const* reset = get_if<kafka::OffsetReset>(&fact))
+    if (auto const* consumed = get_if<kafka::RecordsConsumed>(&observation))
+        positions_[{consumed->client, consumed->partition}] = consumed->to;
+    else if (auto const* reset = get_if<kafka::OffsetReset>(&observation))
         positions_[{reset->client, reset->partition}] = reset->to;
-    else if (auto const* moved = get_if<kafka::PositionMoved>(&fact))
+    else if (auto const* moved = get_if<kafka::PositionMoved>(&observation))
         positions_[{moved->client, moved->partition}] = moved->to;
-    else if (auto const* committed = get_if<kafka::PositionFromCommitted>(&fact))
+    else if (auto const* committed = get_if<kafka::PositionFromCommitted>(&observation))
         positions_[{committed->client, committed->partition}] = committed->offset;
-    else if (auto const* got = get_if<kafka::PartitionsAssigned>(&fact))
-        owned_[got->client] = {got->group, got->owned};
-    else if (auto const* revoked = get_if<kafka::PartitionsRevoked>(&fact))
+    else if (auto const* assigned = get_if<kafka::PartitionsAssigned>(&observation))
+        owned_[assigned->client] = {assigned->group, assigned->owned};
+    else if (auto const* revoked = get_if<kafka::PartitionsRevoked>(&observation))
         revoke(revoked->client, revoked->partitions);
-    else if (auto const* lost = get_if<kafka::PartitionsLost>(&fact))
+    else if (auto const* lost = get_if<kafka::PartitionsLost>(&observation))
         revoke(lost->client, lost->partitions);
-    else if (auto const* done = get_if<kafka::ClientFinished>(&fact))
-        gone(done->client);
+    else if (auto const* finished = get_if<kafka::ClientFinished>(&observation))
+        remove_client(finished->client);
 }
 
 // Counts only committed records. Consumers do not receive markers or aborted records, and so do not
@@ -39,21 +39,22 @@ void ConsumerTracker::see(kafka::Observation const& fact)
 static std::int64_t records_from(Offset position, kafka::check::ReplicaEnd const& leader)
 {
     auto const fates = kafka::check::fates_of(leader);
-    return std::count_if(fates.begin(), fates.end(), [&](auto const& one) {
-        return one.batch->base_offset >= position && one.fate == kafka::check::Fate::committed;
+    return std::count_if(fates.begin(), fates.end(), [&](auto const& entry) {
+        return entry.batch->base_offset >= position && entry.fate == kafka::check::Fate::committed;
     });
 }
 
 std::vector<ConsumerTracker::PartitionLag>
-ConsumerTracker::behind(kafka::check::ClusterEnd const& end) const
+ConsumerTracker::lags(kafka::check::ClusterEnd const& end) const
 {
-    std::vector<PartitionLag> all;
+    std::vector<PartitionLag> result;
     for (auto const& [reader, position] : positions_)
         for (kafka::check::PartitionEnd const& partition : end.partitions)
             if (partition.partition == reader.second)
                 if (auto const* leader = end.replica(reader.second, partition.leader))
-                    all.push_back({reader.first, reader.second, records_from(position, *leader)});
-    return all;
+                    result.push_back(
+                        {reader.first, reader.second, records_from(position, *leader)});
+    return result;
 }
 
 void ConsumerTracker::revoke(std::uint32_t client, std::vector<TopicPartition> const& partitions)
@@ -66,10 +67,10 @@ void ConsumerTracker::revoke(std::uint32_t client, std::vector<TopicPartition> c
 }
 
 RealState::RealState(kafka::Scenario const& scenario, kafka::Names const& names,
-                     ClusterOnDisk const& disks, ConsumerTracker const& readers,
+                     ClusterOnDisk const& disks, ConsumerTracker const& consumers,
                      kafka::check::ClusterEnd const& end,
                      std::vector<kafka::ReceiptResult> const& active_groups)
-    : scenario_(scenario), names_(names), disks_(disks), readers_(readers), end_(end)
+    : scenario_(scenario), names_(names), disks_(disks), consumers_(consumers), end_(end)
 {
     for (kafka::ReceiptResult const& group : active_groups) {
         auto const unread = group.missed.find(kafka::ReceiptResult::Why::not_yet);
@@ -93,8 +94,8 @@ std::optional<std::int64_t> RealState::lag() const
     if (stalled_)
         return stalled_->unread;
     std::optional<std::int64_t> sum;
-    for (ConsumerTracker::PartitionLag const& one : readers_.behind(end_))
-        sum = sum.value_or(0) + one.records;
+    for (ConsumerTracker::PartitionLag const& entry : consumers_.lags(end_))
+        sum = sum.value_or(0) + entry.records;
     return sum;
 }
 
@@ -102,30 +103,34 @@ RealState::Lack RealState::furthest_behind() const
 {
     if (stalled_)
         return stalled_->lack;
-    std::vector<ConsumerTracker::PartitionLag> const all = readers_.behind(end_);
-    auto const most = std::max_element(
-        all.begin(), all.end(), [](auto const& a, auto const& b) { return a.records < b.records; });
-    std::string const partition = names_.partition(most->partition);
+    std::vector<ConsumerTracker::PartitionLag> const result = consumers_.lags(end_);
+    auto const furthest =
+        std::max_element(result.begin(), result.end(),
+                         [](auto const& a, auto const& b) { return a.records < b.records; });
+    std::string const partition = names_.partition(furthest->partition);
     return {fmt::format("total consumer lag is {} records; the largest lag is {}, for {} on {}",
-                        lag().value_or(0), most->records, names_.client(most->client), partition),
+                        lag().value_or(0), furthest->records, names_.client(furthest->client),
+                        partition),
             partition};
 }
 
-std::optional<kafka::FinalState::Lack> RealState::ownership_problem(std::string const& only) const
+std::optional<kafka::FinalState::Lack>
+RealState::ownership_problem(std::string const& only_group) const
 {
     std::map<std::string, std::vector<std::string>> topics;
     for (kafka::Workload const& workload : scenario_.workloads)
         if (std::vector<std::string> const* const read = kafka::topics_of_group(workload)) {
-            auto& all = topics[kafka::group_of(workload)];
-            all.insert(all.end(), read->begin(), read->end());
+            auto& group_topics = topics[kafka::group_of(workload)];
+            group_topics.insert(group_topics.end(), read->begin(), read->end());
         }
     for (auto& [group, names] : topics) {
-        if (!only.empty() && group != only)
+        if (!only_group.empty() && group != only_group)
             continue;
         std::vector<TopicPartition> owned;
-        for (auto const& [client, has] : readers_.owned())
-            if (has.group == group)
-                owned.insert(owned.end(), has.partitions.begin(), has.partitions.end());
+        for (auto const& [client, assignment] : consumers_.owned())
+            if (assignment.group == group)
+                owned.insert(owned.end(), assignment.partitions.begin(),
+                             assignment.partitions.end());
         std::sort(names.begin(), names.end());
         names.erase(std::unique(names.begin(), names.end()), names.end());
         for (std::string const& name : names)

@@ -18,15 +18,15 @@ namespace odradek::cli {
 
 class ConsumerTracker {
 public:
-    void see(kafka::Observation const& fact);
-    void gone(std::uint32_t client) { owned_.erase(client); }
+    void observe(kafka::Observation const& observation);
+    void remove_client(std::uint32_t client) { owned_.erase(client); }
 
     struct PartitionLag {
         std::uint32_t client{0};
         kafka::TopicPartition partition;
         std::int64_t records{0};
     };
-    std::vector<PartitionLag> behind(kafka::check::ClusterEnd const& end) const;
+    std::vector<PartitionLag> lags(kafka::check::ClusterEnd const& end) const;
     struct Owned {
         std::string group;
         std::vector<kafka::TopicPartition> partitions;
@@ -43,7 +43,7 @@ private:
 class RealState final : public kafka::FinalState {
 public:
     RealState(kafka::Scenario const& scenario, kafka::Names const& names,
-              ClusterOnDisk const& disks, ConsumerTracker const& readers,
+              ClusterOnDisk const& disks, ConsumerTracker const& consumers,
               kafka::check::ClusterEnd const& end,
               std::vector<kafka::ReceiptResult> const& active_groups);
     kafka::MetadataImage const& image() const override { return disks_.image(); }
@@ -60,13 +60,14 @@ private:
         Lack lack;
     };
 
-    // A partition without exactly one owner in the group `only`, or in any group if that is empty.
-    std::optional<Lack> ownership_problem(std::string const& only) const;
+    // A partition without exactly one owner in the group `only_group`, or in any group if that is
+    // empty.
+    std::optional<Lack> ownership_problem(std::string const& only_group) const;
 
     kafka::Scenario const& scenario_;
     kafka::Names const& names_;
     ClusterOnDisk const& disks_;
-    ConsumerTracker const& readers_;
+    ConsumerTracker const& consumers_;
     kafka::check::ClusterEnd const& end_;
     std::optional<Stalled> stalled_;
 };

@@ -31,9 +31,9 @@ void check_records_sent(RunRecord& real, std::vector<SimulatedRun> const& simula
         return;
     auto fewest = records_by_sender(simulated.front().record);
     for (SimulatedRun const& run : simulated) {
-        auto of_run = records_by_sender(run.record);
+        auto sent_in_run = records_by_sender(run.record);
         for (auto& [name, count] : fewest)
-            count = std::min(count, of_run[name]);
+            count = std::min(count, sent_in_run[name]);
     }
     auto sent = records_by_sender(real);
     for (auto const& [name, expected] : fewest)

@@ -52,8 +52,8 @@ kafka::share::StateRecord decode_share_state(std::string const& value, bool is_s
 }
 
 // The log does not say which request wrote a record.
-kafka::ShareStateStored::Kind request_behind(kafka::share::StateRecord const& record,
-                                             kafka::share::StoredState const* before)
+kafka::ShareStateStored::Kind infer_share_request(kafka::share::StateRecord const& record,
+                                                  kafka::share::StoredState const* before)
 {
     using Kind = kafka::ShareStateStored::Kind;
     if (record.created_ms != record.written_ms)
@@ -78,10 +78,10 @@ public:
     ShareStateReplay(ClusterOnDisk const& disks, Journal::Facts& facts)
         : disks_(disks), facts_(facts)
     {
-        for (Journal::Facts::TimedFact const& fact : facts.stated)
-            if (auto const* created = get_if<kafka::TopicCreated>(&fact.is))
+        for (Journal::Facts::TimedObservation const& timed : facts.observations)
+            if (auto const* created = get_if<kafka::TopicCreated>(&timed.observation))
                 topics_[disks.topic_id(created->topic)] = created->topic;
-            else if (auto const* change = get_if<kafka::PartitionChanged>(&fact.is))
+            else if (auto const* change = get_if<kafka::PartitionChanged>(&timed.observation))
                 leaders_[{change->partition, change->leader_epoch}] = change->leader;
     }
 
@@ -105,7 +105,7 @@ public:
         kafka::SharePartitionKey const key{event.group, event.partition};
         if (record.value) {
             kafka::share::StateRecord const value = decode_share_state(*record.value, is_snapshot);
-            event.kind = request_behind(value, store_.find(key));
+            event.kind = infer_share_request(value, store_.find(key));
             store_.apply(kafka::share::state_record(key, value), event.record_offset);
             event.state = store_.find(key)->merged.state;
         } else {
@@ -119,9 +119,9 @@ public:
             kafka::ShareGroupEvent reset{event.broker, kafka::ShareGroupEvent::Kind::resetting,
                                          event.group};
             reset.partitions = {event.partition};
-            facts_.stated.push_back({at, at, std::move(reset)});
+            facts_.observations.push_back({at, at, std::move(reset)});
         }
-        facts_.stated.push_back({at, at, std::move(event)});
+        facts_.observations.push_back({at, at, std::move(event)});
     }
 
 private:

@@ -20,10 +20,10 @@ namespace {
 bool selects_replica(kafka::Labels const& labels, kafka::check::ReplicaEnd const& replica,
                      std::string const& topic)
 {
-    kafka::Labels const own{{"topic", topic},
-                            {"partition", std::to_string(replica.partition.partition)},
-                            {"broker", std::to_string(replica.broker.value)}};
-    return std::all_of(own.begin(), own.end(), [&](auto const& label) {
+    kafka::Labels const replica_labels{{"topic", topic},
+                                       {"partition", std::to_string(replica.partition.partition)},
+                                       {"broker", std::to_string(replica.broker.value)}};
+    return std::all_of(replica_labels.begin(), replica_labels.end(), [&](auto const& label) {
         return !labels.contains(label.first) || labels.at(label.first) == label.second;
     });
 }

@@ -29,42 +29,43 @@ TierChecker::TierChecker(kafka::Scenario const& scenario, kafka::Names const& na
     checkers.verdicts().enable(kafka::Law::Judged::with_tiering);
 }
 
-bool TierChecker::see(sim::Instant at, kafka::Observation const& fact)
+bool TierChecker::observe(sim::Instant at, kafka::Observation const& observation)
 {
     check_until(at - append_delay);
-    if (auto const* config = get_if<kafka::ConfigChanged>(&fact)) {
+    if (auto const* config = get_if<kafka::ConfigChanged>(&observation)) {
         settings_.push_back({at, config->resource, config->key, config->value});
-    } else if (auto const* topic = get_if<kafka::TopicDeleted>(&fact)) {
+    } else if (auto const* topic = get_if<kafka::TopicDeleted>(&observation)) {
         check_until(at);
-        std::erase_if(settings_,
-                      [&](Setting const& one) { return one.resource == "topic " + topic->name; });
-    } else if (auto const* appended = get_if<kafka::RecordsAppended>(&fact)) {
+        std::erase_if(settings_, [&](Setting const& setting) {
+            return setting.resource == "topic " + topic->name;
+        });
+    } else if (auto const* appended = get_if<kafka::RecordsAppended>(&observation)) {
         Partition& partition = partitions_[appended->partition];
         if (appended->batch->base_offset < partition.start)
             return true;
         kafka::BatchRef& known = partition.records[appended->batch->base_offset];
         if (!known || known->leader_epoch <= appended->batch->leader_epoch)
             known = appended->batch;
-    } else if (auto const* leader = get_if<kafka::BecameLeader>(&fact)) {
+    } else if (auto const* leader = get_if<kafka::BecameLeader>(&observation)) {
         Partition& partition = partitions_[leader->partition];
         partition.start = std::min(partition.start, leader->log_end);
         std::erase_if(partition.records, [&](auto const& entry) {
             return entry.first >= leader->log_end &&
                    entry.second->leader_epoch < leader->leader_epoch;
         });
-    } else if (auto const* request = get_if<kafka::DeletionAsked>(&fact)) {
+    } else if (auto const* request = get_if<kafka::DeletionAsked>(&observation)) {
         Partition& partition = partitions_[request->partition];
-        bool const all = request->offset < kafka::Offset{0} && !partition.records.empty();
+        bool const deletes_all = request->offset < kafka::Offset{0} && !partition.records.empty();
         partition.deletion_requested =
             std::max(partition.deletion_requested,
-                     all ? partition.records.rbegin()->first + 1 : request->offset);
-    } else if (auto const* deleted = get_if<kafka::RecordsDeleted>(&fact)) {
+                     deletes_all ? partition.records.rbegin()->first + 1 : request->offset);
+    } else if (auto const* deleted = get_if<kafka::RecordsDeleted>(&observation)) {
         kafka::Offset& requested = partitions_[deleted->partition].deletion_requested;
         requested = std::max(requested, deleted->low_watermark);
-    } else if (auto const* raised = get_if<kafka::LogStartRaised>(&fact)) {
+    } else if (auto const* raised = get_if<kafka::LogStartRaised>(&observation)) {
         if (raised->broker != kafka::no_broker)
             unchecked_.push_back({at, raised->broker, raised->partition, raised->to});
-    } else if (auto const* segment = get_if<kafka::SegmentDeleted>(&fact)) {
+    } else if (auto const* segment = get_if<kafka::SegmentDeleted>(&observation)) {
         partitions_[segment->partition].local_starts[segment->broker] = segment->to;
         return !was_tiered(segment->partition.topic);
     }
@@ -74,8 +75,8 @@ bool TierChecker::see(sim::Instant at, kafka::Observation const& fact)
 bool TierChecker::was_tiered(kafka::TopicId topic) const
 {
     std::string const resource = "topic " + names_.topic(topic);
-    return std::any_of(settings_.begin(), settings_.end(), [&](Setting const& one) {
-        return one.resource == resource && enables_tiering({{one.key, one.value}});
+    return std::any_of(settings_.begin(), settings_.end(), [&](Setting const& setting) {
+        return setting.resource == resource && enables_tiering({{setting.key, setting.value}});
     });
 }
 
@@ -83,9 +84,9 @@ sim::Ref<kafka::TopicConfig> TierChecker::config_at(sim::Instant at, Increase co
 {
     auto const dynamic = [&](std::string const& resource) {
         kafka::ConfigMap config;
-        for (Setting const& one : settings_)
-            if (one.resource == resource && one.at <= at)
-                config[one.key] = one.value;
+        for (Setting const& setting : settings_)
+            if (setting.resource == resource && setting.at <= at)
+                config[setting.key] = setting.value;
         std::erase_if(config, [](auto const& entry) { return entry.second.empty(); });
         return config;
     };
@@ -149,17 +150,17 @@ void TierChecker::check(Increase const& increase)
     if (lost == 0)
         return;
     kafka::check::Moment const moment{increase.at, 0};
-    std::string const what = fmt::format(
+    std::string const description = fmt::format(
         "broker-{} raises the log start offset of {} from {} to {}, past {} records that have "
         "neither expired nor been deleted by an operator",
         increase.broker.value, names_.partition(increase.partition), partition.start.value,
         increase.to.value, lost);
     checkers_.ledger()
         .of(increase.partition)
-        .tiered_losses.push_back({partition.start, increase.to, {{moment, what}}});
+        .tiered_losses.push_back({partition.start, increase.to, {{moment, description}}});
     checkers_.verdicts().violated(
         kafka::law("tiered-log-start"),
-        kafka::check::violation_of(increase.partition, moment, lost, what));
+        kafka::check::violation_of(increase.partition, moment, lost, description));
 }
 
 void TierChecker::check_durability(kafka::check::ReplicaEnd const& replica, sim::Instant at,

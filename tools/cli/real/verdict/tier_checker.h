@@ -22,7 +22,7 @@ public:
 
     // Returns false for the deletion of a local segment of a tiered topic. The other checkers must
     // not see it, because they would count its records as expired.
-    bool see(sim::Instant at, kafka::Observation const& fact);
+    bool observe(sim::Instant at, kafka::Observation const& observation);
     // Call it before the other checkers finish. The replicas in `end` include both tiers.
     void finish(kafka::check::ClusterEnd const& end);
 

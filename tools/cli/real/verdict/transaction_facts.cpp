@@ -12,9 +12,9 @@ std::vector<kafka::Observation> TransactionFacts::written(kafka::BrokerId coordi
                                                           std::int32_t partition,
                                                           kafka::BatchInFile const& batch)
 {
-    std::vector<kafka::Observation> facts;
+    std::vector<kafka::Observation> observations;
     if (batch.control())
-        return facts;
+        return observations;
     for (kafka::RecordInFile const& record : kafka::read_records(batch).records) {
         kafka::CoordinatorRecordInFile const in_file = kafka::read_coordinator_record(
             kafka::CoordinatorTopic::transaction_state, record.key.value_or(""), record.value);
@@ -26,33 +26,33 @@ std::vector<kafka::Observation> TransactionFacts::written(kafka::BrokerId coordi
             continue;
         }
         auto const value = nlohmann::json::parse(*in_file.value);
-        kafka::TransactionStateChanged is;
-        is.broker = coordinator;
-        is.state_partition = partition;
-        is.coordinator_epoch = batch.leader_epoch;
-        is.transactional_id = id;
-        is.to = static_cast<kafka::TransactionState>(value.at("transactionStatus").get<int>());
-        is.producer_id = kafka::ProducerId{value.at("producerId").get<std::int64_t>()};
-        is.producer_epoch = value.at("producerEpoch").get<std::int16_t>();
+        kafka::TransactionStateChanged event;
+        event.broker = coordinator;
+        event.state_partition = partition;
+        event.coordinator_epoch = batch.leader_epoch;
+        event.transactional_id = id;
+        event.to = static_cast<kafka::TransactionState>(value.at("transactionStatus").get<int>());
+        event.producer_id = kafka::ProducerId{value.at("producerId").get<std::int64_t>()};
+        event.producer_epoch = value.at("producerEpoch").get<std::int16_t>();
         for (auto const& topic : value.at("transactionPartitions"))
-            is.partitions += topic.at("partitionIds").size();
-        auto const [known, first] = ids_.try_emplace(id, is);
-        if (!first)
-            is.from = std::exchange(known->second, is).to;
-        facts.emplace_back(std::move(is));
+            event.partitions += topic.at("partitionIds").size();
+        auto const [known, is_new] = ids_.try_emplace(id, event);
+        if (!is_new)
+            event.from = std::exchange(known->second, event).to;
+        observations.emplace_back(std::move(event));
     }
-    return facts;
+    return observations;
 }
 
-std::optional<kafka::Observation> TransactionFacts::see(kafka::Observation const& fact)
+std::optional<kafka::Observation> TransactionFacts::observe(kafka::Observation const& observation)
 {
-    if (auto const* ready = get_if<kafka::TransactionalProducerReady>(&fact)) {
+    if (auto const* ready = get_if<kafka::TransactionalProducerReady>(&observation)) {
         id_by_client_[ready->client] = ready->transactional_id;
         epochs_[ready->client] = ready->producer_epoch;
-    } else if (auto const* given = get_if<kafka::ProducerIdAllocated>(&fact)) {
-        epochs_[given->client] = given->producer_epoch;
+    } else if (auto const* allocated = get_if<kafka::ProducerIdAllocated>(&observation)) {
+        epochs_[allocated->client] = allocated->producer_epoch;
     }
-    auto const* ended = get_if<kafka::TransactionEnded>(&fact);
+    auto const* ended = get_if<kafka::TransactionEnded>(&observation);
     if (ended == nullptr || ended->error == kafka::Error::none)
         return std::nullopt;
     auto const id = id_by_client_.find(ended->client);

@@ -21,7 +21,7 @@ public:
     std::vector<kafka::Observation> written(kafka::BrokerId coordinator, std::int32_t partition,
                                             kafka::BatchInFile const& batch);
     // Infers EndRefused from a client's report that its transaction ended with an error.
-    std::optional<kafka::Observation> see(kafka::Observation const& fact);
+    std::optional<kafka::Observation> observe(kafka::Observation const& observation);
 
 private:
     std::map<std::string, kafka::TransactionStateChanged> ids_;  // Latest, by transactional.id.

@@ -31,7 +31,7 @@ std::string_view MessageTap::api_of(std::string_view frame, bool is_response)
 }
 
 MessageTap::Output MessageTap::filter(std::string_view bytes, RelayedMessage message,
-                                      MachineControl::MessageFilter const& decide)
+                                      MachineControl::MessageFilter const& effect_of)
 {
     using Effect = kafka::RequestFaults::Effect;
     Direction& direction = directions_[message.is_response ? 1 : 0];
@@ -46,7 +46,7 @@ MessageTap::Output MessageTap::filter(std::string_view bytes, RelayedMessage mes
         if (rest.size() < size)
             break;
         message.api = api_of(rest.substr(0, size), message.is_response);
-        Effect const effect = message.api.empty() ? Effect::none : decide(message);
+        Effect const effect = message.api.empty() ? Effect::none : effect_of(message);
         if (effect == Effect::none)
             output.bytes += rest.substr(0, size);
         direction.is_silent = effect != Effect::none;

@@ -20,7 +20,7 @@ public:
 
     // `message` names the processes and the direction. After a drop, nothing more passes that way.
     Output filter(std::string_view bytes, RelayedMessage message,
-                  MachineControl::MessageFilter const& decide);
+                  MachineControl::MessageFilter const& effect_of);
 
 private:
     struct Direction {

@@ -23,20 +23,20 @@ void RunDigest::add_files(std::string const& folder)
 
 std::string RunDigest::text() const
 {
-    sim::Digest all;
+    sim::Digest combined;
     for (auto const& [name, part] : parts_) {
-        all.add(name);
-        all.add(part.text());
+        combined.add(name);
+        combined.add(part.text());
     }
-    return all.text();
+    return combined.text();
 }
 
 std::string RunDigest::difference(RunDigest const& other) const
 {
     std::set<std::string> names;
-    for (auto const& [one, another] : {std::pair{this, &other}, {&other, this}})
-        for (auto const& [name, part] : one->parts_)
-            if (!another->parts_.contains(name) || another->parts_.at(name) != part)
+    for (auto const& [left, right] : {std::pair{this, &other}, {&other, this}})
+        for (auto const& [name, part] : left->parts_)
+            if (!right->parts_.contains(name) || right->parts_.at(name) != part)
                 names.insert(name);
     if (names.size() <= 1)
         return names.empty() ? "" : *names.begin();

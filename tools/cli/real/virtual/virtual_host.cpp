@@ -106,8 +106,8 @@ private:
     VirtualNetwork network_;
     FileDateOverride dates_;
     std::vector<std::string> lines_;
-    bool has_news_{false};
-    bool has_failed_{false};  // The supervisor may then only be destroyed.
+    bool should_return_{false};  // wait() ends early, because there is something to observe.
+    bool has_failed_{false};     // The supervisor may then only be destroyed.
 };
 
 class VirtualHost::Process final : public HostedProcess {
@@ -176,11 +176,11 @@ supervisor::Launch VirtualHost::supervised_launch(Launch const& launch) const
                                   .environment = {"LC_ALL=C.UTF-8"},
                                   .directory = launch.folder.empty() ? folder_ : launch.folder,
                                   .has_input = launch.has_input};
-    std::vector<std::string> words = launch.command;
-    words.insert(words.begin() + 1,
-                 {"-XX:-UsePerfData", "-XX:-UseContainerSupport",
-                  "-Djava.io.tmpdir=" + folder_ + "/tmp", "-XX:CompileThresholdScaling=5"});
-    for (std::string& word : words)
+    std::vector<std::string> arguments = launch.command;
+    arguments.insert(arguments.begin() + 1,
+                     {"-XX:-UsePerfData", "-XX:-UseContainerSupport",
+                      "-Djava.io.tmpdir=" + folder_ + "/tmp", "-XX:CompileThresholdScaling=5"});
+    for (std::string& word : arguments)
         supervised.arguments.push_back(with_visible_paths(std::move(word)));
     // The times in the servers' logs are read in this time zone.
     if (char const* const zone = std::getenv("TZ"))
@@ -205,7 +205,7 @@ try {
 void VirtualHost::wait(sim::Duration timeout)
 try {
     supervisor::Time const end = machine_.now() + supervisor::Time{timeout.ns};
-    for (has_news_ = false; !has_news_ && machine_.now() < end;) {
+    for (should_return_ = false; !should_return_ && machine_.now() < end;) {
         if (!machine_.run_slice())
             machine_.advance_to(std::min(
                 {end, machine_.next_wakeup(), supervisor::Time{network_.next_deadline().ns}}));
@@ -225,7 +225,7 @@ void VirtualHost::handle_events()
             Program& program = programs_.at(event.program);
             if (event.kind == Kind::exited) {
                 program.is_running = false;
-                has_news_ = true;
+                should_return_ = true;
             } else if (event.kind == Kind::standard_output && program.reports_lines) {
                 add_lines(program, event.bytes);
             } else if (event.kind == Kind::standard_output || event.kind == Kind::standard_error) {
@@ -241,7 +241,7 @@ void VirtualHost::add_lines(Program& program, std::string_view bytes)
     for (std::size_t end = 0; (end = bytes.find('\n')) != std::string_view::npos;) {
         lines_.push_back(std::exchange(program.incomplete_line, {}).append(bytes.substr(0, end)));
         bytes.remove_prefix(end + 1);
-        has_news_ = true;
+        should_return_ = true;
     }
     program.incomplete_line += bytes;
 }
@@ -315,7 +315,7 @@ supervisor::Time VirtualHost::disk_delay(ProgramId program, supervisor::DiskOper
 {
     static constexpr sim::Site site("real.disk");
     bool const is_flush = operation == supervisor::DiskOperation::flush;
-    has_news_ = has_news_ || is_flush;  // Such as a change of the metadata.
+    should_return_ = should_return_ || is_flush;  // Such as a change of the metadata.
     Node const& state = node(names_[program]);
     sim::Distribution const* duration = is_flush ? &state.disk.flush : &state.disk.write;
     for (sim::DiskFault const& fault : state.disk_faults)
@@ -328,9 +328,9 @@ void VirtualHost::set_message_filter(MessageFilter filter)
 {
     if (!filter)
         return network_.set_filter({});
-    network_.set_filter([this, decide = std::move(filter)](RelayedMessage const& message) {
-        has_news_ = true;
-        return decide(message);
+    network_.set_filter([this, effect_of = std::move(filter)](RelayedMessage const& message) {
+        should_return_ = true;
+        return effect_of(message);
     });
 }
 

@@ -10,7 +10,7 @@ namespace odradek::cli {
 
 // A Unix socket cannot send a reset, so the process sees the end of the stream instead.
 struct VirtualNetwork::End final : RelayEnd {
-    End(VirtualNetwork& owner, Relay& own) : network(owner), relay(own) {}
+    End(VirtualNetwork& owner, Relay& parent) : network(owner), relay(parent) {}
 
     void attach(supervisor::ConnectionId id)
     {
@@ -41,10 +41,11 @@ struct VirtualNetwork::Relay {
           listener(to),
           caller(network, *this),
           server(network, *this),
-          connection(caller, server, to.server,
-                     [&network](RelayConnection& own, std::string const& client, sim::Instant now) {
-                         network.router_.route(own, {}, client, now);
-                     })
+          connection(
+              caller, server, to.server,
+              [&network](RelayConnection& unrouted, std::string const& client, sim::Instant now) {
+                  network.router_.route(unrouted, {}, client, now);
+              })
     {
         caller.attach(id);
     }
@@ -73,7 +74,7 @@ void VirtualNetwork::End::connect()
 
 std::size_t VirtualNetwork::End::write(std::string_view bytes)
 {
-    network.machine_.send(*socket, this == &relay.server ? network.pass(relay, bytes, false)
+    network.machine_.send(*socket, this == &relay.server ? network.apply_filter(relay, bytes, false)
                                                          : std::string(bytes));
     return bytes.size();
 }
@@ -82,21 +83,21 @@ static std::function<sim::LinkQuality(ProcessPair const&)>
 link_qualities(ProcessRoster const& roster, sim::Chance& chance)
 {
     kafka::Situation const& layout = roster.situation();
-    sim::LinkQuality const usual = kafka::link_quality(layout.scenario.network.by_default);
-    std::map<ProcessPair, sim::LinkQuality> special;
+    sim::LinkQuality const by_default = kafka::link_quality(layout.scenario.network.by_default);
+    std::map<ProcessPair, sim::LinkQuality> overrides;
     kafka::Selection selection;
     for (kafka::LinkRule const& rule : layout.scenario.network.links) {
         auto const senders = roster.names(selection.resolve(rule.from, layout, chance));
         for (std::string const& to : roster.names(selection.resolve(rule.to, layout, chance)))
             for (std::string const& from : senders) {
-                special[{from, to}] = kafka::link_quality(rule.is, usual);
+                overrides[{from, to}] = kafka::link_quality(rule.is, by_default);
                 if (rule.symmetric)
-                    special[{to, from}] = special[{from, to}];
+                    overrides[{to, from}] = overrides[{from, to}];
             }
     }
-    return [usual, special](ProcessPair const& pair) {
-        auto const found = special.find(pair);
-        return found != special.end() && pair.first != pair.second ? found->second : usual;
+    return [by_default, overrides](ProcessPair const& pair) {
+        auto const found = overrides.find(pair);
+        return found != overrides.end() && pair.first != pair.second ? found->second : by_default;
     };
 }
 
@@ -178,7 +179,7 @@ void VirtualNetwork::accept(supervisor::Event const& event)
     update(relay);
 }
 
-std::string VirtualNetwork::pass(Relay& relay, std::string_view bytes, bool is_response)
+std::string VirtualNetwork::apply_filter(Relay& relay, std::string_view bytes, bool is_response)
 {
     if (!filter_ || !relay.listener.is_kafka || !relay.connection.caller_name().ends_with(']'))
         return std::string(bytes);
@@ -203,7 +204,7 @@ void VirtualNetwork::on_event(supervisor::Event const& event)
     else if (&end == &relay.caller)
         relay.connection.receive(end, event.bytes, now());
     else
-        relay.connection.receive(end, pass(relay, event.bytes, true), now());
+        relay.connection.receive(end, apply_filter(relay, event.bytes, true), now());
     update(relay);
 }
 

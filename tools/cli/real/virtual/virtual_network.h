@@ -53,7 +53,7 @@ private:
 
     sim::Instant now() const { return {machine_.now().count()}; }
     void accept(supervisor::Event const& event);
-    std::string pass(Relay& relay, std::string_view bytes, bool is_response);
+    std::string apply_filter(Relay& relay, std::string_view bytes, bool is_response);
     void update(Relay& relay);  // May destroy it.
     void change_all(std::function<void(Relay&)> const& change);
 

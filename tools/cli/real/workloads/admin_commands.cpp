@@ -17,64 +17,76 @@ json admin_command_for(kafka::Verb verb) { return {{"do", to_string(verb)}}; }
 json partitions_of_group(std::vector<kafka::PartitionsOfTopic> const& topics)
 {
     json list = json::array();
-    for (kafka::PartitionsOfTopic const& one : topics)
-        list.push_back({{"topic", one.topic}, {"partitions", one.partitions}});
+    for (kafka::PartitionsOfTopic const& entry : topics)
+        list.push_back({{"topic", entry.topic}, {"partitions", entry.partitions}});
     return list;
 }
 
 // Adds the fields for each type of action.
 struct AdminCommandFields {
-    json& order;
+    json& command;
 
-    void operator()(kafka::DeleteTopicDetails const& is) const { order["topic"] = is.topic; }
-    void operator()(kafka::AddPartitionsDetails const& is) const
+    void operator()(kafka::DeleteTopicDetails const& details) const
     {
-        order.update(
-            {{"topic", is.topic}, {"partitions", is.partitions}, {"assignments", is.assignments}});
+        command["topic"] = details.topic;
     }
-    void operator()(kafka::DeleteRecordsDetails const& is) const
+    void operator()(kafka::AddPartitionsDetails const& details) const
     {
-        order["list"] = json::array();
-        for (kafka::DeleteRecordsDetails::Partition const& one : is.list)
-            order["list"].push_back(
-                {{"topic", one.topic}, {"partition", one.partition}, {"before", one.before}});
-        if (!is.topic.empty())
-            order.update(
-                {{"topic", is.topic}, {"partitions", is.partitions}, {"before", is.before}});
+        command.update({{"topic", details.topic},
+                        {"partitions", details.partitions},
+                        {"assignments", details.assignments}});
     }
-    void operator()(kafka::ElectLeadersDetails const& is) const
+    void operator()(kafka::DeleteRecordsDetails const& details) const
     {
-        order["unclean"] = is.unclean;
-        add_partition(is.topic, is.partition);
+        command["list"] = json::array();
+        for (kafka::DeleteRecordsDetails::Partition const& entry : details.list)
+            command["list"].push_back(
+                {{"topic", entry.topic}, {"partition", entry.partition}, {"before", entry.before}});
+        if (!details.topic.empty())
+            command.update({{"topic", details.topic},
+                            {"partitions", details.partitions},
+                            {"before", details.before}});
     }
-    void operator()(kafka::ReassignDetails const& is) const
+    void operator()(kafka::ElectLeadersDetails const& details) const
     {
-        order["list"] = json::array();
-        for (kafka::ReassignDetails::Partition const& one : is.partitions)
-            order["list"].push_back(
-                {{"topic", one.topic}, {"partition", one.partition}, {"replicas", one.replicas}});
-        order["cancel"] = is.cancel;
-        add_partition(is.topic, is.partition);
+        command["unclean"] = details.unclean;
+        add_partition(details.topic, details.partition);
     }
-    void operator()(kafka::UpdateFeaturesDetails const& is) const
+    void operator()(kafka::ReassignDetails const& details) const
     {
-        order.update({{"levels", is.levels}, {"type", is.type}});
+        command["list"] = json::array();
+        for (kafka::ReassignDetails::Partition const& entry : details.partitions)
+            command["list"].push_back({{"topic", entry.topic},
+                                       {"partition", entry.partition},
+                                       {"replicas", entry.replicas}});
+        command["cancel"] = details.cancel;
+        add_partition(details.topic, details.partition);
     }
-    void operator()(kafka::UnregisterBrokerDetails const& is) const { order["broker"] = is.broker; }
-    void operator()(kafka::ResetOffsetsDetails const& is) const
+    void operator()(kafka::UpdateFeaturesDetails const& details) const
+    {
+        command.update({{"levels", details.levels}, {"type", details.type}});
+    }
+    void operator()(kafka::UnregisterBrokerDetails const& details) const
+    {
+        command["broker"] = details.broker;
+    }
+    void operator()(kafka::ResetOffsetsDetails const& details) const
     {
         static constexpr std::array<char const*, 7> kinds{"earliest", "latest", "current", "offset",
                                                           "shift-by", "time",   "ago"};
-        order.update({{"group", is.group},
-                      {"topics", partitions_of_group(is.topics)},
-                      {"to", kinds.at(static_cast<std::size_t>(is.to.kind))},
-                      {"value", is.to.value}});
+        command.update({{"group", details.group},
+                        {"topics", partitions_of_group(details.topics)},
+                        {"to", kinds.at(static_cast<std::size_t>(details.to.kind))},
+                        {"value", details.to.value}});
     }
-    void operator()(kafka::DeleteOffsetsDetails const& is) const
+    void operator()(kafka::DeleteOffsetsDetails const& details) const
     {
-        order.update({{"group", is.group}, {"topics", partitions_of_group(is.topics)}});
+        command.update({{"group", details.group}, {"topics", partitions_of_group(details.topics)}});
     }
-    void operator()(kafka::DeleteGroupDetails const& is) const { order["group"] = is.group; }
+    void operator()(kafka::DeleteGroupDetails const& details) const
+    {
+        command["group"] = details.group;
+    }
     template <class Other>
     void operator()(Other const&) const
     {
@@ -83,9 +95,9 @@ struct AdminCommandFields {
     void add_partition(std::string const& topic, std::optional<std::int32_t> partition) const
     {
         if (!topic.empty())
-            order["topic"] = topic;
+            command["topic"] = topic;
         if (partition)
-            order["partition"] = *partition;
+            command["partition"] = *partition;
     }
 };
 
@@ -93,34 +105,34 @@ struct AdminCommandFields {
 
 json create_topic_command(kafka::Topic const& topic)
 {
-    json order = admin_command_for(kafka::Verb::create_topic);
-    order.update({{"topic", topic.name},
-                  {"partitions", topic.partitions},
-                  {"replicationFactor", topic.replication_factor},
-                  {"config", topic.config}});
+    json command = admin_command_for(kafka::Verb::create_topic);
+    command.update({{"topic", topic.name},
+                    {"partitions", topic.partitions},
+                    {"replicationFactor", topic.replication_factor},
+                    {"config", topic.config}});
     for (auto const& [partition, replicas] : topic.assignment)
-        order["assignment"][std::to_string(partition)] = replicas;
-    return order;
+        command["assignment"][std::to_string(partition)] = replicas;
+    return command;
 }
 
 json config_command(kafka::ConfigDetails const& details)
 {
-    json order = admin_command_for(kafka::Verb::config);
+    json command = admin_command_for(kafka::Verb::config);
     if (!details.user.empty())
-        order["quota"]["user"] = details.user;
+        command["quota"]["user"] = details.user;
     if (!details.client_id.empty())
-        order["quota"]["client-id"] = details.client_id;
+        command["quota"]["client-id"] = details.client_id;
     if (!details.topic.empty())
-        order["topic"] = details.topic;
+        command["topic"] = details.topic;
     else if (!details.group.empty())
-        order["group"] = details.group;
+        command["group"] = details.group;
     else if (details.broker)
-        order["broker"] = *details.broker;
-    order.update({{"set", details.set},
-                  {"append", details.append},
-                  {"subtract", details.subtract},
-                  {"delete", details.remove}});
-    return order;
+        command["broker"] = *details.broker;
+    command.update({{"set", details.set},
+                    {"append", details.append},
+                    {"subtract", details.subtract},
+                    {"delete", details.remove}});
+    return command;
 }
 
 std::optional<json> admin_command(kafka::Action const& action)
@@ -140,9 +152,9 @@ std::optional<json> admin_command(kafka::Action const& action)
     case kafka::Verb::reset_offsets:
     case kafka::Verb::delete_offsets:
     case kafka::Verb::delete_group: {
-        json order = admin_command_for(action.verb);
-        std::visit(AdminCommandFields{order}, action.with);
-        return order;
+        json command = admin_command_for(action.verb);
+        std::visit(AdminCommandFields{command}, action.with);
+        return command;
     }
     default:
         return std::nullopt;
@@ -151,9 +163,10 @@ std::optional<json> admin_command(kafka::Action const& action)
 
 json voter_command(kafka::Verb verb, Voter const& voter)
 {
-    json order = admin_command_for(verb);
-    order.update({{"controller", voter.id}, {"directory", voter.directory}, {"port", voter.port}});
-    return order;
+    json command = admin_command_for(verb);
+    command.update(
+        {{"controller", voter.id}, {"directory", voter.directory}, {"port", voter.port}});
+    return command;
 }
 
 json describe_command(kafka::Scenario const& scenario)

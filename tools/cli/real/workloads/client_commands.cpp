@@ -19,64 +19,68 @@ namespace {
 
 constexpr double thousandth = 1e-3;
 
-json as_json(kafka::DurationSpec const& is)
+json as_json(kafka::DurationSpec const& distribution)
 {
     using Kind = kafka::DurationSpec::Kind;
     json spec;
-    switch (is.kind) {
+    switch (distribution.kind) {
     case Kind::constant:
-        return {{"value", is.value.ns}};
+        return {{"value", distribution.value.ns}};
     case Kind::uniform:
         spec["dist"] = "uniform";
         break;
     case Kind::exponential:
-        spec = {{"dist", "exponential"}, {"mean", is.mean.ns}};
+        spec = {{"dist", "exponential"}, {"mean", distribution.mean.ns}};
         break;
     case Kind::normal:
-        spec = {{"dist", "normal"}, {"mean", is.mean.ns}, {"stddev", is.stddev.ns}};
+        spec = {
+            {"dist", "normal"}, {"mean", distribution.mean.ns}, {"stddev", distribution.stddev.ns}};
         break;
     case Kind::lognormal:
-        spec = {{"dist", "lognormal"}, {"median", is.median.ns}, {"p99", is.p99.ns}};
+        spec = {{"dist", "lognormal"},
+                {"median", distribution.median.ns},
+                {"p99", distribution.p99.ns}};
         break;
     case Kind::pareto:
         spec = {{"dist", "pareto"},
-                {"alpha", static_cast<double>(is.alpha_thousandths) * thousandth}};
+                {"alpha", static_cast<double>(distribution.alpha_thousandths) * thousandth}};
         break;
     case Kind::empirical:
-        spec = {{"dist", "empirical"}, {"values", json::array()}, {"weights", is.weights}};
-        for (sim::Duration const one : is.values)
-            spec["values"].push_back(one.ns);
+        spec = {
+            {"dist", "empirical"}, {"values", json::array()}, {"weights", distribution.weights}};
+        for (sim::Duration const entry : distribution.values)
+            spec["values"].push_back(entry.ns);
         break;
     case Kind::mix:
-        spec = {{"dist", "mix"}, {"of", json::array()}, {"weights", is.weights}};
-        for (kafka::DurationSpec const& one : is.of)
-            spec["of"].push_back(as_json(one));
+        spec = {{"dist", "mix"}, {"of", json::array()}, {"weights", distribution.weights}};
+        for (kafka::DurationSpec const& entry : distribution.of)
+            spec["of"].push_back(as_json(entry));
         break;
     }
-    if (is.min)
-        spec["min"] = is.min->ns;
-    if (is.max)
-        spec["max"] = is.max->ns;
+    if (distribution.min)
+        spec["min"] = distribution.min->ns;
+    if (distribution.max)
+        spec["max"] = distribution.max->ns;
     return spec;
 }
 
-json as_json(kafka::SizeSpec const& is)
+json as_json(kafka::SizeSpec const& distribution)
 {
     json spec;
-    switch (is.kind) {
+    switch (distribution.kind) {
     case kafka::SizeSpec::Kind::constant:
-        return {{"value", is.value}};
+        return {{"value", distribution.value}};
     case kafka::SizeSpec::Kind::uniform:
         spec["dist"] = "uniform";
         break;
     case kafka::SizeSpec::Kind::lognormal:
-        spec = {{"dist", "lognormal"}, {"median", is.median}, {"p99", is.p99}};
+        spec = {{"dist", "lognormal"}, {"median", distribution.median}, {"p99", distribution.p99}};
         break;
     }
-    if (is.min)
-        spec["min"] = *is.min;
-    if (is.max)
-        spec["max"] = *is.max;
+    if (distribution.min)
+        spec["min"] = *distribution.min;
+    if (distribution.max)
+        spec["max"] = *distribution.max;
     return spec;
 }
 
@@ -88,8 +92,8 @@ json as_json(std::optional<kafka::Rate> const& rate)
 
 json as_json(kafka::KeySpec const& key)
 {
-    static constexpr std::array<char const*, 4> gens{"none", "sequence", "uniform", "zipf"};
-    return {{"gen", gens.at(static_cast<std::size_t>(key.gen))},
+    static constexpr std::array<char const*, 4> generators{"none", "sequence", "uniform", "zipf"};
+    return {{"gen", generators.at(static_cast<std::size_t>(key.gen))},
             {"cardinality", key.cardinality},
             {"s", static_cast<double>(key.s_thousandths) * thousandth},
             {"prefix", key.prefix},
@@ -98,11 +102,11 @@ json as_json(kafka::KeySpec const& key)
 
 json as_json(kafka::ValueSpec const& value)
 {
-    static constexpr std::array<char const*, 4> gens{"sequence", "letters", "random", "text"};
+    static constexpr std::array<char const*, 4> generators{"sequence", "letters", "random", "text"};
     json headers = json::array();
     for (auto const& [name, text] : value.headers)
         headers.push_back({name, text ? json(text->text()) : json()});
-    return {{"gen", gens.at(static_cast<std::size_t>(value.gen))},
+    return {{"gen", generators.at(static_cast<std::size_t>(value.gen))},
             {"size", as_json(value.size)},
             {"text", value.text.text()},
             {"tombstones", value.tombstones.ppb},
@@ -118,24 +122,24 @@ json as_json(kafka::PartitionerSpec const& partitioner)
 }
 
 // "{member}" in a configuration is the client's number in its workload.
-void name_member(kafka::ConfigMap& config, char const* key, std::int32_t index)
+void substitute_member(kafka::ConfigMap& config, char const* key, std::int32_t index)
 {
-    constexpr std::string_view place = "{member}";
-    auto const given = config.find(key);
-    if (given == config.end())
+    constexpr std::string_view placeholder = "{member}";
+    auto const setting = config.find(key);
+    if (setting == config.end())
         return;
-    if (std::size_t const at = given->second.find(place); at != std::string::npos)
-        given->second.replace(at, place.size(), std::to_string(index));
+    if (std::size_t const at = setting->second.find(placeholder); at != std::string::npos)
+        setting->second.replace(at, placeholder.size(), std::to_string(index));
 }
 
 // Expands short assignor names, such as "range,cooperative-sticky", to Java class names.
-void name_classes(kafka::ConfigMap& config)
+void expand_assignor_names(kafka::ConfigMap& config)
 {
-    auto const given = config.find("partition.assignment.strategy");
-    if (given == config.end())
+    auto const setting = config.find("partition.assignment.strategy");
+    if (setting == config.end())
         return;
     std::string classes;
-    for (std::string_view rest = given->second; !rest.empty();) {
+    for (std::string_view rest = setting->second; !rest.empty();) {
         std::size_t const end = std::min(rest.find(','), rest.size());
         std::string_view name = rest.substr(0, end);
         rest.remove_prefix(std::min(end + 1, rest.size()));
@@ -144,7 +148,7 @@ void name_classes(kafka::ConfigMap& config)
         classes += classes.empty() ? "" : ",";
         classes += known ? kafka::class_of(*known) : name;
     }
-    given->second = std::move(classes);
+    setting->second = std::move(classes);
 }
 
 kafka::ConfigMap consumer_config(kafka::Workload const& workload, kafka::ConfigMap config,
@@ -152,17 +156,17 @@ kafka::ConfigMap consumer_config(kafka::Workload const& workload, kafka::ConfigM
 {
     if (!workload.rack.empty())
         config.emplace("client.rack", workload.rack);
-    name_member(config, "group.instance.id", index);
-    name_classes(config);
+    substitute_member(config, "group.instance.id", index);
+    expand_assignor_names(config);
     return config;
 }
 
-void add_processing(json& order, std::optional<kafka::DurationSpec> const& processing,
+void add_processing(json& command, std::optional<kafka::DurationSpec> const& processing,
                     bool per_record)
 {
     if (processing)
-        order["processing"] = as_json(*processing);
-    order["perRecord"] = per_record;
+        command["processing"] = as_json(*processing);
+    command["perRecord"] = per_record;
 }
 
 json as_json(kafka::ShareRule const& rule)
@@ -186,22 +190,22 @@ json as_json(kafka::ShareRule const& rule)
     return entry;
 }
 
-void add_share_group(json& order, kafka::Scenario const& scenario, kafka::ShareSpec const& share,
+void add_share_group(json& command, kafka::Scenario const& scenario, kafka::ShareSpec const& share,
                      std::int32_t member)
 {
     static constexpr std::array commits{"sync", "async", "none"};
-    order.update({{"is", "share-group"},
-                  {"commit", commits.at(static_cast<std::size_t>(share.commit))},
-                  {"renewInterval", share.renew_interval.ns},
-                  {"duration", scenario.run.duration.ns},
-                  {"rules", json::array()}});
+    command.update({{"is", "share-group"},
+                    {"commit", commits.at(static_cast<std::size_t>(share.commit))},
+                    {"renewInterval", share.renew_interval.ns},
+                    {"duration", scenario.run.duration.ns},
+                    {"rules", json::array()}});
     if (share.records)
-        order["records"] = *share.records;
+        command["records"] = *share.records;
     if (share.polls)
-        order["polls"] = *share.polls;
+        command["polls"] = *share.polls;
     for (std::uint64_t i = 0; i < share.rules.size(); ++i)
         if (share.rules[i].member.value_or(member) == member)
-            order["rules"].emplace_back(as_json(share.rules[i]))["seed"] =
+            command["rules"].emplace_back(as_json(share.rules[i]))["seed"] =
                 (scenario.run.seed.value_or(1) << 24) + (i << 56);
 }
 
@@ -210,106 +214,106 @@ struct StartCommandFields {
     kafka::Scenario const& scenario;
     kafka::Workload const& workload;
     std::int32_t index;
-    json& order;
+    json& command;
 
-    void operator()(kafka::ProducerWorkload const& is) const
+    void operator()(kafka::ProducerWorkload const& spec) const
     {
-        kafka::ConfigMap config = is.config;
+        kafka::ConfigMap config = spec.config;
         // Each client of a workload has a transactional.id of its own, unless they share one.
         auto const id = config.find("transactional.id");
-        if (id != config.end() && index > 0 && !is.transactions.shared_id)
+        if (id != config.end() && index > 0 && !spec.transactions.shared_id)
             id->second += "-" + std::to_string(index);
         static constexpr std::array<char const*, 3> arrivals{"steady", "poisson", "bursty"};
-        order.update({{"is", "producer"},
-                      {"config", config},
-                      {"topics", is.topics},
-                      {"rate", as_json(is.rate)},
-                      {"arrival", arrivals.at(static_cast<std::size_t>(is.arrival))},
-                      {"key", as_json(is.key)},
-                      {"value", as_json(is.value)},
-                      {"behind", is.behind.ns}});
-        if (is.records)
-            order["records"] = *is.records;
-        if (!is.partitioner.empty())
-            order["partitioner"] = as_json(is.partitioner);
+        command.update({{"is", "producer"},
+                        {"config", config},
+                        {"topics", spec.topics},
+                        {"rate", as_json(spec.rate)},
+                        {"arrival", arrivals.at(static_cast<std::size_t>(spec.arrival))},
+                        {"key", as_json(spec.key)},
+                        {"value", as_json(spec.value)},
+                        {"behind", spec.behind.ns}});
+        if (spec.records)
+            command["records"] = *spec.records;
+        if (!spec.partitioner.empty())
+            command["partitioner"] = as_json(spec.partitioner);
         if (id != config.end()) {
-            order["transactions"] = {{"records", is.transactions.records},
-                                     {"abort", is.transactions.abort.ppb},
-                                     {"sharedId", is.transactions.shared_id}};
-            if (is.transactions.within)
-                order["transactions"]["within"] = is.transactions.within->ns;
+            command["transactions"] = {{"records", spec.transactions.records},
+                                       {"abort", spec.transactions.abort.ppb},
+                                       {"sharedId", spec.transactions.shared_id}};
+            if (spec.transactions.within)
+                command["transactions"]["within"] = spec.transactions.within->ns;
         }
         // Producers stop by default when the scenario's duration ends.
-        order.emplace("until", scenario.run.duration.ns);
+        command.emplace("until", scenario.run.duration.ns);
     }
 
-    void operator()(kafka::ReaderWorkload const& is) const
+    void operator()(kafka::ReaderWorkload const& spec) const
     {
-        kafka::ConfigMap config = consumer_config(workload, is.config, index);
-        order["is"] = "reader";
-        add_processing(order, is.processing, is.per_record);
-        order["pollTimeout"] = is.poll_timeout.ns;
-        if (!is.topic_pattern.empty()) {
+        kafka::ConfigMap config = consumer_config(workload, spec.config, index);
+        command["is"] = "reader";
+        add_processing(command, spec.processing, spec.per_record);
+        command["pollTimeout"] = spec.poll_timeout.ns;
+        if (!spec.topic_pattern.empty()) {
             kafka::ConsumerConfig const resolved =
-                kafka::resolve_consumer_config(scenario.run.kafka, is.config);
-            order["topicPattern"] = is.topic_pattern;
-            order["brokersMatch"] = resolved.consumer_protocol && resolved.broker_matches_topics;
+                kafka::resolve_consumer_config(scenario.run.kafka, spec.config);
+            command["topicPattern"] = spec.topic_pattern;
+            command["brokersMatch"] = resolved.consumer_protocol && resolved.broker_matches_topics;
         } else {
-            order["topics"] = is.topics;
+            command["topics"] = spec.topics;
         }
-        if (is.share) {
-            config["group.id"] = is.share->group;
-            add_share_group(order, scenario, *is.share, index);
-        } else if (!is.group) {
+        if (spec.share) {
+            config["group.id"] = spec.share->group;
+            add_share_group(command, scenario, *spec.share, index);
+        } else if (!spec.group) {
             config["enable.auto.commit"] = "false";
-            order["partitions"] = is.partitions;
-            if (is.from)
-                order["seek"] = is.from->offset;
+            command["partitions"] = spec.partitions;
+            if (spec.from)
+                command["seek"] = spec.from->offset;
         } else {
             static constexpr std::array<char const*, 4> commits{"auto", "sync", "async", "none"};
-            static constexpr std::array<char const*, 3> works{"between-polls", "paused",
-                                                              "handed-over"};
-            config["group.id"] = is.group->group;
-            order["group"] = is.group->group;
-            order["commit"] = commits.at(static_cast<std::size_t>(is.group->commit));
-            order["work"] = works.at(static_cast<std::size_t>(is.work));
-            order["atMostOnce"] = is.group->pattern == kafka::GroupSpec::Pattern::at_most_once;
-            if (is.group->offset == kafka::GroupSpec::CommitOffset::last_record)
-                order["commitOffset"] = "last-record";
+            static constexpr std::array<char const*, 3> work_modes{"between-polls", "paused",
+                                                                   "handed-over"};
+            config["group.id"] = spec.group->group;
+            command["group"] = spec.group->group;
+            command["commit"] = commits.at(static_cast<std::size_t>(spec.group->commit));
+            command["work"] = work_modes.at(static_cast<std::size_t>(spec.work));
+            command["atMostOnce"] = spec.group->pattern == kafka::GroupSpec::Pattern::at_most_once;
+            if (spec.group->offset == kafka::GroupSpec::CommitOffset::last_record)
+                command["commitOffset"] = "last-record";
         }
-        order["config"] = config;
+        command["config"] = config;
     }
 
     void operator()(kafka::ExternalWorkload const&) const
     {
         ENSURE(false, "a real run has no external workload");
     }
-    void operator()(kafka::TransformWorkload const& is) const
+    void operator()(kafka::TransformWorkload const& spec) const
     {
         static constexpr std::array<char const*, 3> patterns{"exactly-once", "at-least-once",
                                                              "at-most-once"};
-        kafka::ConfigMap producer = is.producer_config;
-        name_member(producer, "transactional.id", index);
-        kafka::ConfigMap consumer = consumer_config(workload, is.consumer_config, index);
-        consumer["group.id"] = is.group;
-        order.update({{"is", "transform"},
-                      {"group", is.group},
-                      {"topics", is.topics},
-                      {"to", is.to},
-                      {"pattern", patterns.at(static_cast<std::size_t>(is.pattern))},
-                      {"pollTimeout", is.poll_timeout.ns},
-                      {"abort", is.abort.ppb},
-                      {"rewinds", is.rewinds},
-                      {"value", as_json(is.value)},
-                      {"consumerConfig", consumer},
-                      {"producerConfig", producer}});
-        add_processing(order, is.processing, is.per_record);
+        kafka::ConfigMap producer = spec.producer_config;
+        substitute_member(producer, "transactional.id", index);
+        kafka::ConfigMap consumer = consumer_config(workload, spec.consumer_config, index);
+        consumer["group.id"] = spec.group;
+        command.update({{"is", "transform"},
+                        {"group", spec.group},
+                        {"topics", spec.topics},
+                        {"to", spec.to},
+                        {"pattern", patterns.at(static_cast<std::size_t>(spec.pattern))},
+                        {"pollTimeout", spec.poll_timeout.ns},
+                        {"abort", spec.abort.ppb},
+                        {"rewinds", spec.rewinds},
+                        {"value", as_json(spec.value)},
+                        {"consumerConfig", consumer},
+                        {"producerConfig", producer}});
+        add_processing(command, spec.processing, spec.per_record);
     }
 };
 
-json client_command(std::string const& client, char const* what)
+json client_command(std::string const& client, char const* action)
 {
-    return {{"do", what}, {"client", client}};
+    return {{"do", action}, {"client", client}};
 }
 
 }  // namespace
@@ -324,13 +328,13 @@ std::string client_name(kafka::Workload const& workload, std::int32_t index)
 json start_command(kafka::Scenario const& scenario, kafka::Workload const& workload,
                    std::int32_t index)
 {
-    json order = client_command(client_name(workload, index), "start");
-    order["user"] = workload.user;
-    order["from"] = workload.start.ns;
+    json command = client_command(client_name(workload, index), "start");
+    command["user"] = workload.user;
+    command["from"] = workload.start.ns;
     if (workload.stop)
-        order["until"] = workload.stop->ns;
-    std::visit(StartCommandFields{scenario, workload, index, order}, workload.is);
-    return order;
+        command["until"] = workload.stop->ns;
+    std::visit(StartCommandFields{scenario, workload, index, command}, workload.is);
+    return command;
 }
 
 json stop_command(std::string const& client) { return client_command(client, "stop"); }
@@ -339,28 +343,28 @@ json kill_command(std::string const& client) { return client_command(client, "ki
 
 json set_command(std::string const& client, std::optional<kafka::Rate> const& rate)
 {
-    json order = client_command(client, "set");
-    order["rate"] = as_json(rate);
-    return order;
+    json command = client_command(client, "set");
+    command["rate"] = as_json(rate);
+    return command;
 }
 
 json set_command(std::string const& client, kafka::ConsumerOrder const& work)
 {
-    json order = client_command(client, "set");
-    add_processing(order, work.processing, work.per_record);
-    order["paused"] = work.paused;
-    return order;
+    json command = client_command(client, "set");
+    add_processing(command, work.processing, work.per_record);
+    command["paused"] = work.paused;
+    return command;
 }
 
-json seek_command(std::string const& client, kafka::SeekDetails const& where)
+json seek_command(std::string const& client, kafka::SeekDetails const& details)
 {
-    json order = client_command(client, "seek");
-    if (!where.topic.empty())
-        order["topic"] = where.topic;
-    if (where.partition)
-        order["partition"] = *where.partition;
-    order["to"] = where.to.offset;
-    return order;
+    json command = client_command(client, "seek");
+    if (!details.topic.empty())
+        command["topic"] = details.topic;
+    if (details.partition)
+        command["partition"] = *details.partition;
+    command["to"] = details.to.offset;
+    return command;
 }
 
 std::vector<UnsupportedWorkload> unsupported_workloads(kafka::Scenario const& scenario)

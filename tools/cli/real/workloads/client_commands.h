@@ -32,7 +32,7 @@ nlohmann::json kill_command(std::string const& client);
 // Changes the settings of a producer or a consumer (see kafka::Settings).
 nlohmann::json set_command(std::string const& client, std::optional<kafka::Rate> const& rate);
 nlohmann::json set_command(std::string const& client, kafka::ConsumerOrder const& work);
-nlohmann::json seek_command(std::string const& client, kafka::SeekDetails const& where);
+nlohmann::json seek_command(std::string const& client, kafka::SeekDetails const& details);
 
 // -- Admin commands
 nlohmann::json create_topic_command(kafka::Topic const& topic);
@@ -54,9 +54,9 @@ nlohmann::json describe_command(kafka::Scenario const& scenario);
 
 // -- Workload features that the Java clients lack, so that they can be rejected before the run
 struct UnsupportedWorkload {
-    kafka::Source where;
-    std::string what;     // "shop has partitioner.class ..., which 4.4.0 does not have"
-    std::string instead;  // May be empty.
+    kafka::Source source;
+    std::string problem;  // "shop has partitioner.class ..., which 4.4.0 does not have"
+    std::string remedy;   // May be empty.
 };
 std::vector<UnsupportedWorkload> unsupported_workloads(kafka::Scenario const& scenario);
 

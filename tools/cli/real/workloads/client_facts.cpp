@@ -19,7 +19,7 @@ namespace {
 struct UnknownTopic {};
 
 // The observations whose fields map directly to JSON fields.
-using PlainFacts =
+using PlainObservations =
     std::tuple<kafka::ProduceError, kafka::OffsetReset, kafka::ClientFinished,
                kafka::ProducerIdAllocated, kafka::TransactionalProducerReady,
                kafka::TransactionBegan, kafka::TransactionEnding, kafka::TransactionEnded,
@@ -71,9 +71,9 @@ public:
     }
 
     std::string text(char const* name) const { return json_.at(name).get<std::string>(); }
-    std::int64_t number(char const* name, std::int64_t otherwise) const
+    std::int64_t number(char const* name, std::int64_t fallback) const
     {
-        return json_.value(name, otherwise);
+        return json_.value(name, fallback);
     }
     std::int64_t number(char const* name) const { return json_.at(name).get<std::int64_t>(); }
     bool flag(char const* name) const { return json_.value(name, false); }
@@ -98,23 +98,25 @@ public:
     std::vector<kafka::BatchRef> batches() const
     {
         std::vector<kafka::BatchRef> list;
-        for (nlohmann::json const& one : json_.at("records"))
+        for (nlohmann::json const& entry : json_.at("records"))
             list.push_back(
-                facts_.record(client(one.at(1).get<std::string>()), one.at(2).get<std::uint64_t>())
-                    ->stamped(kafka::Offset{one.at(0).get<std::int64_t>()}, kafka::no_epoch));
+                facts_
+                    .record(client(entry.at(1).get<std::string>()),
+                            entry.at(2).get<std::uint64_t>())
+                    ->stamped(kafka::Offset{entry.at(0).get<std::int64_t>()}, kafka::no_epoch));
         return list;
     }
 
-    template <class Fact>
-    Fact all() const
+    template <class Event>
+    Event decode() const
     {
-        Fact fact;
-        describe_fields(fact, [&](char const* name, auto const& field) {
+        Event observation;
+        describe_fields(observation, [&](char const* name, auto const& field) {
             using Field = std::decay_t<decltype(field)>;
-            // The generic field visitor passes const references, but `fact` is mutable.
+            // The generic field visitor passes const references, but `observation` is mutable.
             set(camel_case(name), const_cast<Field&>(field));
         });
-        return fact;
+        return observation;
     }
 
 private:
@@ -145,13 +147,13 @@ private:
         else if constexpr (std::is_same_v<Field, kafka::Offset> || sim::detail::is_id<Field>)
             field.value = json.get<decltype(field.value)>();
         else if constexpr (std::is_same_v<Field, std::vector<kafka::TopicPartition>>) {
-            for (nlohmann::json const& one : json)
-                field.push_back(partition(one));
+            for (nlohmann::json const& entry : json)
+                field.push_back(partition(entry));
             std::sort(field.begin(), field.end());  // Clients sort by name, not by id.
         } else if constexpr (std::is_same_v<Field, std::vector<kafka::CommitOffset>>)
-            for (nlohmann::json const& one : json)
+            for (nlohmann::json const& entry : json)
                 field.push_back(
-                    {partition(one), kafka::Offset{one.at("offset").get<std::int64_t>()}});
+                    {partition(entry), kafka::Offset{entry.at("offset").get<std::int64_t>()}});
         else
             field = json.get<Field>();
     }
@@ -176,12 +178,12 @@ ClientFacts::ClientFacts(kafka::Scenario const& scenario)
     in_transaction_.resize(next);
 }
 
-void ClientFacts::see(sim::Instant at, kafka::Observation const& fact)
+void ClientFacts::observe(sim::Instant at, kafka::Observation const& observation)
 {
-    if (auto const* created = get_if<kafka::TopicCreated>(&fact)) {
+    if (auto const* created = get_if<kafka::TopicCreated>(&observation)) {
         topics_[created->name].push_back({created->topic, at, std::nullopt});
         names_.add_topic(created->topic, created->name);
-    } else if (auto const* deleted = get_if<kafka::TopicDeleted>(&fact)) {
+    } else if (auto const* deleted = get_if<kafka::TopicDeleted>(&observation)) {
         for (Topic& topic : topics_[deleted->name])
             if (topic.id == deleted->topic)
                 topic.deleted = at;
@@ -208,9 +210,9 @@ std::optional<kafka::TopicId> ClientFacts::topic(std::string const& name, sim::I
     std::vector<Topic> const& all = known->second;
     if (all.back().deleted && *all.back().deleted <= at && at > metadata_until_)
         return std::nullopt;
-    auto const then = std::find_if(all.rbegin(), all.rend(),
-                                   [at](Topic const& topic) { return topic.created <= at; });
-    return then == all.rend() ? all.front().id : then->id;
+    auto const existing = std::find_if(all.rbegin(), all.rend(),
+                                       [at](Topic const& topic) { return topic.created <= at; });
+    return existing == all.rend() ? all.front().id : existing->id;
 }
 
 kafka::BatchRef ClientFacts::record(std::uint32_t client, std::uint64_t number)
@@ -266,15 +268,16 @@ kafka::Observation ClientFacts::failed(Fields const& fields)
 
 kafka::Observation ClientFacts::consumed(Fields const& fields)
 {
-    kafka::RecordsConsumed fact;
-    fact.client = fields.client();
-    fact.partition = fields.partition();
-    fact.from = kafka::Offset{fields.number("from")};
-    fact.to = kafka::Offset{fields.number("to")};
-    fact.high_watermark = kafka::Offset{fields.number("highWatermark", fact.to.value)};
-    fact.batches = fields.batches();
-    fact.read_committed = fields.flag("readCommitted");
-    return fact;
+    kafka::RecordsConsumed observation;
+    observation.client = fields.client();
+    observation.partition = fields.partition();
+    observation.from = kafka::Offset{fields.number("from")};
+    observation.to = kafka::Offset{fields.number("to")};
+    observation.high_watermark =
+        kafka::Offset{fields.number("highWatermark", observation.to.value)};
+    observation.batches = fields.batches();
+    observation.read_committed = fields.flag("readCommitted");
+    return observation;
 }
 
 kafka::Observation ClientFacts::share_event(Fields const& fields)
@@ -324,29 +327,29 @@ std::optional<kafka::Observation> ClientFacts::read_known(std::string const& kin
         return share_event(fields);
     std::optional<kafka::Observation> found;
     std::apply(
-        [&](auto const&... facts) {
-            auto const try_one = [&]<class Fact>(Fact const&) {
-                if (!found && kind == describe_name(static_cast<Fact const*>(nullptr)))
-                    found = fields.all<Fact>();
+        [&](auto const&... prototypes) {
+            auto const try_type = [&]<class Event>(Event const&) {
+                if (!found && kind == describe_name(static_cast<Event const*>(nullptr)))
+                    found = fields.decode<Event>();
             };
-            (try_one(facts), ...);
+            (try_type(prototypes), ...);
         },
-        PlainFacts{});
+        PlainObservations{});
     if (!found)
         throw std::runtime_error("unknown kind of client observation: " + kind);
     return found;
 }
 
-std::optional<kafka::Observation> ClientFacts::read(nlohmann::json const& fact)
+std::optional<kafka::Observation> ClientFacts::read(nlohmann::json const& report)
 {
     try {
-        std::optional<kafka::Observation> is =
-            read_known(fact.at("is").get<std::string>(), Fields(fact, *this));
-        if (auto const* began = get_if<kafka::TransactionBegan>(&*is))
+        std::optional<kafka::Observation> observation =
+            read_known(report.at("is").get<std::string>(), Fields(report, *this));
+        if (auto const* began = get_if<kafka::TransactionBegan>(&*observation))
             in_transaction_[began->client] = true;
-        else if (auto const* ended = get_if<kafka::TransactionEnded>(&*is))
+        else if (auto const* ended = get_if<kafka::TransactionEnded>(&*observation))
             in_transaction_[ended->client] = false;
-        return is;
+        return observation;
     } catch (UnknownTopic const&) {
         return std::nullopt;
     }

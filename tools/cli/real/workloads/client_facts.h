@@ -24,12 +24,12 @@ public:
     explicit ClientFacts(kafka::Scenario const& scenario);
 
     // Tracks topic creations and deletions.
-    void see(sim::Instant at, kafka::Observation const& fact);
-    // Declares that see() has received all metadata committed by `moment`.
+    void observe(sim::Instant at, kafka::Observation const& observation);
+    // Declares that observe() has received all metadata committed by `moment`.
     void metadata_until(sim::Instant moment) { metadata_until_ = moment; }
     // Returns nullopt if the topic is not known yet; retry later. Throws std::exception if the JSON
     // is not a client observation.
-    std::optional<kafka::Observation> read(nlohmann::json const& fact);
+    std::optional<kafka::Observation> read(nlohmann::json const& report);
 
     kafka::Names const& names() const { return names_; }
     std::optional<std::uint32_t> client(std::string const& name) const;

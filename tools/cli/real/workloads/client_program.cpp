@@ -78,13 +78,13 @@ std::string client_program(KafkaHome const& home)
         if (std::filesystem::exists(classes))
             return classes;
         // Concurrent runs compile the same classes, and the first rename wins.
-        std::string const work = fmt::format("{}.{}", folder, getpid());
-        std::filesystem::create_directories(work + "/classes");
-        compile(home, work);
-        std::error_code there;
-        std::filesystem::rename(work, folder, there);
-        if (there)
-            std::filesystem::remove_all(work);
+        std::string const work_folder = fmt::format("{}.{}", folder, getpid());
+        std::filesystem::create_directories(work_folder + "/classes");
+        compile(home, work_folder);
+        std::error_code rename_error;
+        std::filesystem::rename(work_folder, folder, rename_error);
+        if (rename_error)
+            std::filesystem::remove_all(work_folder);
     } catch (std::filesystem::filesystem_error const& error) {
         throw io_error(error.path1().string(), sim::error_text(error.code().value()));
     }

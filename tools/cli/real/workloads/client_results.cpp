@@ -25,7 +25,7 @@ ClientResults::ClientResults(kafka::Scenario const& scenario)
         }
 }
 
-ClientResults::Client* ClientResults::of(std::uint32_t client)
+ClientResults::Client* ClientResults::mark_active(std::uint32_t client)
 {
     if (client >= clients_.size())
         return nullptr;  // The admin.
@@ -33,37 +33,37 @@ ClientResults::Client* ClientResults::of(std::uint32_t client)
     return &clients_[client];
 }
 
-void ClientResults::see(sim::Instant at, kafka::Observation const& fact)
+void ClientResults::observe(sim::Instant at, kafka::Observation const& observation)
 {
-    if (auto const* sent = get_if<kafka::RecordsSent>(&fact)) {
-        if (Client* const client = of(sent->client)) {
+    if (auto const* sent = get_if<kafka::RecordsSent>(&observation)) {
+        if (Client* const client = mark_active(sent->client)) {
             ++client->result.records_sent;
             client->sent[sent->batch->first_number] = at;
         }
-    } else if (auto const* told = get_if<kafka::RecordsAcknowledged>(&fact)) {
-        if (Client* const client = of(told->client)) {
+    } else if (auto const* acknowledged = get_if<kafka::RecordsAcknowledged>(&observation)) {
+        if (Client* const client = mark_active(acknowledged->client)) {
             ++client->result.records_acknowledged;
-            auto const one = client->sent.extract(told->batch->first_number);
-            sim::Instant const had = told->batch->base_timestamp;
-            if (one)
-                client->latency.record(at - (had.ns != 0 ? had : one.mapped()));
+            auto const send = client->sent.extract(acknowledged->batch->first_number);
+            sim::Instant const created_at = acknowledged->batch->base_timestamp;
+            if (send)
+                client->latency.record(at - (created_at.ns != 0 ? created_at : send.mapped()));
         }
-    } else if (auto const* failed = get_if<kafka::RecordsFailed>(&fact)) {
-        if (Client* const client = of(failed->client)) {
+    } else if (auto const* failed = get_if<kafka::RecordsFailed>(&observation)) {
+        if (Client* const client = mark_active(failed->client)) {
             // A record can fail before it is reported as sent.
             client->result.records_sent +=
                 client->sent.erase(failed->batch->first_number) == 0 ? 1 : 0;
             ++(failed->definite ? client->result.records_failed : client->result.records_unknown);
         }
-    } else if (auto const* given = get_if<kafka::RecordsConsumed>(&fact)) {
-        if (Client* const client = of(given->client))
-            client->result.records_consumed += given->batches.size();
-    } else if (auto const* shared = get_if<kafka::ShareConsumerEvent>(&fact)) {
-        if (Client* const client = of(shared->client);
+    } else if (auto const* consumed = get_if<kafka::RecordsConsumed>(&observation)) {
+        if (Client* const client = mark_active(consumed->client))
+            client->result.records_consumed += consumed->batches.size();
+    } else if (auto const* shared = get_if<kafka::ShareConsumerEvent>(&observation)) {
+        if (Client* const client = mark_active(shared->client);
             client != nullptr && shared->kind == kafka::ShareConsumerEvent::Kind::delivered)
             ++client->result.records_consumed;
-    } else if (auto const* assigned = get_if<kafka::PartitionsAssigned>(&fact)) {
-        of(assigned->client);
+    } else if (auto const* assigned = get_if<kafka::PartitionsAssigned>(&observation)) {
+        mark_active(assigned->client);
     }
 }
 

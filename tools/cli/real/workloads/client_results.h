@@ -18,7 +18,7 @@ class ClientResults {
 public:
     explicit ClientResults(kafka::Scenario const& scenario);
 
-    void see(sim::Instant at, kafka::Observation const& fact);
+    void observe(sim::Instant at, kafka::Observation const& observation);
     void killed(sim::Instant at, std::uint32_t client) { clients_[client].killed_at = at; }
     // The records without an outcome: all of them, and those sent before the last kill.
     std::uint64_t pending(std::uint32_t client) const { return clients_[client].sent.size(); }
@@ -41,7 +41,7 @@ private:
         kafka::LatencyHistogram latency;
         std::map<std::uint64_t, sim::Instant> sent;  // Records without an outcome.
     };
-    Client* of(std::uint32_t client);
+    Client* mark_active(std::uint32_t client);
 
     std::vector<Client> clients_;
 };

@@ -72,29 +72,29 @@ void Clients::wait_for_output(sim::Duration timeout)
 {
     host_.wait(timeout);
     for (std::string const& line : host_.take_lines())
-        kept_.push_back(json::parse(line));
+        output_.push_back(json::parse(line));
 }
 
 std::vector<json> Clients::take_output()
 {
     wait_for_output({});
-    return std::exchange(kept_, {});
+    return std::exchange(output_, {});
 }
 
 json Clients::request(json command, sim::Duration timeout)
 {
-    RealClock const since(host_);
+    RealClock const stopwatch(host_);
     std::int64_t const number = send(std::move(command));
-    while (sim::Duration{since.now().ns} < timeout && is_running() && !interrupted_flag()) {
-        constexpr sim::Duration look_again{100'000'000};
-        wait_for_output(std::min(timeout, look_again));
-        auto const answer = std::find_if(kept_.begin(), kept_.end(), [&](json const& said) {
-            return said.value("answer", std::int64_t{0}) == number;
+    while (sim::Duration{stopwatch.now().ns} < timeout && is_running() && !interrupted_flag()) {
+        constexpr sim::Duration poll_interval{100'000'000};
+        wait_for_output(std::min(timeout, poll_interval));
+        auto const response = std::find_if(output_.begin(), output_.end(), [&](json const& line) {
+            return line.value("answer", std::int64_t{0}) == number;
         });
-        if (answer == kept_.end())
+        if (response == output_.end())
             continue;
-        json found = std::move(*answer);
-        kept_.erase(answer);
+        json found = std::move(*response);
+        output_.erase(response);
         return found;
     }
     return {{"answer", number}, {"error", "REQUEST_TIMED_OUT"}, {"message", "no response"}};
@@ -106,20 +106,20 @@ void Clients::catch_up(sim::Duration timeout)
     std::int64_t const first = last_command_id_ + 1;
     for (auto const& process : processes_)
         write_command(*process, {{"id", ++last_command_id_}, {"do", "seek"}, {"client", ""}});
-    auto const is_it = [&](json const& said) {
-        return said.value("answer", std::int64_t{0}) >= first;
+    auto const is_response = [&](json const& line) {
+        return line.value("answer", std::int64_t{0}) >= first;
     };
-    RealClock const since(host_);
-    std::size_t answered = 0;
-    while (answered < processes_.size() && sim::Duration{since.now().ns} < timeout &&
+    RealClock const stopwatch(host_);
+    std::size_t responded = 0;
+    while (responded < processes_.size() && sim::Duration{stopwatch.now().ns} < timeout &&
            is_running() && !interrupted_flag()) {
-        constexpr sim::Duration look_again{100'000'000};
-        std::size_t const known = kept_.size();
-        wait_for_output(look_again);
-        auto const answers =
-            std::remove_if(kept_.begin() + static_cast<std::ptrdiff_t>(known), kept_.end(), is_it);
-        answered += static_cast<std::size_t>(kept_.end() - answers);
-        kept_.erase(answers, kept_.end());
+        constexpr sim::Duration poll_interval{100'000'000};
+        std::size_t const old_size = output_.size();
+        wait_for_output(poll_interval);
+        auto const responses = std::remove_if(
+            output_.begin() + static_cast<std::ptrdiff_t>(old_size), output_.end(), is_response);
+        responded += static_cast<std::size_t>(output_.end() - responses);
+        output_.erase(responses, output_.end());
     }
 }
 

@@ -57,7 +57,7 @@ private:
     std::string log_;
     std::vector<std::unique_ptr<HostedProcess>> processes_;  // The first has the admin.
     std::map<std::string, std::size_t> pausable_;            // Index into processes_, by client.
-    std::vector<nlohmann::json> kept_;
+    std::vector<nlohmann::json> output_;
     std::int64_t last_command_id_{0};
 };
 

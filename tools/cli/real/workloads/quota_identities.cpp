@@ -8,12 +8,12 @@ namespace odradek::cli {
 
 static bool sets_quotas(kafka::Scenario const& scenario)
 {
-    auto const sets_one = [](kafka::Step const& step) {
+    auto const sets_quota = [](kafka::Step const& step) {
         auto const* const config = std::get_if<kafka::ConfigDetails>(&step.action.with);
         return config != nullptr && !(config->user.empty() && config->client_id.empty());
     };
     return !scenario.quotas.empty() ||
-           std::any_of(scenario.timeline.begin(), scenario.timeline.end(), sets_one);
+           std::any_of(scenario.timeline.begin(), scenario.timeline.end(), sets_quota);
 }
 
 std::map<std::string, QuotaClientIds> quota_client_ids(kafka::Scenario const& scenario)
