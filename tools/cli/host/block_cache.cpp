@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t word = 8;  // mimalloc rounds every size up to it.
 constexpr std::size_t largest = 512;
-constexpr std::size_t kept_of_each = 2048;  // As many as packing a long list frees at once.
+constexpr std::size_t max_blocks_per_size = 2048;  // As many as packing a long list frees at once.
 
 struct FreeBlock {
     FreeBlock* next;
@@ -23,20 +23,20 @@ struct FreeBlocks {
 
 // By size in words. The capacity is zero before a thread's first free, and after it exits.
 constinit thread_local std::array<FreeBlocks, largest / word + 1> free_blocks{};
-constinit thread_local bool has_begun = false;
+constinit thread_local bool is_initialized = false;
 
 FreeBlocks& blocks_of(std::size_t size) { return *(free_blocks.data() + (size + word - 1) / word); }
 
 // Lives as long as its thread.
-struct Keeper {
-    Keeper()
+struct CacheLifetime {
+    CacheLifetime()
     {
         for (FreeBlocks& blocks : free_blocks)
-            blocks.room = kept_of_each;
+            blocks.room = max_blocks_per_size;
     }
-    Keeper(Keeper const&) = delete;
-    Keeper& operator=(Keeper const&) = delete;
-    ~Keeper()
+    CacheLifetime(CacheLifetime const&) = delete;
+    CacheLifetime& operator=(CacheLifetime const&) = delete;
+    ~CacheLifetime()
     {
         for (FreeBlocks& blocks : free_blocks) {
             blocks.room = 0;
@@ -48,13 +48,13 @@ struct Keeper {
     }
 };
 
-[[gnu::noinline]] void give_back(void* block)
+[[gnu::noinline]] void free_uncached(void* block)
 {
     mi_free(block);
-    if (has_begun)
+    if (is_initialized)
         return;
-    has_begun = true;
-    thread_local Keeper const keeper;
+    is_initialized = true;
+    thread_local CacheLifetime const lifetime;
 }
 
 }  // namespace
@@ -74,7 +74,7 @@ void* operator new(std::size_t size)
 void operator delete(void* block, std::size_t size) noexcept
 {
     if (size > largest || block == nullptr || blocks_of(size).room == 0)
-        return give_back(block);
+        return free_uncached(block);
     FreeBlocks& blocks = blocks_of(size);
     blocks.first = ::new (block) FreeBlock{blocks.first};
     --blocks.room;

@@ -1,4 +1,4 @@
-// The place of files that Odradek can create again.
+// Locates the cache, for files that Odradek can create again.
 #pragma once
 
 #include <cstdlib>
@@ -12,9 +12,9 @@ namespace odradek::cli {
 // A folder below $XDG_CACHE_HOME or ~/.cache, which may not exist yet. `contents` is for the error.
 inline std::string cache_directory(std::string const& name, std::string const& contents)
 {
-    for (auto const& [variable, below] : {std::pair{"XDG_CACHE_HOME", ""}, {"HOME", "/.cache"}})
+    for (auto const& [variable, subfolder] : {std::pair{"XDG_CACHE_HOME", ""}, {"HOME", "/.cache"}})
         if (char const* const value = std::getenv(variable); value != nullptr && *value == '/')
-            return std::string(value) + below + "/odradek/" + name;
+            return std::string(value) + subfolder + "/odradek/" + name;
     throw UserError{ExitCode::io,
                     {},
                     "cannot determine the cache folder for " + contents,

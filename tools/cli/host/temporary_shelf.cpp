@@ -93,11 +93,11 @@ public:
         if (std::scoped_lock const lock(file_mutex_); from >= written_)
             return unwritten_.substr(from - written_, count);
         std::string bytes(count, '\0');
-        ssize_t got = 0;
+        ssize_t received = 0;
         do
-            got = ::pread(descriptor_, bytes.data(), count, from);
-        while (got < 0 && errno == EINTR);
-        if (got != static_cast<ssize_t>(count))
+            received = ::pread(descriptor_, bytes.data(), count, from);
+        while (received < 0 && errno == EINTR);
+        if (received != static_cast<ssize_t>(count))
             throw io_error(path_, "this temporary file cannot be read back");
         return bytes;
     }
@@ -145,9 +145,9 @@ sim::Ref<sim::ShelvedBytes> put_on_temporary_shelf(std::string const& bytes)
         return {};
     if (spill_bytes_in_memory + bytes.size() <= spill_memory_limit)
         return sim::share<CountedBytes>(bytes);
-    static std::mutex turn;
+    static std::mutex mutex;
     static std::weak_ptr<SpillFile> newest;
-    std::scoped_lock const lock(turn);
+    std::scoped_lock const lock(mutex);
     std::shared_ptr<SpillFile> file = newest.lock();
     if (!file || file->is_full()) {
         file = std::make_shared<SpillFile>();

@@ -6,7 +6,7 @@
 
 namespace odradek::cli {
 
-std::string longer_than_any_in(std::string_view text, std::size_t least)
+std::string longer_than_any_in(std::string_view text, std::size_t min_length)
 {
     std::size_t longest = 0;
     std::size_t run = 0;
@@ -14,7 +14,7 @@ std::string longer_than_any_in(std::string_view text, std::size_t least)
         run = c == '`' ? run + 1 : 0;
         longest = std::max(longest, run);
     }
-    return std::string(std::max(least, longest + 1), '`');
+    return std::string(std::max(min_length, longest + 1), '`');
 }
 
 std::string in_markdown(std::string const& name)
@@ -27,11 +27,11 @@ std::string in_markdown(std::string const& name)
     return fmt::format("{} {} {}", ticks, name, ticks);  // The spaces are not shown.
 }
 
-std::string markdown_cell(std::string words)
+std::string markdown_cell(std::string text)
 {
-    for (std::size_t at = 0; (at = words.find('|', at)) != std::string::npos; at += 2)
-        words.insert(at, "\\");
-    return words;
+    for (std::size_t at = 0; (at = text.find('|', at)) != std::string::npos; at += 2)
+        text.insert(at, "\\");
+    return text;
 }
 
 }  // namespace odradek::cli

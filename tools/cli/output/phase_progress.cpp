@@ -8,12 +8,12 @@
 
 namespace odradek::cli {
 
-PhaseProgress::PhaseProgress(bool wanted, std::string phase)
-    : phase_(std::move(phase)), line_(wanted)
+PhaseProgress::PhaseProgress(bool enabled, std::string phase)
+    : phase_(std::move(phase)), line_(enabled)
 {
     report_virtual_time({});
     try {
-        if (wanted)
+        if (enabled)
             thread_ = std::thread([this] { print_until_ended(); });
     } catch (std::system_error const&) {
         has_ended_ = true;  // Threads or memory are limited, so continue without progress.

@@ -13,7 +13,7 @@ namespace odradek::cli {
 
 class PhaseProgress {
 public:
-    PhaseProgress(bool wanted, std::string phase);
+    PhaseProgress(bool enabled, std::string phase);
     ~PhaseProgress();  // Clears the line.
     PhaseProgress(PhaseProgress const&) = delete;
     PhaseProgress& operator=(PhaseProgress const&) = delete;

@@ -15,9 +15,10 @@ std::string from_utf16(std::string_view bytes, ByteOrder order)
 {
     std::string text;
     auto const unit = [&](std::size_t at) -> std::uint32_t {
-        auto const one = static_cast<unsigned char>(bytes[at]);
-        auto const two = static_cast<unsigned char>(bytes[at + 1]);
-        return order == ByteOrder::little ? one | two << 8U : one << 8U | two;
+        auto const first_byte = static_cast<unsigned char>(bytes[at]);
+        auto const second_byte = static_cast<unsigned char>(bytes[at + 1]);
+        return order == ByteOrder::little ? first_byte | second_byte << 8U
+                                          : first_byte << 8U | second_byte;
     };
     for (std::size_t i = 0; i + 1 < bytes.size(); i += 2) {
         std::uint32_t code = unit(i);

@@ -29,12 +29,12 @@ std::int64_t const* number_of(TableCell const& cell) { return std::get_if<std::i
 // The display unit and precision of a column.
 struct Scale {
     std::string unit{};
-    std::int64_t one{1};
+    std::int64_t divisor{1};
     int decimals{0};
 
     std::string show(std::int64_t value) const
     {
-        double const shown = static_cast<double>(value) / static_cast<double>(one);
+        double const shown = static_cast<double>(value) / static_cast<double>(divisor);
         std::string const text = fmt::format("{:.{}f}", shown, decimals);
         bool const is_zero = text.find_first_not_of("-0.") == std::string::npos;
         return value > 0 && is_zero ? "<" + text.substr(0, text.size() - 1) + "1" : text;
@@ -44,30 +44,30 @@ struct Scale {
 // The unit of the largest value, and as many decimals as the smallest needs.
 Scale scale_of(Table const& table, std::size_t column)
 {
-    Is const is = table.columns[column].is;
-    if (is != Is::time && is != Is::bytes)
+    Is const kind = table.columns[column].is;
+    if (kind != Is::time && kind != Is::bytes)
         return {};
-    std::int64_t most = 0;
-    std::int64_t least = std::numeric_limits<std::int64_t>::max();
+    std::int64_t maximum = 0;
+    std::int64_t minimum = std::numeric_limits<std::int64_t>::max();
     for (TableRow const& row : table.rows)
         if (std::int64_t const* value = number_of(row.cells[column]); value != nullptr) {
-            most = std::max(most, *value);
+            maximum = std::max(maximum, *value);
             if (*value > 0)
-                least = std::min(least, *value);
+                minimum = std::min(minimum, *value);
         }
-    if (is == Is::bytes)
-        return most >= 1 << 30   ? Scale{"GiB", 1 << 30, 1}
-               : most >= 1 << 20 ? Scale{"MiB", 1 << 20, 1}
-                                 : Scale{"KiB", 1 << 10, 1};
+    if (kind == Is::bytes)
+        return maximum >= 1 << 30   ? Scale{"GiB", 1 << 30, 1}
+               : maximum >= 1 << 20 ? Scale{"MiB", 1 << 20, 1}
+                                    : Scale{"KiB", 1 << 10, 1};
     constexpr std::int64_t s = 1'000'000'000;
     constexpr std::int64_t ms = 1'000'000;
-    std::int64_t const one = most >= s || most == 0 ? s : ms;
-    int const decimals = most == 0            ? 0
-                         : least >= one * 100 ? 0
-                         : least >= one       ? 1
-                         : least >= one / 10  ? 2
-                                              : 3;
-    return {one == s ? "s" : "ms", one, decimals};
+    std::int64_t const divisor = maximum >= s || maximum == 0 ? s : ms;
+    int const decimals = maximum == 0               ? 0
+                         : minimum >= divisor * 100 ? 0
+                         : minimum >= divisor       ? 1
+                         : minimum >= divisor / 10  ? 2
+                                                    : 3;
+    return {divisor == s ? "s" : "ms", divisor, decimals};
 }
 
 std::string cell_text(TableCell const& cell, Scale const& scale)
@@ -84,25 +84,26 @@ enum class Mark : std::uint8_t { none, best, worst };
 Mark mark_of(Table const& table, std::size_t row, std::size_t column)
 {
     Better const better = table.columns[column].better;
-    std::int64_t const* const mine = number_of(table.rows[row].cells[column]);
-    if (better == Better::neither || mine == nullptr)
+    std::int64_t const* const own = number_of(table.rows[row].cells[column]);
+    if (better == Better::neither || own == nullptr)
         return Mark::none;
     std::size_t rows = 0;
     std::size_t equal = 0;
-    std::int64_t least = *mine;
-    std::int64_t most = *mine;
+    std::int64_t minimum = *own;
+    std::int64_t maximum = *own;
     for (TableRow const& other : table.rows) {
         std::int64_t const* const value = number_of(other.cells[column]);
         if (other.group != table.rows[row].group || value == nullptr)
             continue;
         ++rows;
-        equal += *value == *mine ? 1 : 0;
-        least = std::min(least, *value);
-        most = std::max(most, *value);
+        equal += *value == *own ? 1 : 0;
+        minimum = std::min(minimum, *value);
+        maximum = std::max(maximum, *value);
     }
-    if (equal * 2 > rows || most - least <= most / 20 || (*mine != least && *mine != most))
+    if (equal * 2 > rows || maximum - minimum <= maximum / 20 ||
+        (*own != minimum && *own != maximum))
         return Mark::none;
-    return (*mine == least) == (better == Better::less) ? Mark::best : Mark::worst;
+    return (*own == minimum) == (better == Better::less) ? Mark::best : Mark::worst;
 }
 
 // A column with the same value in every row does not help a comparison.
@@ -136,17 +137,17 @@ std::vector<std::string> in_lines_of(std::string_view text, std::size_t width)
 {
     std::vector<std::string> lines;
     while (characters_in(text) > width) {
-        std::size_t end = 0;   // The line's end, in bytes.
-        std::size_t good = 0;  // The preferred break position.
+        std::size_t end = 0;            // The line's end, in bytes.
+        std::size_t preferred_end = 0;  // The preferred break position.
         for (std::size_t length = 0; length < width; ++length) {
             ++end;
             while (end < text.size() && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U)
                 ++end;
             if (std::string_view{" ,.="}.find(text[end - 1]) != std::string_view::npos)
-                good = end;
+                preferred_end = end;
         }
-        if (good != 0)
-            end = good;
+        if (preferred_end != 0)
+            end = preferred_end;
         std::string_view const line = text.substr(0, end);
         lines.emplace_back(line.substr(0, line.find_last_not_of(' ') + 1));
         text.remove_prefix(end);
@@ -156,8 +157,8 @@ std::vector<std::string> in_lines_of(std::string_view text, std::size_t width)
 }
 
 // A formatted column. Its title and cells may span several lines.
-struct Printed {
-    bool to_the_left{false};
+struct FormattedColumn {
+    bool is_left_aligned{false};
     std::size_t width{0};
     std::vector<std::vector<std::string>> cells;  // The title, then one cell per row.
 };
@@ -175,22 +176,23 @@ std::vector<std::string> title_of_numbers(std::string_view name, std::string con
     return title;
 }
 
-Printed printed(Table const& table, std::size_t column, std::size_t widest)
+FormattedColumn format_column(Table const& table, std::size_t column, std::size_t widest)
 {
-    TableColumn const& is = table.columns[column];
+    TableColumn const& definition = table.columns[column];
     Scale const scale = scale_of(table, column);
-    Printed result;
-    result.to_the_left = is.is == Is::text;
+    FormattedColumn result;
+    result.is_left_aligned = definition.is == Is::text;
     std::size_t longest = 0;
-    for (std::string_view const word : kafka::split(is.name, ' '))
+    for (std::string_view const word : kafka::split(definition.name, ' '))
         longest = std::max(longest, characters_in(word));
     for (TableRow const& row : table.rows)
         longest = std::max(longest, characters_in(cell_text(row.cells[column], scale)));
-    result.cells.push_back(result.to_the_left ? in_lines_of(is.name, std::min(longest, widest))
-                                              : title_of_numbers(is.name, scale.unit));
+    result.cells.push_back(result.is_left_aligned
+                               ? in_lines_of(definition.name, std::min(longest, widest))
+                               : title_of_numbers(definition.name, scale.unit));
     for (std::size_t row = 0; row < table.rows.size(); ++row) {
         std::string text = cell_text(table.rows[row].cells[column], scale);
-        if (result.to_the_left) {
+        if (result.is_left_aligned) {
             result.cells.push_back(in_lines_of(text, widest));
             continue;
         }
@@ -202,23 +204,24 @@ Printed printed(Table const& table, std::size_t column, std::size_t widest)
     for (std::vector<std::string> const& lines : result.cells)
         for (std::string const& line : lines)
             result.width = std::max(result.width, characters_in(line));
-    result.width += result.to_the_left ? 1 : 0;
+    result.width += result.is_left_aligned ? 1 : 0;
     return result;
 }
 
 // Titles are aligned at the bottom, and other cells at the top.
-void print_row(TextRows& text, std::vector<Printed const*> const& columns, std::size_t row)
+void print_row(TextRows& text, std::vector<FormattedColumn const*> const& columns, std::size_t row)
 {
     std::size_t height = 0;
-    for (Printed const* column : columns)
+    for (FormattedColumn const* column : columns)
         height = std::max(height, column->cells[row].size());
     for (std::size_t line = 0; line < height; ++line) {
         std::vector<std::string>& cells = text.emplace_back();
-        for (Printed const* column : columns) {
+        for (FormattedColumn const* column : columns) {
             std::vector<std::string> const& lines = column->cells[row];
             std::size_t const skipped = row == 0 ? height - lines.size() : 0;
-            bool const has = line >= skipped && line - skipped < lines.size();
-            cells.push_back((has ? lines[line - skipped] : "") + (column->to_the_left ? " " : ""));
+            bool const has_line = line >= skipped && line - skipped < lines.size();
+            cells.push_back((has_line ? lines[line - skipped] : "") +
+                            (column->is_left_aligned ? " " : ""));
         }
     }
 }
@@ -269,39 +272,41 @@ std::string table_text(Table const& table)
     if (table.rows.empty())
         return {};
     std::string text = table.title.empty() ? std::string{} : paragraph("  ", 2, table.title);
-    std::vector<Printed> columns(1);
-    std::string same;
-    std::size_t others = 3;
+    std::vector<FormattedColumn> columns(1);
+    std::string constant_columns;
+    std::size_t other_width = 3;
     for (std::size_t i = 1; i < table.columns.size(); ++i) {
         if (is_empty(table, i))
             continue;
         if (!is_constant(table, i)) {
-            columns.push_back(printed(table, i, widest_text));
-            others += columns.back().width + 1;
+            columns.push_back(format_column(table, i, widest_text));
+            other_width += columns.back().width + 1;
             continue;
         }
         Scale const scale = scale_of(table, i);
-        same += fmt::format("{}{} {}{}{}", same.empty() ? "" : ", ", table.columns[i].name,
-                            cell_text(table.rows.front().cells[i], scale),
-                            scale.unit.empty() ? "" : " ", scale.unit);
+        constant_columns +=
+            fmt::format("{}{} {}{}{}", constant_columns.empty() ? "" : ", ", table.columns[i].name,
+                        cell_text(table.rows.front().cells[i], scale),
+                        scale.unit.empty() ? "" : " ", scale.unit);
     }
     // Narrow the name column if that makes the whole table fit.
     constexpr std::size_t narrowest_text = 18;
-    columns.front() =
-        printed(table, 0,
-                others + narrowest_text <= page_width ? std::min(widest_text, page_width - others)
-                                                      : widest_text);
+    columns.front() = format_column(table, 0,
+                                    other_width + narrowest_text <= page_width
+                                        ? std::min(widest_text, page_width - other_width)
+                                        : widest_text);
     if (table.compares_rows && table.rows.size() == 1 &&
-        others + columns.front().width > page_width + 2)
+        other_width + columns.front().width > page_width + 2)
         return text + single_row_text(table) + "\n";
-    bool const has_marks = std::any_of(columns.begin(), columns.end(), [](Printed const& column) {
-        return !column.to_the_left &&
-               std::any_of(column.cells.begin() + 1, column.cells.end(),
-                           [](auto const& cell) { return cell.front().back() != ' '; });
-    });
+    bool const has_marks =
+        std::any_of(columns.begin(), columns.end(), [](FormattedColumn const& column) {
+            return !column.is_left_aligned &&
+                   std::any_of(column.cells.begin() + 1, column.cells.end(),
+                               [](auto const& cell) { return cell.front().back() != ' '; });
+        });
     // The first column begins each block.
     for (std::size_t next = 1; next == 1 || next < columns.size();) {
-        std::vector<Printed const*> block{&columns.front()};
+        std::vector<FormattedColumn const*> block{&columns.front()};
         std::size_t width = 2 + columns.front().width;
         for (; next < columns.size() &&
                (block.size() == 1 || width + 1 + columns[next].width <= page_width + 1);
@@ -310,8 +315,8 @@ std::string table_text(Table const& table)
             block.push_back(&columns[next]);
         }
         std::string alignment;
-        for (Printed const* column : block)
-            alignment += column->to_the_left ? 'l' : 'r';
+        for (FormattedColumn const* column : block)
+            alignment += column->is_left_aligned ? 'l' : 'r';
         TextRows lines;
         for (std::size_t row = 0; row <= table.rows.size(); ++row)
             print_row(lines, block, row);
@@ -320,8 +325,8 @@ std::string table_text(Table const& table)
             break;
         text += "\n";
     }
-    if (!same.empty())
-        text += paragraph("  same in all rows:", 4, same);
+    if (!constant_columns.empty())
+        text += paragraph("  same in all rows:", 4, constant_columns);
     if (has_marks)
         text += "  + marks the best value in a column, - the worst\n";
     return text + "\n";
@@ -410,15 +415,16 @@ Json table_json(Table const& table)
                 cells.push_back(*words);
             else if (std::int64_t const* value = number_of(row.cells[i]); value == nullptr)
                 cells.push_back(nullptr);
-            else if (scales[i].one == 1)
+            else if (scales[i].divisor == 1)
                 cells.push_back(*value);
             else
-                cells.push_back(static_cast<double>(*value) / static_cast<double>(scales[i].one));
+                cells.push_back(static_cast<double>(*value) /
+                                static_cast<double>(scales[i].divisor));
         }
-        Json one{{"cells", std::move(cells)}};
+        Json row_json{{"cells", std::move(cells)}};
         if (row.run)
-            one["run"] = *row.run;
-        json["rows"].push_back(std::move(one));
+            row_json["run"] = *row.run;
+        json["rows"].push_back(std::move(row_json));
     }
     return json;
 }

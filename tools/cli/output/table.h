@@ -25,7 +25,8 @@ std::string aligned_text(TextRows const& rows, std::string_view alignment, std::
                          std::size_t gap = 2);
 
 struct TableColumn {
-    enum class Is : std::uint8_t { text, count, time, bytes };  // A time is in ns.
+    // The kind of the column's values. A time is in ns.
+    enum class Is : std::uint8_t { text, count, time, bytes };
     enum class Better : std::uint8_t { neither, less, more };
 
     std::string name;  // The display name: "no leader".

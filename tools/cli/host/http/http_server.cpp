@@ -94,10 +94,10 @@ private:
         if (auto refusal = server_.refusal(request))
             return write(std::move(*refusal));
         std::string const target(request.target());
-        std::size_t const question = std::min(target.find('?'), target.size());
+        std::size_t const query_at = std::min(target.find('?'), target.size());
         server_.options.handle(
-            {request.method() == http::verb::post, target.substr(0, question),
-             target.substr(std::min(question + 1, target.size())), request.body()},
+            {request.method() == http::verb::post, target.substr(0, query_at),
+             target.substr(std::min(query_at + 1, target.size())), request.body()},
             [self = shared_from_this()](Response response) { self->write(std::move(response)); });
     }
 
@@ -196,16 +196,17 @@ Server::Server(boost::asio::io_context& context, ServerOptions options)
     : state_(
           new State{std::move(options), tcp::acceptor{context}, boost::asio::steady_timer{context}})
 {
-    ServerOptions& own = state_->options;
+    ServerOptions& settings = state_->options;
     try {
         state_->acceptor = tcp::acceptor{
-            context, tcp::endpoint{boost::asio::ip::make_address(own.address), own.port}};
+            context, tcp::endpoint{boost::asio::ip::make_address(settings.address), settings.port}};
     } catch (boost::system::system_error const& error) {
-        throw cli::UserError{cli::ExitCode::io, fmt::format("{}:{}", own.address, own.port),
+        throw cli::UserError{cli::ExitCode::io,
+                             fmt::format("{}:{}", settings.address, settings.port),
                              "cannot listen: " + error.code().message(),
-                             fmt::format("use {} 0 to pick a free port", own.port_option)};
+                             fmt::format("use {} 0 to pick a free port", settings.port_option)};
     }
-    own.port = state_->acceptor.local_endpoint().port();
+    settings.port = state_->acceptor.local_endpoint().port();
     state_->accept();
 }
 

@@ -16,7 +16,7 @@ Outcome on_get_segment(Call& call)
     key_t const key = call.integer(0);
     int const flags = call.integer(2);
     auto const existing = std::ranges::find_if(
-        segments, [&](auto const& one) { return key != IPC_PRIVATE && one.second.key == key; });
+        segments, [&](auto const& entry) { return key != IPC_PRIVATE && entry.second.key == key; });
     if (existing != segments.end())
         return (flags & IPC_CREAT) != 0 && (flags & IPC_EXCL) != 0 ? -EEXIST : existing->first;
     if (key != IPC_PRIVATE && (flags & IPC_CREAT) == 0)

@@ -27,9 +27,9 @@ bool is_interface_address(sockaddr_in const& address)
     if (::getifaddrs(&interfaces) != 0)
         return false;
     bool found = false;
-    for (ifaddrs const* one = interfaces; one != nullptr; one = one->ifa_next)
-        found = found || (one->ifa_addr != nullptr && one->ifa_addr->sa_family == AF_INET &&
-                          reinterpret_cast<sockaddr_in const*>(one->ifa_addr)->sin_addr.s_addr ==
+    for (ifaddrs const* entry = interfaces; entry != nullptr; entry = entry->ifa_next)
+        found = found || (entry->ifa_addr != nullptr && entry->ifa_addr->sa_family == AF_INET &&
+                          reinterpret_cast<sockaddr_in const*>(entry->ifa_addr)->sin_addr.s_addr ==
                               address.sin_addr.s_addr);
     ::freeifaddrs(interfaces);
     return found;

@@ -142,7 +142,8 @@ void forget_closed_timers(Program& program)
                  fmt::format("/proc/{}/fd", process.leader().tracee.id()), ended))
             open.insert(process.file(std::stoi(entry.path().filename())).inode);
     }
-    std::erase_if(program.file_timers, [&](auto const& one) { return !open.contains(one.first); });
+    std::erase_if(program.file_timers,
+                  [&](auto const& file_timer) { return !open.contains(file_timer.first); });
 }
 
 Outcome on_timer_file_create(Call& call)

@@ -40,7 +40,7 @@ Address transfer_size(Call const& call)
 {
     std::vector<iovec> const buffers = transfer_buffers(call);
     return std::accumulate(buffers.begin(), buffers.end(), Address{0},
-                           [](Address sum, iovec const& one) { return sum + one.iov_len; });
+                           [](Address sum, iovec const& part) { return sum + part.iov_len; });
 }
 
 // Makes the call continue after its first `done` bytes.

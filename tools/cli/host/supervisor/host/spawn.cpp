@@ -45,9 +45,9 @@ void reset_inherited_state(StandardStreams streams)
     ::dup2(streams.output, STDOUT_FILENO);
     ::dup2(streams.errors, STDERR_FILENO);
     ::dup2(streams.input >= 0 ? streams.input : ::open("/dev/null", O_RDONLY), STDIN_FILENO);
-    constexpr int most_descriptors = 65536;
+    constexpr int max_descriptors = 65536;
     if (::syscall(SYS_close_range, 3, ~0U, 0) != 0)
-        for (int descriptor = 3; descriptor < most_descriptors; ++descriptor)
+        for (int descriptor = 3; descriptor < max_descriptors; ++descriptor)
             ::close(descriptor);
     rlimit limit{0, 0};
     ::setrlimit(RLIMIT_CORE, &limit);
