@@ -32,13 +32,13 @@ Charts::Charts(kafka::Cluster& cluster)
 Charts::Totals Charts::totals_of(kafka::Cluster& cluster) const
 {
     Totals totals;
-    kafka::Situation const now = cluster.situation();
-    for (kafka::Roster::Client const& client : now.roster.plans()) {
-        std::string const& workload = now.workload(client).name;
+    kafka::Situation const situation = cluster.situation();
+    for (kafka::Roster::Client const& client : situation.roster.plans()) {
+        std::string const& workload = situation.workload(client).name;
         kafka::view::Client const state = kafka::view::client(cluster, client.node);
-        if (kafka::ProducerStatistics const* const did = state.producer) {
-            totals.written[workload] += static_cast<std::int64_t>(did->records_acknowledged);
-            totals.latency[workload].add(did->latency);
+        if (kafka::ProducerStatistics const* const statistics = state.producer) {
+            totals.written[workload] += static_cast<std::int64_t>(statistics->records_acknowledged);
+            totals.latency[workload].add(statistics->latency);
         }
         if (state.records_consumed)
             totals.read[workload] += static_cast<std::int64_t>(*state.records_consumed);
@@ -59,14 +59,14 @@ Charts::Totals Charts::totals_of(kafka::Cluster& cluster) const
     return totals;
 }
 
-void Charts::see(kafka::Observation const& fact)
+void Charts::observe(kafka::Observation const& observation)
 {
-    if (auto const* const acknowledged = get_if<kafka::RecordsAcknowledged>(&fact);
+    if (auto const* const acknowledged = get_if<kafka::RecordsAcknowledged>(&observation);
         acknowledged != nullptr && acknowledged->batch->external())
         external_written_ += acknowledged->batch->record_count;
 }
 
-void Charts::see(kafka::Cluster& cluster)
+void Charts::observe(kafka::Cluster& cluster)
 {
     for (;;) {
         sim::Instant const end =
@@ -96,11 +96,11 @@ void Charts::close_step(kafka::Cluster& cluster)
     for (auto const& [workload, records] : totals.read)
         add("read", "records/s", workload, per_second(records - before_.read[workload]));
     for (auto const& [workload, latency] : totals.latency) {
-        kafka::LatencyHistogram const now = latency.since(before_.latency[workload]);
+        kafka::LatencyHistogram const step_latency = latency.since(before_.latency[workload]);
         auto const percentile = [&](std::uint64_t percent) -> std::optional<std::int64_t> {
-            if (now.count() == 0)
+            if (step_latency.count() == 0)
                 return std::nullopt;
-            return static_cast<std::int64_t>(now.percentile_us({percent, 100}));
+            return static_cast<std::int64_t>(step_latency.percentile_us({percent, 100}));
         };
         add("latency", "us", workload + " p50", percentile(50));
         add("latency", "us", workload + " p99", percentile(99));
@@ -121,10 +121,10 @@ void Charts::close_step(kafka::Cluster& cluster)
 void Charts::add_feature_samples(kafka::Cluster const& cluster)
 {
     auto const sample = [&](std::string metric, kafka::Labels labels = {}) {
-        kafka::MetricCondition wanted;
-        wanted.metric = std::move(metric);
-        wanted.labels = std::move(labels);
-        return cluster.metrics().value(wanted);
+        kafka::MetricCondition condition;
+        condition.metric = std::move(metric);
+        condition.labels = std::move(labels);
+        return cluster.metrics().value(condition);
     };
     if (cluster.situation().roster.remote_store()) {
         add("tiers", "B", "local", sample("tiered.local.bytes"));
@@ -145,7 +145,7 @@ void Charts::add(std::string const& chart, std::string const& unit, std::string 
                  std::optional<std::int64_t> value)
 {
     auto const is_named = [](std::string const& name) {
-        return [&name](auto const& one) { return one.name == name; };
+        return [&name](auto const& entry) { return entry.name == name; };
     };
     auto found = std::find_if(charts_.begin(), charts_.end(), is_named(chart));
     if (found == charts_.end())
@@ -161,14 +161,15 @@ void Charts::finish(kafka::RunResult const& result, RecordedRun& run) &&
 {
     std::size_t const steps = closed_;
     for (kafka::GroupResult const& group : result.groups)
-        for (std::size_t step = 0, look = 0; step < steps && !group.lag.empty(); ++step) {
+        for (std::size_t step = 0, sample = 0; step < steps && !group.lag.empty(); ++step) {
             sim::Instant const end =
                 sim::Instant{} + sim::Duration{step_.ns * static_cast<std::int64_t>(step + 1)};
-            while (look + 1 < group.lag.size() && group.lag[look + 1].at < end)
-                ++look;
+            while (sample + 1 < group.lag.size() && group.lag[sample + 1].at < end)
+                ++sample;
             closed_ = step;
             add("lag", "records", group.name,
-                group.lag[look].at < end ? std::optional{group.lag[look].records} : std::nullopt);
+                group.lag[sample].at < end ? std::optional{group.lag[sample].records}
+                                           : std::nullopt);
         }
     run.chart_step = step_;
     run.charts = std::move(charts_);

@@ -19,8 +19,8 @@ public:
     explicit Charts(kafka::Cluster& cluster);
 
     // Call after each event. Closes the steps that end before the next event.
-    void see(kafka::Cluster& cluster);
-    void see(kafka::Observation const& fact);  // External clients keep no statistics.
+    void observe(kafka::Cluster& cluster);
+    void observe(kafka::Observation const& observation);  // External clients keep no statistics.
     void finish(kafka::RunResult const& result, RecordedRun& run) &&;
 
 private:

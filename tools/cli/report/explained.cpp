@@ -8,16 +8,15 @@ std::vector<FoundOut> found_out_by(cli::ExplainReport const& explained)
 {
     if (!explained.chronicle)
         return {};
-    cli::Complaint const& complaint = explained.complaints[explained.chosen];
-    FoundOut found{.law = complaint.name,
-                   .about =
-                       complaint.partition.empty() ? complaint.lacking_in : complaint.partition,
-                   .text = complaint.what,
-                   .at = complaint.time};
+    cli::Complaint const& failure = explained.complaints[explained.chosen];
+    FoundOut found{.law = failure.name,
+                   .about = failure.partition.empty() ? failure.lacking_in : failure.partition,
+                   .text = failure.what,
+                   .at = failure.time};
     for (std::size_t i = 0; i < explained.steps.size(); ++i) {
-        kafka::explain::ToldStep const& told = explained.steps[i];
-        if (!told.aside)
-            found.events.push_back({explained.chronicle->steps()[told.step].event, told.inevitable,
+        kafka::explain::ToldStep const& step = explained.steps[i];
+        if (!step.aside)
+            found.events.push_back({explained.chronicle->steps()[step.step].event, step.inevitable,
                                     explained.turn == i});
     }
     return {std::move(found)};

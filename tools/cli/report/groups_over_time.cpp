@@ -10,7 +10,7 @@ namespace odradek::report {
 namespace {
 
 // The limit per group or transactional ID; more changes would be unreadable.
-constexpr std::size_t most_changes = 4000;
+constexpr std::size_t max_recorded_changes = 4000;
 
 // Drops every second value, but keeps the last.
 template <class Value>
@@ -34,71 +34,71 @@ GroupsOverTime::Group& GroupsOverTime::group(std::string const& name)
 
 void GroupsOverTime::record_partition_owners(sim::Instant now, Group& group) const
 {
-    auto const& told = group.recorded.owners.changes();
-    bool const is_due =
-        group.changed + apart_ < now || (!told.empty() && told.back().at + apart_ < group.changed);
-    if (group.is_told || !is_due)
+    auto const& changes = group.recorded.owners.changes();
+    bool const is_due = group.changed + min_interval_ < now ||
+                        (!changes.empty() && changes.back().at + min_interval_ < group.changed);
+    if (group.is_recorded || !is_due)
         return;
     std::vector<RecordedGroup::Owner> owners;
     for (auto const& [partition, process] : group.owners)
         owners.push_back({partition, process});
     group.recorded.owners.set(group.changed, std::move(owners));
-    group.is_told = true;
+    group.is_recorded = true;
 }
 
 void GroupsOverTime::note_change(sim::Instant now, Group& group)
 {
     group.changed = now;
-    group.is_told = false;
+    group.is_recorded = false;
 }
 
-void GroupsOverTime::see(kafka::Cluster const& cluster, kafka::Observation const& fact,
-                         PartitionsOverTime& partitions)
+void GroupsOverTime::observe(kafka::Cluster const& cluster, kafka::Observation const& observation,
+                             PartitionsOverTime& partitions)
 {
     sim::Instant const now = cluster.now();
     auto const process_of = [&](std::uint32_t client) {
         return Place{cluster.clients().at(client).value};
     };
-    auto const give_back = [&](auto const& is) {
-        Group& of = group(is.group);
-        record_partition_owners(now, of);
-        for (kafka::TopicPartition const partition : is.partitions) {
-            auto const owner = of.owners.find(partitions.place_of(cluster, partition));
+    auto const release = [&](auto const& event) {
+        Group& entry = group(event.group);
+        record_partition_owners(now, entry);
+        for (kafka::TopicPartition const partition : event.partitions) {
+            auto const owner = entry.owners.find(partitions.place_of(cluster, partition));
             // Another member may own the partition by now.
-            if (owner != of.owners.end() && owner->second == process_of(is.client))
-                of.owners.erase(owner);
+            if (owner != entry.owners.end() && owner->second == process_of(event.client))
+                entry.owners.erase(owner);
         }
-        note_change(now, of);
+        note_change(now, entry);
     };
-    if (auto const* const state = get_if<kafka::GroupStateChanged>(&fact)) {
-        Group& of = group(state->group);
-        of.recorded.consumer_protocol = of.recorded.consumer_protocol ||
-                                        state->to == kafka::GroupState::assigning ||
-                                        state->to == kafka::GroupState::reconciling;
-        of.recorded.state.set(now, {std::string(name_of(state->to)), state->generation});
-    } else if (auto const* const assigned = get_if<kafka::PartitionsAssigned>(&fact)) {
-        Group& of = group(assigned->group);
-        record_partition_owners(now, of);
+    if (auto const* const state = get_if<kafka::GroupStateChanged>(&observation)) {
+        Group& entry = group(state->group);
+        entry.recorded.consumer_protocol = entry.recorded.consumer_protocol ||
+                                           state->to == kafka::GroupState::assigning ||
+                                           state->to == kafka::GroupState::reconciling;
+        entry.recorded.state.set(now, {std::string(name_of(state->to)), state->generation});
+    } else if (auto const* const assigned = get_if<kafka::PartitionsAssigned>(&observation)) {
+        Group& entry = group(assigned->group);
+        record_partition_owners(now, entry);
         for (kafka::TopicPartition const partition : assigned->owned)
-            of.owners[partitions.place_of(cluster, partition)] = process_of(assigned->client);
-        note_change(now, of);
-    } else if (auto const* const revoked = get_if<kafka::PartitionsRevoked>(&fact)) {
-        give_back(*revoked);
-    } else if (auto const* const lost = get_if<kafka::PartitionsLost>(&fact)) {
-        give_back(*lost);
-    } else if (auto const* const committed = get_if<kafka::OffsetCommitted>(&fact)) {
+            entry.owners[partitions.place_of(cluster, partition)] = process_of(assigned->client);
+        note_change(now, entry);
+    } else if (auto const* const revoked = get_if<kafka::PartitionsRevoked>(&observation)) {
+        release(*revoked);
+    } else if (auto const* const lost = get_if<kafka::PartitionsLost>(&observation)) {
+        release(*lost);
+    } else if (auto const* const committed = get_if<kafka::OffsetCommitted>(&observation)) {
         auto& commits = group(committed->group)
                             .recorded.commits[partitions.place_of(cluster, committed->partition)];
         if (commits.empty() || commits.back().offset != committed->offset.value)
             commits.push_back({now, committed->offset.value});
-        if (commits.size() > most_changes)
+        if (commits.size() > max_recorded_changes)
             halve(commits);
-    } else if (auto const* const changed = get_if<kafka::TransactionStateChanged>(&fact)) {
-        see_transaction(now, changed->transactional_id, std::string(name_of(changed->to)));
+    } else if (auto const* const changed = get_if<kafka::TransactionStateChanged>(&observation)) {
+        observe_transaction(now, changed->transactional_id, std::string(name_of(changed->to)));
     }
 }
 
-void GroupsOverTime::gone(sim::Instant now, Place process)
+void GroupsOverTime::on_process_stopped(sim::Instant now, Place process)
 {
     for (auto& [name, group] : groups_) {
         record_partition_owners(now, group);
@@ -109,20 +109,20 @@ void GroupsOverTime::gone(sim::Instant now, Place process)
 }
 
 // Idle states get no span.
-void GroupsOverTime::see_transaction(sim::Instant now, std::string const& id, std::string state)
+void GroupsOverTime::observe_transaction(sim::Instant now, std::string const& id, std::string state)
 {
-    Transactions& of = transactions_[id];
-    of.recorded.id = id;
-    bool const was_at_rest = of.state.empty() || of.state == "Empty" || of.state == "Dead" ||
-                             of.state.starts_with("Complete");
-    if (of.state == state)
+    Transactions& entry = transactions_[id];
+    entry.recorded.id = id;
+    bool const was_idle = entry.state.empty() || entry.state == "Empty" || entry.state == "Dead" ||
+                          entry.state.starts_with("Complete");
+    if (entry.state == state)
         return;
-    if (!was_at_rest)
-        of.recorded.spans.push_back({{of.since, now}, of.state});
-    of.state = std::move(state);
-    of.since = now;
-    if (of.recorded.spans.size() > most_changes)
-        halve(of.recorded.spans);
+    if (!was_idle)
+        entry.recorded.spans.push_back({{entry.since, now}, entry.state});
+    entry.state = std::move(state);
+    entry.since = now;
+    if (entry.recorded.spans.size() > max_recorded_changes)
+        halve(entry.recorded.spans);
 }
 
 void GroupsOverTime::finish(RecordedRun& run) &&
@@ -131,9 +131,9 @@ void GroupsOverTime::finish(RecordedRun& run) &&
         record_partition_owners(sim::Instant::never(), group);
         run.groups.push_back(std::move(group.recorded));
     }
-    for (auto& [id, of] : transactions_) {
-        see_transaction(run.end, id, "Empty");
-        run.transactions.push_back(std::move(of.recorded));
+    for (auto& [id, entry] : transactions_) {
+        observe_transaction(run.end, id, "Empty");
+        run.transactions.push_back(std::move(entry.recorded));
     }
 }
 

@@ -14,13 +14,13 @@ namespace odradek::report {
 
 class GroupsOverTime {
 public:
-    // Changes less than `apart` from each other are merged into their final state.
-    explicit GroupsOverTime(sim::Duration apart) : apart_(apart) {}
+    // Changes less than `min_interval` from each other are merged into their final state.
+    explicit GroupsOverTime(sim::Duration min_interval) : min_interval_(min_interval) {}
 
-    void see(kafka::Cluster const& cluster, kafka::Observation const& fact,
-             PartitionsOverTime& partitions);
+    void observe(kafka::Cluster const& cluster, kafka::Observation const& observation,
+                 PartitionsOverTime& partitions);
     // Clears the assignment of a member whose process has stopped.
-    void gone(sim::Instant now, Place process);
+    void on_process_stopped(sim::Instant now, Place process);
     void finish(RecordedRun& run) &&;
 
 private:
@@ -29,7 +29,7 @@ private:
         RecordedGroup recorded;
         Owners owners;
         sim::Instant changed;  // The last change of `owners`, which is recorded once it is stable.
-        bool is_told{true};
+        bool is_recorded{true};
     };
     struct Transactions {
         std::string state;
@@ -41,9 +41,9 @@ private:
     // Call these before and after a change, respectively.
     void record_partition_owners(sim::Instant now, Group& group) const;
     static void note_change(sim::Instant now, Group& group);
-    void see_transaction(sim::Instant now, std::string const& id, std::string state);
+    void observe_transaction(sim::Instant now, std::string const& id, std::string state);
 
-    sim::Duration apart_;
+    sim::Duration min_interval_;
     std::map<std::string, Group> groups_;
     std::map<std::string, Transactions> transactions_;
 };

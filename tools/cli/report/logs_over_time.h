@@ -24,35 +24,36 @@ struct Milestone {
 
 class LogsOverTime {
 public:
-    // `apart` is the minimum interval between routine samples.
-    explicit LogsOverTime(sim::Duration apart) : apart_(apart) {}
+    // `min_interval` is the minimum interval between routine samples.
+    explicit LogsOverTime(sim::Duration min_interval) : min_interval_(min_interval) {}
 
     // Call after each event, while its observations are available. Importance 0 means routine.
-    void see(kafka::Cluster& cluster, std::uint8_t importance);
-    // Keeps at most `most` samples in total, unless the most important milestones need more.
+    void observe(kafka::Cluster& cluster, std::uint8_t importance);
+    // Keeps at most `limit` samples in total, unless the most important milestones need more.
     std::map<kafka::TopicPartition, std::vector<RecordedLog>> finish(kafka::Cluster const& cluster,
-                                                                     std::size_t most) &&;
+                                                                     std::size_t limit) &&;
 
 private:
     using Replica = std::pair<kafka::TopicPartition, kafka::BrokerId>;
     struct Curve {
         RecordedLog log;
-        RecordedLog::Sample held{};  // The latest sample, if too close to its predecessor.
-        bool holds{false};
+        RecordedLog::Sample deferred{};  // The latest sample, if too close to its predecessor.
+        bool has_deferred{false};
     };
-    void keep_held(kafka::Cluster const& cluster, std::uint8_t importance);
-    void look(kafka::Cluster const& cluster, Replica const& replica, std::uint8_t importance);
+    void flush_deferred(kafka::Cluster const& cluster, std::uint8_t importance);
+    void sample_replica(kafka::Cluster const& cluster, Replica const& replica,
+                        std::uint8_t importance);
 
-    sim::Duration apart_;
+    sim::Duration min_interval_;
     std::map<Replica, Curve> curves_;
-    std::vector<std::pair<Replica, Curve*>> holding_;
+    std::vector<std::pair<Replica, Curve*>> deferring_;
     std::vector<Replica> touched_;  // By the current event.
     std::vector<Milestone> milestones_;
 };
 
-// Downsamples to at most `most` samples in total. Keeps the samples at and just before milestones
+// Downsamples to at most `limit` samples in total. Keeps the samples at and just before milestones
 // while they fit, and always for importance 3.
 void thin_out(std::vector<RecordedLog*> const& logs, std::vector<Milestone> const& milestones,
-              std::size_t most);
+              std::size_t limit);
 
 }  // namespace odradek::report

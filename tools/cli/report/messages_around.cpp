@@ -9,11 +9,11 @@ namespace odradek::report {
 
 namespace {
 
-constexpr sim::Duration seen_before{50'000'000};
-constexpr sim::Duration seen_behind{100'000'000};
-constexpr std::size_t most_messages = 6000;
-constexpr std::size_t most_in_window = 400;
-constexpr std::uint8_t others_follow = 2;  // Of how much a step weighs.
+constexpr sim::Duration window_before{50'000'000};
+constexpr sim::Duration window_after{100'000'000};
+constexpr std::size_t max_report_messages = 6000;
+constexpr std::size_t max_window_messages = 400;
+constexpr std::uint8_t min_window_importance = 2;  // Lesser steps open no window.
 
 std::optional<RecordedMessage> message_in(kafka::Cluster const& cluster, sim::Instant sent)
 {
@@ -26,21 +26,22 @@ std::optional<RecordedMessage> message_in(kafka::Cluster const& cluster, sim::In
 
 }  // namespace
 
-void MessagesAround::see(kafka::Cluster const& cluster, sim::Instant sent, std::uint8_t importance)
+void MessagesAround::observe(kafka::Cluster const& cluster, sim::Instant sent,
+                             std::uint8_t importance)
 {
     sim::Instant const now = cluster.now();
-    if (importance >= others_follow) {
+    if (importance >= min_window_importance) {
         if (!windows_.empty() && now <= windows_.back().to) {
             windows_.back().importance = std::max(windows_.back().importance, importance);
         } else {
-            while (!recent_.empty() && recent_.front().received + seen_before < now)
+            while (!recent_.empty() && recent_.front().received + window_before < now)
                 recent_.pop_front();
             sim::Instant const from =
-                now - sim::Instant{} < seen_before ? sim::Instant{} : now - seen_before;
+                now - sim::Instant{} < window_before ? sim::Instant{} : now - window_before;
             windows_.push_back({from, now, importance, {recent_.begin(), recent_.end()}});
             recent_.clear();
         }
-        windows_.back().to = now + seen_behind;
+        windows_.back().to = now + window_after;
     }
     std::optional<RecordedMessage> message = message_in(cluster, sent);
     if (!message)
@@ -48,12 +49,12 @@ void MessagesAround::see(kafka::Cluster const& cluster, sim::Instant sent, std::
     if (!windows_.empty() && now <= windows_.back().to) {
         Window& window = windows_.back();
         window.messages.push_back(std::move(*message));
-        if (window.messages.size() >= most_in_window)
+        if (window.messages.size() >= max_window_messages)
             window.to = now;
         return;
     }
     recent_.push_back(std::move(*message));
-    while (recent_.front().received + seen_before < now)
+    while (recent_.front().received + window_before < now)
         recent_.pop_front();
 }
 
@@ -67,7 +68,8 @@ void MessagesAround::finish(RecordedRun& run) &&
     });
     std::size_t count = 0;
     std::size_t kept = 0;
-    while (kept < order.size() && (count += windows_[order[kept]].messages.size()) <= most_messages)
+    while (kept < order.size() &&
+           (count += windows_[order[kept]].messages.size()) <= max_report_messages)
         ++kept;
     order.resize(kept);
     std::sort(order.begin(), order.end());

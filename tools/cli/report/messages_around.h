@@ -1,4 +1,4 @@
-// The messages around moments that matter: all of them in a window before and behind each.
+// Records all messages in a short window before and after each important step.
 #pragma once
 
 #include <cstdint>
@@ -12,9 +12,9 @@ namespace odradek::report {
 
 class MessagesAround {
 public:
-    // Behind each event; `sent`: when that was sent which it has brought.
-    void see(kafka::Cluster const& cluster, sim::Instant sent, std::uint8_t importance);
-    // Of the windows that matter most, as many as a page can take.
+    // Call after each event. `sent` is the send time of the message that the event delivered.
+    void observe(kafka::Cluster const& cluster, sim::Instant sent, std::uint8_t importance);
+    // Keeps the most important windows, up to the number of messages that a page can show.
     void finish(RecordedRun& run) &&;
 
 private:
@@ -25,7 +25,7 @@ private:
         std::vector<RecordedMessage> messages;
     };
 
-    std::deque<RecordedMessage> recent_;  // Of the last moments.
+    std::deque<RecordedMessage> recent_;  // The candidates for the start of the next window.
     std::vector<Window> windows_;
 };
 

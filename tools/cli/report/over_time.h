@@ -13,7 +13,7 @@ class OverTime {
 public:
     struct Change {
         sim::Instant at;
-        Value is;  // Until the next change.
+        Value value;  // Until the next change.
     };
 
     // The last value set for an instant wins. An unchanged value adds no entry.
@@ -21,13 +21,13 @@ public:
     {
         if (!changes_.empty() && changes_.back().at == at)
             changes_.pop_back();
-        if (changes_.empty() || !(changes_.back().is == value))
+        if (changes_.empty() || !(changes_.back().value == value))
             changes_.push_back({at, std::move(value)});
     }
 
     std::vector<Change> const& changes() const { return changes_; }
     bool empty() const { return changes_.empty(); }
-    Value const& last() const { return changes_.back().is; }
+    Value const& last() const { return changes_.back().value; }
 
 private:
     std::vector<Change> changes_;

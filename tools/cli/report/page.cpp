@@ -10,11 +10,11 @@ namespace odradek::report {
 static constexpr std::uint32_t replacement = 0xfffd;  // The Unicode replacement character.
 
 // Replaces `old` between `opening` and `closing`. That sequence occurs once in the page.
-static void put(std::string& page, std::string_view opening, std::string_view old,
-                std::string_view closing, std::string const& text)
+static void fill_placeholder(std::string& page, std::string_view opening, std::string_view old,
+                             std::string_view closing, std::string const& text)
 {
-    std::string const place = std::string(opening) + std::string(old) + std::string(closing);
-    std::size_t const at = page.find(place);
+    std::string const marker = std::string(opening) + std::string(old) + std::string(closing);
+    std::size_t const at = page.find(marker);
     ENSURE(at != std::string::npos, "the page template contains every placeholder");
     page.replace(at + opening.size(), old.size(), text);
 }
@@ -23,8 +23,8 @@ std::string html_text(std::string_view text)
 {
     std::string html;
     while (!text.empty()) {
-        std::size_t const whole = kafka::utf8_until(text);
-        for (char const c : text.substr(0, whole))
+        std::size_t const valid_bytes = kafka::utf8_until(text);
+        for (char const c : text.substr(0, valid_bytes))
             switch (c) {
             case '&':
                 html += "&amp;";
@@ -47,7 +47,7 @@ std::string html_text(std::string_view text)
             default:
                 html += c;
             }
-        text.remove_prefix(whole);
+        text.remove_prefix(valid_bytes);
         if (!text.empty()) {
             kafka::append_utf8(html, replacement);
             text.remove_prefix(1);
@@ -79,10 +79,10 @@ std::string report_page(ReportData const& data)
 {
     std::string page(empty_page());
     // Insert the data last, because it may contain the other placeholders.
-    put(page, "<title>", "odradek", "</title>", html_text(data.title) + " - odradek");
-    put(page, "<pre id=\"text\">", "", "</pre>", html_text(data.text));
-    put(page, "<script type=\"application/json\" id=\"report\">", "", "</script>",
-        json_in_script(report_json(data)));
+    fill_placeholder(page, "<title>", "odradek", "</title>", html_text(data.title) + " - odradek");
+    fill_placeholder(page, "<pre id=\"text\">", "", "</pre>", html_text(data.text));
+    fill_placeholder(page, "<script type=\"application/json\" id=\"report\">", "", "</script>",
+                     json_in_script(report_json(data)));
     return page;
 }
 

@@ -31,9 +31,10 @@ Place PartitionsOverTime::place_of(kafka::Cluster const& cluster, kafka::TopicPa
     return place->second;
 }
 
-void PartitionsOverTime::see(kafka::Cluster const& cluster, kafka::Observation const& fact)
+void PartitionsOverTime::observe(kafka::Cluster const& cluster,
+                                 kafka::Observation const& observation)
 {
-    auto const* const changed = get_if<kafka::PartitionChanged>(&fact);
+    auto const* const changed = get_if<kafka::PartitionChanged>(&observation);
     if (changed == nullptr)
         return;
     RecordedPartition& partition = partitions_[place_of(cluster, changed->partition)];
@@ -46,7 +47,7 @@ void PartitionsOverTime::see(kafka::Cluster const& cluster, kafka::Observation c
 void PartitionsOverTime::add_outages(kafka::Cluster const& cluster, RecordedRun& run)
 {
     using Kind = kafka::OutageFigures::Kind;
-    constexpr std::size_t most = 200;  // Only the longest outages are kept.
+    constexpr std::size_t limit = 200;  // Only the longest outages are kept.
     cluster.outages().for_each(cluster.now(), [&](kafka::TopicPartition partition, Kind kind,
                                                   sim::Instant from, sim::Instant to) {
         run.outages.push_back({place_of(cluster, partition), from, to,
@@ -58,7 +59,7 @@ void PartitionsOverTime::add_outages(kafka::Cluster const& cluster, RecordedRun&
                      [](RecordedOutage const& a, RecordedOutage const& b) {
                          return a.to - a.from > b.to - b.from;
                      });
-    run.outages.resize(std::min(run.outages.size(), most));
+    run.outages.resize(std::min(run.outages.size(), limit));
     std::stable_sort(
         run.outages.begin(), run.outages.end(),
         [](RecordedOutage const& a, RecordedOutage const& b) { return a.from < b.from; });
@@ -68,8 +69,8 @@ void PartitionsOverTime::finish(kafka::Cluster const& cluster,
                                 std::map<kafka::TopicPartition, std::vector<RecordedLog>> logs,
                                 RecordedRun& run) &&
 {
-    for (auto& [partition, of_partition] : logs)
-        partitions_[place_of(cluster, partition)].logs = std::move(of_partition);
+    for (auto& [partition, partition_logs] : logs)
+        partitions_[place_of(cluster, partition)].logs = std::move(partition_logs);
     for (RecordedTopic& topic : topics_)
         for (auto const& [key, value] : cluster.image().topic_configs(topic.name))
             topic.config.emplace(key, value);

@@ -13,7 +13,7 @@ namespace odradek::report {
 
 class PartitionsOverTime {
 public:
-    void see(kafka::Cluster const& cluster, kafka::Observation const& fact);
+    void observe(kafka::Cluster const& cluster, kafka::Observation const& observation);
     // The partition's index in the report, assigned on first use.
     Place place_of(kafka::Cluster const& cluster, kafka::TopicPartition partition);
     void finish(kafka::Cluster const& cluster,

@@ -21,7 +21,7 @@ public:
     std::string write() &&
     {
         // Faults and actions get a pseudo-process.
-        describe_process(world(), "faults and actions");
+        describe_process(fault_track(), "faults and actions");
         for (Place place = 0; place < run_.processes.size(); ++place)
             describe_process(track_of(place), run_.processes[place].name);
         add_down_times();
@@ -41,7 +41,7 @@ public:
 private:
     using Track = std::uint64_t;
 
-    static Track world() { return 1; }
+    static Track fault_track() { return 1; }
     static Track track_of(Place process) { return process + 2; }
     Track new_track() { return ++last_track_; }
 
@@ -77,7 +77,7 @@ private:
         return track;
     }
 
-    void add_slice(Track track, Stretch const& when, std::string const& name)
+    void add_slice(Track track, TimeSpan const& when, std::string const& name)
     {
         add(when.from, event(track, EventType::begin).text(23, name));
         add(when.to.value_or(run_.end), event(track, EventType::end));
@@ -88,7 +88,7 @@ private:
             if (run_.processes[place].down.empty())
                 continue;
             Track const track = add_track(track_of(place), "down");
-            for (Stretch const& down : run_.processes[place].down)
+            for (TimeSpan const& down : run_.processes[place].down)
                 add_slice(track, down, "down");
         }
     }
@@ -97,7 +97,7 @@ private:
         // Faults may overlap, so each gets its own track.
         for (RecordedFault const& fault : run_.faults)
             if (fault.when.to != fault.when.from)
-                add_slice(add_track(world(), fault.kind), fault.when, fault.what);
+                add_slice(add_track(fault_track(), fault.kind), fault.when, fault.what);
     }
     void add_steps()
     {
@@ -112,7 +112,7 @@ private:
         for (Place place = 0; place < run_.steps.size(); ++place) {
             RecordedStep const& step = run_.steps[place];
             Protobuf instant =
-                event(step.process ? track_of(*step.process) : world(), EventType::instant);
+                event(step.process ? track_of(*step.process) : fault_track(), EventType::instant);
             instant.text(23, step.what);
             for (std::uint64_t const to : leads_to[place])
                 instant.fixed64(47, to);
@@ -131,14 +131,16 @@ private:
     {
         std::map<std::pair<Place, Place>, std::vector<std::pair<Track, sim::Instant>>> lanes;
         for (RecordedMessage const& message : run_.messages) {
-            auto& of_pair = lanes[{message.from, message.to}];
-            auto lane = std::find_if(of_pair.begin(), of_pair.end(),
-                                     [&](auto const& one) { return one.second <= message.sent; });
-            if (lane == of_pair.end())
-                lane = of_pair.insert(
-                    of_pair.end(), {add_track(track_of(message.to),
-                                              "messages from " + run_.processes[message.from].name),
-                                    {}});
+            auto& pair_lanes = lanes[{message.from, message.to}];
+            auto lane = std::find_if(pair_lanes.begin(), pair_lanes.end(), [&](auto const& entry) {
+                return entry.second <= message.sent;
+            });
+            if (lane == pair_lanes.end())
+                lane = pair_lanes.insert(
+                    pair_lanes.end(),
+                    {add_track(track_of(message.to),
+                               "messages from " + run_.processes[message.from].name),
+                     {}});
             lane->second = message.received;
             add_slice(lane->first, {message.sent, message.received}, message.name);
         }
@@ -171,14 +173,15 @@ private:
                 continue;
             Track const in_sync = add_counter(partition.name + " in sync", "replicas");
             for (auto const& change : partition.isr.changes())
-                count(in_sync, change.at, static_cast<std::int64_t>(change.is.size()));
+                count(in_sync, change.at, static_cast<std::int64_t>(change.value.size()));
             for (RecordedLog const& log : partition.logs) {
-                std::string const of = fmt::format("{} on broker-{}", partition.name, log.broker);
-                Track const end = add_counter(of + ": log end", "offset");
-                Track const watermark = add_counter(of + ": high watermark", "offset");
+                std::string const label =
+                    fmt::format("{} on broker-{}", partition.name, log.broker);
+                Track const end = add_counter(label + ": log end", "offset");
+                Track const watermark = add_counter(label + ": high watermark", "offset");
                 for (RecordedLog::Sample const& sample : log.samples) {
-                    count(end, sample.at, sample.is.end);
-                    count(watermark, sample.at, sample.is.watermark);
+                    count(end, sample.at, sample.extent.end);
+                    count(watermark, sample.at, sample.extent.watermark);
                 }
             }
         }

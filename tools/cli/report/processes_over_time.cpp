@@ -33,21 +33,21 @@ std::string kind_of_client(kafka::Workload const& workload)
 
 RecordedProcess process_at(Cluster const& cluster, Place place)
 {
-    kafka::Situation const now = cluster.situation();
+    kafka::Situation const situation = cluster.situation();
     NodeId const node = node_at(place);
     RecordedProcess process;
     process.name = cluster.name(node);
     process.rack = cluster.rack(node);
-    process.kind = node == now.roster.remote_store() ? "remote-store" : "admin";
-    if (auto const client = now.roster.client_number(node))
-        process.kind = kind_of_client(now.workload(now.roster.plans()[*client]));
+    process.kind = node == situation.roster.remote_store() ? "remote-store" : "admin";
+    if (auto const client = situation.roster.client_number(node))
+        process.kind = kind_of_client(situation.workload(situation.roster.plans()[*client]));
     for (auto const& [role, name] : {std::pair{Roster::Role::zookeeper, "zookeeper"},
                                      std::pair{Roster::Role::controller, "controller"}})
-        if (auto const number = now.roster.number_of(role, node)) {
+        if (auto const number = situation.roster.number_of(role, node)) {
             process.kind = name;
             process.id = *number;
         }
-    if (kafka::BrokerId const id = now.roster.broker_id(node); id != kafka::no_broker) {
+    if (kafka::BrokerId const id = situation.roster.broker_id(node); id != kafka::no_broker) {
         process.kind = "broker";
         process.id = id.value;
     }
@@ -65,36 +65,36 @@ ProcessesOverTime::ProcessesOverTime(Cluster const& cluster)
     }
 }
 
-std::vector<Place> ProcessesOverTime::see(Cluster const& cluster)
+std::vector<Place> ProcessesOverTime::observe(Cluster const& cluster)
 {
-    std::vector<Place> gone;
+    std::vector<Place> stopped;
     sim::Happening const& last = cluster.last();
     auto const kind = static_cast<sim::EventKind>(last.event.kind);
     // A process that handles an input can stop only itself, but a fault can stop any process.
     if (last.to_process) {
-        if (look(cluster, last.node.value))
-            gone.push_back(last.node.value);
+        if (update_downtime(cluster, last.node.value))
+            stopped.push_back(last.node.value);
     }
     if (kind == sim::EventKind::fault || kind == sim::EventKind::tick || !last.to_process)
         for (Place place = 0; place < processes_.size(); ++place)
-            if (look(cluster, place))
-                gone.push_back(place);
+            if (update_downtime(cluster, place))
+                stopped.push_back(place);
     if (!cluster.observations().empty() || !last.to_process) {
         std::optional<NodeId> const node = cluster.active_controller();
-        ControllerIs is;
+        ControllerState state;
         if (node) {
-            is.process = node->value;
-            is.epoch = cluster.situation().controllers().epoch_of(*node).value;
+            state.process = node->value;
+            state.epoch = cluster.situation().controllers().epoch_of(*node).value;
         }
-        controller_.set(cluster.now(), is);
+        controller_.set(cluster.now(), state);
     }
-    return gone;
+    return stopped;
 }
 
 // Updates the process's downtime. Returns true if it has just stopped.
-bool ProcessesOverTime::look(Cluster const& cluster, Place place)
+bool ProcessesOverTime::update_downtime(Cluster const& cluster, Place place)
 {
-    std::vector<Stretch>& down = processes_[place].down;
+    std::vector<TimeSpan>& down = processes_[place].down;
     bool const was_down = !down.empty() && !down.back().to;
     bool const is_down = !cluster.running(node_at(place));
     if (was_down == is_down)
@@ -124,17 +124,18 @@ void ProcessesOverTime::finish(Cluster const& cluster, RecordedRun& run) &&
 
 std::vector<RecordedFault> faults_of(Cluster const& cluster, ProcessesOverTime const& processes)
 {
-    sim::Instant const mended = cluster.heal_time();
+    sim::Instant const healed = cluster.heal_time();
     std::vector<RecordedFault> faults;
-    for (kafka::Deed const& deed : cluster.deeds()) {
+    for (kafka::Deed const& applied : cluster.deeds()) {
         RecordedFault fault;
-        fault.when.from = deed.at;
-        kafka::VerbRow const& row = verb_row(deed.action.verb);
-        bool const goes_on = row.has(kafka::VerbRow::fault) && row.has(kafka::VerbRow::persists);
-        fault.when.to = deed.undone.value_or(goes_on ? std::max(mended, deed.at) : deed.at);
+        fault.when.from = applied.at;
+        kafka::VerbRow const& row = verb_row(applied.action.verb);
+        bool const persists = row.has(kafka::VerbRow::fault) && row.has(kafka::VerbRow::persists);
+        fault.when.to =
+            applied.undone.value_or(persists ? std::max(healed, applied.at) : applied.at);
         fault.kind = row.category;
-        fault.what = kafka::explain::words_of(deed, cluster);
-        for (std::string const& name : kafka::explain::processes_of(deed, cluster))
+        fault.what = kafka::explain::words_of(applied, cluster);
+        for (std::string const& name : kafka::explain::processes_of(applied, cluster))
             if (std::optional<Place> const place = processes.place_of(name))
                 fault.on.push_back(*place);
         faults.push_back(std::move(fault));

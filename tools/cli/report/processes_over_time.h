@@ -15,17 +15,17 @@ public:
     explicit ProcessesOverTime(kafka::Cluster const& cluster);
 
     // Call after each event. Returns the processes that it stopped.
-    std::vector<Place> see(kafka::Cluster const& cluster);
+    std::vector<Place> observe(kafka::Cluster const& cluster);
     // A process's index equals its node number.
     std::optional<Place> place_of(std::string const& name) const;
     void finish(kafka::Cluster const& cluster, RecordedRun& run) &&;
 
 private:
-    bool look(kafka::Cluster const& cluster, Place place);
+    bool update_downtime(kafka::Cluster const& cluster, Place place);
 
     std::vector<RecordedProcess> processes_;
     std::unordered_map<std::string, Place> places_;
-    OverTime<ControllerIs> controller_;
+    OverTime<ControllerState> controller_;
 };
 
 // The timeline actions and chaos faults applied so far.

@@ -63,8 +63,8 @@ RecordedOutput record_program_output(RunToRecord const& run, RecordedRun const& 
     });
     cli::DecodedRecords records(cluster);
     if (cli::may_have_schemas(*run.scenario))
-        cluster.listen_to_facts([&](kafka::check::Fact const& fact) {
-            for (cli::DecodedRecords::Line const& line : records.appended(fact.is))
+        cluster.listen_to_facts([&](kafka::check::Fact const& observed) {
+            for (cli::DecodedRecords::Line const& line : records.appended(observed.is))
                 if (sim::Instant const now = cluster.now(); line.writer < cluster.clients().size())
                     nearest.offer(cli::weighted_distance(times, now, now), printed++,
                                   {now, cluster.clients()[line.writer].value, false,

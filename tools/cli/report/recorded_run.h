@@ -20,7 +20,7 @@ namespace odradek::report {
 // An index into the list of processes, partitions or steps.
 using Place = std::size_t;
 
-struct Stretch {
+struct TimeSpan {
     sim::Instant from;
     std::optional<sim::Instant> to;  // Unset if it lasts until the end of the run.
 };
@@ -30,23 +30,23 @@ struct RecordedProcess {
     std::string kind;     // "broker", "controller", "zookeeper", "producer", "consumer", ...
     std::int32_t id{-1};  // A server's Kafka ID.
     std::string rack;
-    std::vector<Stretch> down;  // Includes the time before the first start.
+    std::vector<TimeSpan> down;  // Includes the time before the first start.
 };
 
 // A fault or another action applied to the cluster.
 struct RecordedFault {
-    Stretch when;
+    TimeSpan when;
     // "crash", "shutdown", "restart", "pause", "network", "disk", "power", "clock", "admin"
     std::string kind;
     std::string what;
     std::vector<Place> on;
 };
 
-struct ControllerIs {
+struct ControllerState {
     std::optional<Place> process;  // Unset while no controller is active.
     std::int64_t epoch{-1};
 
-    bool operator==(ControllerIs const&) const = default;
+    bool operator==(ControllerState const&) const = default;
 };
 
 struct RecordedTopic {
@@ -67,7 +67,7 @@ struct LogExtent {
 struct RecordedLog {
     struct Sample {
         sim::Instant at;
-        LogExtent is;
+        LogExtent extent;
     };
     struct Epoch {
         std::int32_t epoch{-1};
@@ -88,18 +88,18 @@ struct RecordedLog {
     OverTime<std::vector<Segment>> segments;
 };
 
-struct LeaderIs {
+struct LeaderState {
     std::int32_t broker{-1};  // -1 without a leader.
     std::int32_t epoch{-1};
 
-    bool operator==(LeaderIs const&) const = default;
+    bool operator==(LeaderState const&) const = default;
 };
 
 struct RecordedPartition {
     std::string name;  // "orders-0"
     Place topic{0};
     OverTime<std::vector<std::int32_t>> replicas;
-    OverTime<LeaderIs> leader;
+    OverTime<LeaderState> leader;
     OverTime<std::vector<std::int32_t>> isr;
     std::vector<RecordedLog> logs;
 };
@@ -112,11 +112,11 @@ struct RecordedOutage {
     std::string kind;  // "leaderless", "under-min-isr", "unwritable"
 };
 
-struct GroupStateIs {
+struct GroupStatus {
     std::string state;
     std::int32_t generation{0};
 
-    bool operator==(GroupStateIs const&) const = default;
+    bool operator==(GroupStatus const&) const = default;
 };
 
 struct RecordedGroup {
@@ -133,14 +133,14 @@ struct RecordedGroup {
 
     std::string name;
     bool consumer_protocol{false};  // KIP-848
-    OverTime<GroupStateIs> state;
+    OverTime<GroupStatus> state;
     OverTime<std::vector<Owner>> owners;
     std::map<Place, std::vector<Commit>> commits;  // By partition.
 };
 
 struct RecordedTransactions {
     struct Span {
-        Stretch when;
+        TimeSpan when;
         std::string state;
     };
     std::string id;
@@ -217,7 +217,7 @@ struct RecordedRun {
     std::vector<std::string> summary;
     std::vector<RecordedProcess> processes;
     std::vector<RecordedFault> faults;
-    OverTime<ControllerIs> controller;
+    OverTime<ControllerState> controller;
     std::vector<RecordedTopic> topics;
     std::vector<RecordedPartition> partitions;
     std::vector<RecordedOutage> outages;
@@ -230,7 +230,7 @@ struct RecordedRun {
     std::vector<RecordedStep> steps;
     std::vector<RecordedFinding> findings;
     std::vector<RecordedMessage> messages;
-    std::vector<Stretch> message_windows;  // The periods in which `messages` is complete.
+    std::vector<TimeSpan> message_windows;  // The periods in which `messages` is complete.
     // Only in a run with programs.
     sim::Instant draining;
     std::optional<RecordedOutput> output;

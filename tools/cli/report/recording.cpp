@@ -34,8 +34,8 @@ namespace {
 using kafka::Cluster;
 using kafka::explain::Chronicle;
 
-constexpr std::size_t most_partitions = 500;
-constexpr std::size_t most_owners = 40'000;
+constexpr std::size_t max_report_partitions = 500;
+constexpr std::size_t max_report_owners = 40'000;
 
 // Updates all parts of the recording after each event.
 class Recorder {
@@ -49,33 +49,33 @@ public:
     {
     }
 
-    void see(Chronicle const& chronicle)
+    void observe(Chronicle const& chronicle)
     {
         std::uint8_t importance = 0;
         for (; steps_ < chronicle.steps().size(); ++steps_)
             importance = std::max(importance, weight_of(chronicle.steps()[steps_]));
-        std::vector<Place> const all_gone = processes_.see(cluster_);
-        for (Place const gone : all_gone)
-            groups_.gone(cluster_.now(), gone);
-        logs_.see(cluster_, importance);
+        std::vector<Place> const stopped = processes_.observe(cluster_);
+        for (Place const process : stopped)
+            groups_.on_process_stopped(cluster_.now(), process);
+        logs_.observe(cluster_, importance);
         bool const to_process = cluster_.last().to_process;
         if (to_process)
-            for (kafka::Observation const& fact : cluster_.observations()) {
-                see_partition(fact);
-                charts_.see(fact);
-                groups_.see(cluster_, fact, partitions_);
+            for (kafka::Observation const& observation : cluster_.observations()) {
+                observe_partition(observation);
+                charts_.observe(observation);
+                groups_.observe(cluster_, observation, partitions_);
             }
-        messages_.see(cluster_, chronicle.last_was_sent(), importance);
-        charts_.see(cluster_);
+        messages_.observe(cluster_, chronicle.last_was_sent(), importance);
+        charts_.observe(cluster_);
     }
 
     // Without the logs, groups, charts and messages.
-    void see_steps()
+    void observe_steps()
     {
-        processes_.see(cluster_);
+        processes_.observe(cluster_);
         if (cluster_.last().to_process)
             for (kafka::Observation const& observation : cluster_.observations())
-                see_partition(observation);
+                observe_partition(observation);
     }
 
     void finish(kafka::RunResult const& result, std::size_t moments, RecordedRun& run)
@@ -92,9 +92,9 @@ public:
     std::set<std::uint64_t> const& elections() const { return elections_; }
 
 private:
-    void see_partition(kafka::Observation const& observation)
+    void observe_partition(kafka::Observation const& observation)
     {
-        partitions_.see(cluster_, observation);
+        partitions_.observe(cluster_, observation);
         if (auto const* const changed = get_if<kafka::PartitionChanged>(&observation);
             changed != nullptr && changed->leader_changed && changed->leader_epoch.value > 0)
             elections_.insert(cluster_.last().event.seq);
@@ -126,7 +126,7 @@ std::string verdict_of(cli::RunRecord const& record)
 }
 
 // The violations must be known before their causes can be recorded.
-cli::RunRecord find_out(RunToRecord const& run, std::atomic<bool> const& interrupted)
+cli::RunRecord run_for_result(RunToRecord const& run, std::atomic<bool> const& interrupted)
 {
     cli::RunRequest request;
     request.scenario = run.scenario;
@@ -155,7 +155,7 @@ std::optional<RecordedRun> record_steps_if_passed(RunToRecord const& run, cli::R
         Recorder recorder(cluster);
         Chronicle const chronicle(cluster, question_about(std::vector<cli::Complaint>{}),
                                   [&](Chronicle const&) {
-                                      recorder.see_steps();
+                                      recorder.observe_steps();
                                       finish_recorded_event(cluster);
                                       return cluster.violations().empty();
                                   });
@@ -177,25 +177,25 @@ std::optional<RecordedRun> record_steps_if_passed(RunToRecord const& run, cli::R
 
 RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrupted)
 {
-    cli::RunRecord record = run.known != nullptr ? *run.known : find_out(run, interrupted);
+    cli::RunRecord record = run.known != nullptr ? *run.known : run_for_result(run, interrupted);
     cli::name_causes(record, {run.scenario, run.seed, run.until});
-    std::vector<cli::Complaint> complaints = cli::complaints_of(record);
-    sort_by_harm(complaints);
+    std::vector<cli::Complaint> failures = cli::complaints_of(record);
+    sort_by_harm(failures);
     Cluster cluster(run.scenario, run.seed);
     if (!record.result.delays)
         cluster.track_delays();
     Recorder recorder(cluster);
     std::optional<Chronicle> chronicle;
     // An internal error recurs here, but `record` already has it. Keep the data recorded before it.
-    cli::RunRecord again;
-    cli::keep_failure(again, [&] {
-        chronicle.emplace(cluster, question_about(complaints), [&](Chronicle const& so_far) {
-            recorder.see(so_far);
+    cli::RunRecord replay;
+    cli::keep_failure(replay, [&] {
+        chronicle.emplace(cluster, question_about(failures), [&](Chronicle const& so_far) {
+            recorder.observe(so_far);
             finish_recorded_event(cluster);
             return !interrupted && (!run.until || cluster.next_event_time() <= *run.until);
         });
     });
-    if (!record.result.delays && cluster.over() && again.outcome != cli::Outcome::broken)
+    if (!record.result.delays && cluster.over() && replay.outcome != cli::Outcome::broken)
         record.result.delays = cluster.run().delays;
     RecordedRun recorded;
     recorded.name = run.scenario->name;
@@ -206,11 +206,11 @@ RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrup
     recorded.end = cluster.now();
     recorded.settling = cluster.settle_begin();
     recorded.verdict = verdict_of(record);
-    recorded.summary = summary_of(record, complaints);
-    if (!complaints.empty())  // Each needs another run, so only the worst gets it.
-        cli::add_decoded_record(run.scenario, run.seed, complaints.front());
+    recorded.summary = summary_of(record, failures);
+    if (!failures.empty())  // Each needs another run, so only the worst gets it.
+        cli::add_decoded_record(run.scenario, run.seed, failures.front());
     if (chronicle)
-        add_steps(*chronicle, complaints, record, recorder.elections(), run.found_out,
+        add_steps(*chronicle, failures, record, recorder.elections(), run.found_out,
                   recorder.processes(), recorded);
     recorder.finish(record.result, run.moments, recorded);
     if (run.scenario->external && run.scenario->has_program_workload()) {
@@ -218,9 +218,9 @@ RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrup
         recorded.output = record_program_output(run, recorded, interrupted);
         attach_nearest_faults(recorded);
     }
-    keep_partitions(recorded, most_partitions);
+    keep_partitions(recorded, max_report_partitions);
     for (RecordedGroup& group : recorded.groups)
-        thin_out_owners(group, most_owners / recorded.groups.size());
+        thin_out_owners(group, max_report_owners / recorded.groups.size());
     return recorded;
 }
 

@@ -20,7 +20,7 @@ namespace odradek::report {
 
 // The result of an analysis such as `explain`, with the events that led to the failure.
 struct FoundOut {
-    struct Led {
+    struct CausalEvent {
         std::uint64_t event{0};
         bool needed{false};  // The failure would not have occurred without this event.
         bool turn{false};    // The failure was inevitable after this event.
@@ -29,7 +29,7 @@ struct FoundOut {
     std::string about{};  // Empty if it matches no finding.
     std::string text{};
     sim::Instant at{};
-    std::vector<Led> events{};
+    std::vector<CausalEvent> events{};
 };
 
 struct RunToRecord {

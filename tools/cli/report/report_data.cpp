@@ -21,37 +21,37 @@ std::int64_t us(sim::Instant time) { return time.ns / 1000; }
 Json us(std::optional<sim::Instant> const& time) { return time ? Json(us(*time)) : Json(); }
 Json place(std::optional<Place> const& place) { return place ? Json(*place) : Json(-1); }
 
-Json stretches(std::vector<Stretch> const& all)
+Json stretches(std::vector<TimeSpan> const& items)
 {
     Json list = Json::array();
-    for (Stretch const& one : all)
-        list.push_back({us(one.from), us(one.to)});
+    for (TimeSpan const& entry : items)
+        list.push_back({us(entry.from), us(entry.to)});
     return list;
 }
 
 // [[t, ...], ...]: `add` appends the value after the time.
 template <class Value, class Add>
-Json changes(OverTime<Value> const& all, Add&& add)
+Json changes(OverTime<Value> const& items, Add&& add)
 {
     Json list = Json::array();
-    for (auto const& change : all.changes()) {
-        Json one = Json::array({us(change.at)});
-        add(one, change.is);
-        list.push_back(std::move(one));
+    for (auto const& change : items.changes()) {
+        Json entry = Json::array({us(change.at)});
+        add(entry, change.value);
+        list.push_back(std::move(entry));
     }
     return list;
 }
 
 template <class Value>
-Json plain(OverTime<Value> const& all)
+Json plain(OverTime<Value> const& items)
 {
-    return changes(all, [](Json& to, Value const& is) { to.push_back(is); });
+    return changes(items, [](Json& row, Value const& item) { row.push_back(item); });
 }
 
-Json processes(std::vector<RecordedProcess> const& all)
+Json processes(std::vector<RecordedProcess> const& items)
 {
     Json list = Json::array();
-    for (RecordedProcess const& process : all)
+    for (RecordedProcess const& process : items)
         list.push_back({{"name", process.name},
                         {"kind", process.kind},
                         {"id", process.id},
@@ -60,10 +60,10 @@ Json processes(std::vector<RecordedProcess> const& all)
     return list;
 }
 
-Json faults(std::vector<RecordedFault> const& all)
+Json faults(std::vector<RecordedFault> const& items)
 {
     Json list = Json::array();
-    for (RecordedFault const& fault : all)
+    for (RecordedFault const& fault : items)
         list.push_back({{"from", us(fault.when.from)},
                         {"to", us(fault.when.to)},
                         {"kind", fault.kind},
@@ -81,16 +81,16 @@ Json log(RecordedLog const& log)
     Json flushed = Json::array();
     for (RecordedLog::Sample const& sample : log.samples) {
         times.push_back(us(sample.at));
-        starts.push_back(sample.is.start);
-        watermarks.push_back(sample.is.watermark);
-        ends.push_back(sample.is.end);
-        flushed.push_back(sample.is.flushed);
+        starts.push_back(sample.extent.start);
+        watermarks.push_back(sample.extent.watermark);
+        ends.push_back(sample.extent.end);
+        flushed.push_back(sample.extent.flushed);
     }
-    Json segments = changes(log.segments, [](Json& to, auto const& is) {
+    Json segments = changes(log.segments, [](Json& row, auto const& item) {
         Json list = Json::array();
-        for (RecordedLog::Segment const& segment : is)
+        for (RecordedLog::Segment const& segment : item)
             list.push_back({segment.base, segment.bytes});
-        to.push_back(std::move(list));
+        row.push_back(std::move(list));
     });
     return {{"broker", log.broker},
             {"t", std::move(times)},
@@ -99,27 +99,27 @@ Json log(RecordedLog const& log)
             {"end", std::move(ends)},
             {"flushed", std::move(flushed)},
             {"epochs", changes(log.epochs,
-                               [](Json& to, RecordedLog::Epoch const& is) {
-                                   to.push_back(is.epoch);
-                                   to.push_back(is.start);
+                               [](Json& row, RecordedLog::Epoch const& item) {
+                                   row.push_back(item.epoch);
+                                   row.push_back(item.start);
                                })},
             {"segments", std::move(segments)}};
 }
 
-Json partitions(std::vector<RecordedPartition> const& all)
+Json partitions(std::vector<RecordedPartition> const& items)
 {
     Json list = Json::array();
-    for (RecordedPartition const& partition : all) {
+    for (RecordedPartition const& partition : items) {
         Json logs = Json::array();
-        for (RecordedLog const& one : partition.logs)
-            logs.push_back(log(one));
+        for (RecordedLog const& entry : partition.logs)
+            logs.push_back(log(entry));
         list.push_back({{"name", partition.name},
                         {"topic", partition.topic},
                         {"replicas", plain(partition.replicas)},
                         {"leader", changes(partition.leader,
-                                           [](Json& to, LeaderIs const& is) {
-                                               to.push_back(is.broker);
-                                               to.push_back(is.epoch);
+                                           [](Json& row, LeaderState const& item) {
+                                               row.push_back(item.broker);
+                                               row.push_back(item.epoch);
                                            })},
                         {"isr", plain(partition.isr)},
                         {"logs", std::move(logs)}});
@@ -127,15 +127,15 @@ Json partitions(std::vector<RecordedPartition> const& all)
     return list;
 }
 
-Json groups(std::vector<RecordedGroup> const& all)
+Json groups(std::vector<RecordedGroup> const& items)
 {
     Json list = Json::array();
-    for (RecordedGroup const& group : all) {
+    for (RecordedGroup const& group : items) {
         Json commits = Json::array();
-        for (auto const& [partition, of_partition] : group.commits) {
+        for (auto const& [partition, partition_commits] : group.commits) {
             Json times = Json::array();
             Json offsets = Json::array();
-            for (RecordedGroup::Commit const& commit : of_partition) {
+            for (RecordedGroup::Commit const& commit : partition_commits) {
                 times.push_back(us(commit.at));
                 offsets.push_back(commit.offset);
             }
@@ -147,30 +147,30 @@ Json groups(std::vector<RecordedGroup> const& all)
             {{"name", group.name},
              {"protocol", group.consumer_protocol ? "consumer" : "classic"},
              {"state", changes(group.state,
-                               [](Json& to, GroupStateIs const& is) {
-                                   to.push_back(is.state);
-                                   to.push_back(is.generation);
+                               [](Json& row, GroupStatus const& item) {
+                                   row.push_back(item.state);
+                                   row.push_back(item.generation);
                                })},
              {"owners", changes(group.owners,
-                                [](Json& to, auto const& is) {
+                                [](Json& row, auto const& item) {
                                     Json owners = Json::array();
-                                    for (RecordedGroup::Owner const& owner : is)
+                                    for (RecordedGroup::Owner const& owner : item)
                                         owners.push_back({owner.partition, owner.process});
-                                    to.push_back(std::move(owners));
+                                    row.push_back(std::move(owners));
                                 })},
              {"commits", std::move(commits)}});
     }
     return list;
 }
 
-Json transactions(std::vector<RecordedTransactions> const& all)
+Json transactions(std::vector<RecordedTransactions> const& items)
 {
     Json list = Json::array();
-    for (RecordedTransactions const& of_id : all) {
+    for (RecordedTransactions const& transaction : items) {
         Json spans = Json::array();
-        for (RecordedTransactions::Span const& span : of_id.spans)
+        for (RecordedTransactions::Span const& span : transaction.spans)
             spans.push_back({us(span.when.from), us(span.when.to), span.state});
-        list.push_back({{"id", of_id.id}, {"spans", std::move(spans)}});
+        list.push_back({{"id", transaction.id}, {"spans", std::move(spans)}});
     }
     return list;
 }
@@ -181,8 +181,8 @@ Json delay_lanes(RecordedRun const& run)
     std::vector<kafka::WorkloadDelays> workloads;
     if (run.delays)
         workloads = run.delays->workloads;
-    std::ranges::stable_sort(workloads, std::greater{}, [](kafka::WorkloadDelays const& one) {
-        return std::ranges::max_element(one.timeline, {}, &kafka::RecordDelay::total)->total();
+    std::ranges::stable_sort(workloads, std::greater{}, [](kafka::WorkloadDelays const& entry) {
+        return std::ranges::max_element(entry.timeline, {}, &kafka::RecordDelay::total)->total();
     });
     workloads.resize(std::min(workloads.size(), max_lanes));
     Json list = Json::array();
@@ -214,11 +214,11 @@ Json charts(RecordedRun const& run)
     Json list = Json::array();
     for (Chart const& chart : run.charts) {
         Json series = Json::array();
-        for (Chart::Series const& one : chart.series) {
+        for (Chart::Series const& entry : chart.series) {
             Json values = Json::array();
-            for (std::optional<std::int64_t> const& value : one.values)
+            for (std::optional<std::int64_t> const& value : entry.values)
                 values.push_back(value ? Json(*value) : Json());
-            series.push_back({{"name", one.name}, {"values", std::move(values)}});
+            series.push_back({{"name", entry.name}, {"values", std::move(values)}});
         }
         list.push_back({{"name", chart.name},
                         {"unit", chart.unit},
@@ -228,10 +228,10 @@ Json charts(RecordedRun const& run)
     return list;
 }
 
-Json steps(std::vector<RecordedStep> const& all)
+Json steps(std::vector<RecordedStep> const& items)
 {
     Json list = Json::array();
-    for (RecordedStep const& step : all)
+    for (RecordedStep const& step : items)
         list.push_back({{"t", us(step.at)},
                         {"event", step.event},
                         {"process", place(step.process)},
@@ -244,10 +244,10 @@ Json steps(std::vector<RecordedStep> const& all)
     return list;
 }
 
-Json findings(std::vector<RecordedFinding> const& all)
+Json findings(std::vector<RecordedFinding> const& items)
 {
     Json list = Json::array();
-    for (RecordedFinding const& finding : all)
+    for (RecordedFinding const& finding : items)
         list.push_back({{"law", finding.law},
                         {"about", finding.about},
                         {"promise", finding.promise},
@@ -281,10 +281,10 @@ Json messages(RecordedRun const& run)
             {"windows", stretches(run.message_windows)}};
 }
 
-Json outages(std::vector<RecordedOutage> const& all)
+Json outages(std::vector<RecordedOutage> const& items)
 {
     Json list = Json::array();
-    for (RecordedOutage const& outage : all)
+    for (RecordedOutage const& outage : items)
         list.push_back({outage.partition, us(outage.from), us(outage.to), outage.kind});
     return list;
 }
@@ -330,9 +330,9 @@ Json run_of(RecordedRun const& run)
             {"processes", processes(run.processes)},
             {"faults", faults(run.faults)},
             {"controller", changes(run.controller,
-                                   [](Json& to, ControllerIs const& is) {
-                                       to.push_back(place(is.process));
-                                       to.push_back(is.epoch);
+                                   [](Json& row, ControllerState const& item) {
+                                       row.push_back(place(item.process));
+                                       row.push_back(item.epoch);
                                    })},
             {"topics", std::move(topics)},
             {"partitions", partitions(run.partitions)},
@@ -346,16 +346,16 @@ Json run_of(RecordedRun const& run)
             {"messages", messages(run)}};
 }
 
-Json lesson_beside(LessonBeside const& lesson)
+Json embedded_lesson_json(EmbeddedLesson const& lesson)
 {
     Json settings = Json::array();
-    for (LessonBeside::Setting const& setting : lesson.settings)
+    for (EmbeddedLesson::Setting const& setting : lesson.settings)
         settings.push_back({{"name", setting.name},
                             {"label", setting.label},
                             {"value", setting.value},
                             {"help", setting.help}});
     Json scenarios = Json::array();
-    for (LessonBeside::Scenario const& scenario : lesson.scenarios)
+    for (EmbeddedLesson::Scenario const& scenario : lesson.scenarios)
         scenarios.push_back({{"name", scenario.name},
                              {"address", scenario.address},
                              {"isShown", scenario.is_shown}});
@@ -393,7 +393,7 @@ std::string report_json(ReportData const& data)
               {"tables", std::move(tables)},
               {"runs", std::move(runs)}};
     if (data.lesson)
-        json["lesson"] = lesson_beside(*data.lesson);
+        json["lesson"] = embedded_lesson_json(*data.lesson);
     return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

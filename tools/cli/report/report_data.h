@@ -12,7 +12,7 @@
 namespace odradek::report {
 
 // A lesson shown beside the run, with settings that the course server accepts for a rerun.
-struct LessonBeside {
+struct EmbeddedLesson {
     struct Setting {
         std::string name;
         std::string label;
@@ -39,7 +39,7 @@ struct ReportData {
     std::vector<std::string> summary{};  // The combined summary of several runs.
     std::vector<cli::Table> tables{};
     std::vector<RecordedRun> runs{};
-    std::optional<LessonBeside> lesson{};
+    std::optional<EmbeddedLesson> lesson{};
 };
 
 // Returns a single line.

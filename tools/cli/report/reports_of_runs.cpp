@@ -17,17 +17,17 @@ namespace odradek::report {
 
 namespace {
 
-constexpr std::size_t most_runs = 4;
-constexpr std::size_t most_rows = 1000;
+constexpr std::size_t max_detailed_runs = 4;
+constexpr std::size_t max_report_rows = 1000;
 
 using cli::Table;
 using Is = cli::TableColumn::Is;
 using Better = cli::TableColumn::Better;
 
-bool is_test_of_programs(std::vector<Candidate> const& all)
+bool is_test_of_programs(std::vector<Candidate> const& candidates)
 {
-    return std::any_of(all.begin(), all.end(),
-                       [](Candidate const& one) { return one.record->test != nullptr; });
+    return std::any_of(candidates.begin(), candidates.end(),
+                       [](Candidate const& entry) { return entry.record->test != nullptr; });
 }
 
 cli::TableRow row_of(Candidate const& candidate)
@@ -47,29 +47,29 @@ cli::TableRow row_of(Candidate const& candidate)
 }
 
 // One row per run. If a sweep exceeds the row limit, failed runs take precedence.
-Table table_of_runs(std::vector<Candidate> const& all, std::vector<std::size_t> const& shown)
+Table table_of_runs(std::vector<Candidate> const& candidates, std::vector<std::size_t> const& shown)
 {
     Table table;
-    table.title = shown.size() == all.size()
-                      ? fmt::format("{} runs", all.size())
-                      : fmt::format("{} runs; {} shown in detail, failed runs first", all.size(),
-                                    shown.size());
-    table.columns = {
-        {"variant", "variant", Is::text},
-        {"seed", "seed", Is::text},
-        {"outcome", "outcome", Is::text},
-        {"acknowledged", "acknowledged", Is::count, Better::more},
-        {is_test_of_programs(all) ? "failed writes" : "failed", "failed", Is::count, Better::less},
-        {"read", "read"}};
+    table.title = shown.size() == candidates.size()
+                      ? fmt::format("{} runs", candidates.size())
+                      : fmt::format("{} runs; {} shown in detail, failed runs first",
+                                    candidates.size(), shown.size());
+    table.columns = {{"variant", "variant", Is::text},
+                     {"seed", "seed", Is::text},
+                     {"outcome", "outcome", Is::text},
+                     {"acknowledged", "acknowledged", Is::count, Better::more},
+                     {is_test_of_programs(candidates) ? "failed writes" : "failed", "failed",
+                      Is::count, Better::less},
+                     {"read", "read"}};
     std::vector<std::size_t> order;
     for (bool const failed : {true, false})
-        for (std::size_t i = 0; i < all.size() && order.size() < most_rows; ++i)
-            if (cli::has_failed(*all[i].record) == failed)
+        for (std::size_t i = 0; i < candidates.size() && order.size() < max_report_rows; ++i)
+            if (cli::has_failed(*candidates[i].record) == failed)
                 order.push_back(i);
-    if (all.size() <= most_rows)
+    if (candidates.size() <= max_report_rows)
         std::sort(order.begin(), order.end());
     for (std::size_t const i : order) {
-        table.rows.push_back(row_of(all[i]));
+        table.rows.push_back(row_of(candidates[i]));
         auto const place = std::find(shown.begin(), shown.end(), i);
         if (place != shown.end())
             table.rows.back().run = static_cast<Place>(place - shown.begin());
@@ -78,33 +78,34 @@ Table table_of_runs(std::vector<Candidate> const& all, std::vector<std::size_t> 
 }
 
 // One row for each group, side by side.
-Table table_of_groups(std::vector<Candidate> const& all, std::vector<std::size_t> const& shown)
+Table table_of_groups(std::vector<Candidate> const& candidates,
+                      std::vector<std::size_t> const& shown)
 {
     std::vector<cli::VariantRuns> groups;
-    for (std::size_t i = 0; i < all.size(); ++i) {
-        auto group = std::find_if(groups.begin(), groups.end(), [&](cli::VariantRuns const& one) {
-            return one.name == all[i].group;
+    for (std::size_t i = 0; i < candidates.size(); ++i) {
+        auto group = std::find_if(groups.begin(), groups.end(), [&](cli::VariantRuns const& entry) {
+            return entry.name == candidates[i].group;
         });
         if (group == groups.end()) {
             group = groups.insert(groups.end(), cli::VariantRuns{});
-            group->name = all[i].group;
+            group->name = candidates[i].group;
         }
-        group->runs.push_back(all[i].record);
+        group->runs.push_back(candidates[i].record);
         auto const place = std::find(shown.begin(), shown.end(), i);
         if (place != shown.end() && !group->run)
             group->run = static_cast<Place>(place - shown.begin());
     }
     if (groups.size() < 2)
         return {};
-    return is_test_of_programs(all) ? cli::test_table(groups) : cli::variants_table(groups);
+    return is_test_of_programs(candidates) ? cli::test_table(groups) : cli::variants_table(groups);
 }
 
-std::vector<std::string> summary_of_all(std::vector<Candidate> const& all)
+std::vector<std::string> summary_of_all(std::vector<Candidate> const& candidates)
 {
     std::size_t failed = 0;
     std::string groups;
     std::set<std::string> named;
-    for (Candidate const& candidate : all) {
+    for (Candidate const& candidate : candidates) {
         if (!cli::has_failed(*candidate.record))
             continue;
         ++failed;
@@ -112,10 +113,11 @@ std::vector<std::string> summary_of_all(std::vector<Candidate> const& all)
             groups += (groups.empty() ? "" : ", ") + candidate.group;
     }
     if (failed == 0)
-        return {all.size() == 2 ? "Neither run failed."
-                                : fmt::format("None of the {} runs failed.", all.size())};
+        return {candidates.size() == 2
+                    ? "Neither run failed."
+                    : fmt::format("None of the {} runs failed.", candidates.size())};
     std::string const more = named.size() > 5 ? " and others" : "";
-    return {fmt::format("{} of {} runs failed{}{}.", failed, all.size(),
+    return {fmt::format("{} of {} runs failed{}{}.", failed, candidates.size(),
                         groups.empty() ? "" : ": " + groups, more)};
 }
 
@@ -123,25 +125,25 @@ std::vector<std::string> summary_of_all(std::vector<Candidate> const& all)
 
 std::vector<Candidate> candidates_in(cli::Report const& report, std::optional<sim::Instant> until)
 {
-    std::vector<Candidate> all;
+    std::vector<Candidate> candidates;
     for (cli::RunRecord const& run : report.runs) {
         cli::Variant const& variant = report.sweep->variants[run.variant];
-        all.push_back({variant.scenario, cli::variant_text(variant), &run, until});
+        candidates.push_back({variant.scenario, cli::variant_text(variant), &run, until});
     }
-    return all;
+    return candidates;
 }
 
-std::vector<std::size_t> runs_to_show(std::vector<Candidate> const& all, std::size_t most)
+std::vector<std::size_t> runs_to_show(std::vector<Candidate> const& candidates, std::size_t limit)
 {
     std::vector<std::size_t> shown;
     std::set<std::size_t> is_shown;
     for (bool const failed_only : {true, false}) {
         std::set<std::string> groups;
-        for (bool const of_new_group : {true, false})
-            for (std::size_t i = 0; i < all.size() && shown.size() < most; ++i)
-                if ((!failed_only || cli::has_failed(*all[i].record)) && !is_shown.contains(i) &&
-                    all[i].scenario != nullptr &&
-                    (groups.insert(all[i].group).second || !of_new_group)) {
+        for (bool const new_groups_only : {true, false})
+            for (std::size_t i = 0; i < candidates.size() && shown.size() < limit; ++i)
+                if ((!failed_only || cli::has_failed(*candidates[i].record)) &&
+                    !is_shown.contains(i) && candidates[i].scenario != nullptr &&
+                    (groups.insert(candidates[i].group).second || !new_groups_only)) {
                     is_shown.insert(i);
                     shown.push_back(i);
                 }
@@ -149,32 +151,32 @@ std::vector<std::size_t> runs_to_show(std::vector<Candidate> const& all, std::si
     return shown;
 }
 
-std::vector<RunToRecord> describe_runs(ReportData& data, std::vector<Candidate> const& all)
+std::vector<RunToRecord> describe_runs(ReportData& data, std::vector<Candidate> const& candidates)
 {
-    std::vector<std::size_t> const shown = runs_to_show(all, most_runs);
+    std::vector<std::size_t> const shown = runs_to_show(candidates, max_detailed_runs);
     std::vector<RunToRecord> runs;
     for (std::size_t const place : shown) {
-        Candidate const& candidate = all[place];
+        Candidate const& candidate = candidates[place];
         runs.push_back({.scenario = candidate.scenario,
                         .seed = candidate.record->seed,
                         .until = candidate.until,
                         .known = candidate.is_whole ? candidate.record : nullptr});
     }
-    if (Table groups = table_of_groups(all, shown); !groups.rows.empty())
+    if (Table groups = table_of_groups(candidates, shown); !groups.rows.empty())
         data.tables.push_back(std::move(groups));
-    if (all.size() > 1) {
-        data.tables.push_back(table_of_runs(all, shown));
-        data.summary = summary_of_all(all);
+    if (candidates.size() > 1) {
+        data.tables.push_back(table_of_runs(candidates, shown));
+        data.summary = summary_of_all(candidates);
     }
     return runs;
 }
 
 void write_reports_of(std::vector<cli::ReportFile> const& files, ReportData data,
-                      std::vector<Candidate> const& all)
+                      std::vector<Candidate> const& candidates)
 {
     if (files.empty())
         return;
-    std::vector<RunToRecord> runs = describe_runs(data, all);
+    std::vector<RunToRecord> runs = describe_runs(data, candidates);
     write_reports(files, std::move(data), std::move(runs));
 }
 

@@ -29,13 +29,13 @@ std::vector<Candidate> candidates_in(cli::Report const& report,
                                      std::optional<sim::Instant> until = {});
 
 // The indexes of the runs to show in detail: failed runs first, then one from each group.
-std::vector<std::size_t> runs_to_show(std::vector<Candidate> const& all, std::size_t most);
+std::vector<std::size_t> runs_to_show(std::vector<Candidate> const& candidates, std::size_t limit);
 
 // Adds the tables and the summary to `data`, and returns the runs to show in detail.
-std::vector<RunToRecord> describe_runs(ReportData& data, std::vector<Candidate> const& all);
+std::vector<RunToRecord> describe_runs(ReportData& data, std::vector<Candidate> const& candidates);
 
 // Replays the selected runs and writes the reports. `data` describes the report's subject.
 void write_reports_of(std::vector<cli::ReportFile> const& files, ReportData data,
-                      std::vector<Candidate> const& all);
+                      std::vector<Candidate> const& candidates);
 
 }  // namespace odradek::report

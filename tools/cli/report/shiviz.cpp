@@ -11,12 +11,12 @@ namespace odradek::report {
 namespace {
 
 // ShiViz creates a page element for every event.
-constexpr std::size_t most_events = 3000;
+constexpr std::size_t max_shiviz_events = 3000;
 
 using VectorClock = std::map<Place, std::uint64_t>;
 
 // Replaces control characters, and also spaces if `in_one_word` is set.
-std::string in_a_line(std::string text, bool in_one_word)
+std::string single_line(std::string text, bool in_one_word)
 {
     for (char& c : text)
         if (static_cast<unsigned char>(c) < ' ' || (in_one_word && c == ' '))
@@ -31,33 +31,35 @@ void add_run(RecordedRun const& run, std::string& log)
     Place const world = run.processes.size();
     std::vector<std::string> hosts;
     for (RecordedProcess const& process : run.processes)
-        hosts.push_back(in_a_line(process.name, true));
+        hosts.push_back(single_line(process.name, true));
     hosts.emplace_back("world");
-    std::uint8_t least = 0;
-    auto const weighs_enough = [&](RecordedStep const& step) { return step.weight >= least; };
-    while (least < 3 && static_cast<std::size_t>(std::count_if(run.steps.begin(), run.steps.end(),
-                                                               weighs_enough)) > most_events)
-        ++least;
+    std::uint8_t min_weight = 0;
+    auto const weighs_enough = [&](RecordedStep const& step) { return step.weight >= min_weight; };
+    while (min_weight < 3 &&
+           static_cast<std::size_t>(std::count_if(run.steps.begin(), run.steps.end(),
+                                                  weighs_enough)) > max_shiviz_events)
+        ++min_weight;
     std::vector<VectorClock> last(hosts.size());
     // By step. An omitted step has the merged clock of its causes.
     std::vector<VectorClock> clocks;
     std::size_t written = 0;
     for (RecordedStep const& step : run.steps) {
         Place const host = step.process.value_or(world);
-        bool const is_written = weighs_enough(step) && written < most_events;
+        bool const is_written = weighs_enough(step) && written < max_shiviz_events;
         VectorClock clock = is_written ? last[host] : VectorClock{};
         for (Place const cause : step.causes)
-            for (auto const& [of, count] : clocks[cause])
-                clock[of] = std::max(clock[of], count);
+            for (auto const& [host_index, count] : clocks[cause])
+                clock[host_index] = std::max(clock[host_index], count);
         if (is_written) {
             ++written;
             ++clock[host];
             last[host] = clock;
             nlohmann::ordered_json json = nlohmann::ordered_json::object();
-            for (auto const& [of, count] : clock)
-                json[hosts[of]] = count;
+            for (auto const& [host_index, count] : clock)
+                json[hosts[host_index]] = count;
             log += fmt::format(
-                "{} {}\n{} {}\n", sim::to_string(step.at), in_a_line(step.what, false), hosts[host],
+                "{} {}\n{} {}\n", sim::to_string(step.at), single_line(step.what, false),
+                hosts[host],
                 json.dump(-1, ' ', true, nlohmann::ordered_json::error_handler_t::replace));
         }
         clocks.push_back(std::move(clock));
@@ -73,8 +75,8 @@ std::string shiviz_log(std::vector<RecordedRun> const& runs)
     std::string log = "\n=== (?<trace>.*) ===\n";
     for (RecordedRun const& run : runs) {
         log +=
-            fmt::format("=== {}{}{} seed {} ===\n", in_a_line(run.name, false),
-                        run.variant.empty() ? "" : ", ", in_a_line(run.variant, false), run.seed);
+            fmt::format("=== {}{}{} seed {} ===\n", single_line(run.name, false),
+                        run.variant.empty() ? "" : ", ", single_line(run.variant, false), run.seed);
         add_run(run, log);
     }
     return log;

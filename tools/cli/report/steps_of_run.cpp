@@ -34,11 +34,11 @@ public:
     Selection(Chronicle const& chronicle, std::set<Number> const& needed)
         : places_(chronicle.steps().size())
     {
-        std::uint8_t least = 0;
-        while (count(chronicle, needed, least) > max_report_steps && least < 3)
-            ++least;
+        std::uint8_t min_weight = 0;
+        while (count(chronicle, needed, min_weight) > max_report_steps && min_weight < 3)
+            ++min_weight;
         for (Number number = 0; number < chronicle.effect(); ++number)
-            if (is_shown(chronicle, needed, number, least)) {
+            if (is_shown(chronicle, needed, number, min_weight)) {
                 places_[number] = shown_.size();
                 shown_.push_back(number);
             }
@@ -50,51 +50,52 @@ public:
     // The latest causes of each shown step, by its index.
     std::vector<std::vector<Place>> causes(CausalGraph const& graph) const
     {
-        constexpr std::size_t most_causes = 6;
+        constexpr std::size_t max_causes = 6;
         // A hidden step, such as a large metadata commit, passes on only its latest causes.
         // Otherwise, every step would depend on all earlier ones.
-        constexpr std::size_t most_behind_hidden = 2;
-        std::vector<std::vector<Place>> behind(places_.size());
+        constexpr std::size_t max_hidden_causes = 2;
+        std::vector<std::vector<Place>> causes_by_step(places_.size());
         auto const keep_latest = [&](Number effect) {
-            std::vector<Place>& causes = behind[effect];
+            std::vector<Place>& causes = causes_by_step[effect];
             std::sort(causes.begin(), causes.end());
             causes.erase(std::unique(causes.begin(), causes.end()), causes.end());
-            std::size_t const most = places_[effect] ? most_causes : most_behind_hidden;
-            if (causes.size() > most)
-                causes.erase(causes.begin(), causes.end() - static_cast<std::ptrdiff_t>(most));
+            std::size_t const limit = places_[effect] ? max_causes : max_hidden_causes;
+            if (causes.size() > limit)
+                causes.erase(causes.begin(), causes.end() - static_cast<std::ptrdiff_t>(limit));
         };
         std::vector<CausalGraph::Edge> const& edges = graph.edges();
         for (std::size_t i = 0; i < edges.size(); ++i) {
             auto const& [cause, effect] = edges[i];
             if (places_[cause])
-                behind[effect].push_back(*places_[cause]);
+                causes_by_step[effect].push_back(*places_[cause]);
             else
-                behind[effect].insert(behind[effect].end(), behind[cause].begin(),
-                                      behind[cause].end());
+                causes_by_step[effect].insert(causes_by_step[effect].end(),
+                                              causes_by_step[cause].begin(),
+                                              causes_by_step[cause].end());
             if (i + 1 == edges.size() || edges[i + 1].effect != effect)
                 keep_latest(effect);
         }
-        std::vector<std::vector<Place>> of_shown;
+        std::vector<std::vector<Place>> shown_causes;
         for (Number const number : shown_)
-            of_shown.push_back(std::move(behind[number]));
-        return of_shown;
+            shown_causes.push_back(std::move(causes_by_step[number]));
+        return shown_causes;
     }
 
 private:
     static bool is_shown(Chronicle const& chronicle, std::set<Number> const& needed, Number number,
-                         std::uint8_t least)
+                         std::uint8_t min_weight)
     {
         kafka::explain::Step const& step = chronicle.steps()[number];
-        bool const says_that_it_is_late = step.sent && step.notes.size() == 1;
-        return needed.contains(number) || (weight_of(step) >= least && !says_that_it_is_late &&
+        bool const only_notes_lateness = step.sent && step.notes.size() == 1;
+        return needed.contains(number) || (weight_of(step) >= min_weight && !only_notes_lateness &&
                                            (!step.notes.empty() || step.process.empty()));
     }
     static std::size_t count(Chronicle const& chronicle, std::set<Number> const& needed,
-                             std::uint8_t least)
+                             std::uint8_t min_weight)
     {
         std::size_t shown = 0;
         for (Number number = 0; number < chronicle.effect(); ++number)
-            shown += is_shown(chronicle, needed, number, least);
+            shown += is_shown(chronicle, needed, number, min_weight);
         return shown;
     }
 
@@ -103,13 +104,13 @@ private:
 };
 
 // The steps that are evidence of the failure, and their most important and nearest causes.
-std::vector<Number> causal_steps_of(Chronicle const& chronicle, cli::Complaint const& complaint)
+std::vector<Number> causal_steps_of(Chronicle const& chronicle, cli::Complaint const& failure)
 {
     std::vector<std::optional<std::uint32_t>> distances(chronicle.graph().size());
     std::vector<Number> steps;
     for (Number number = 0; number < chronicle.effect(); ++number) {
-        if (std::find(complaint.events.begin(), complaint.events.end(),
-                      chronicle.steps()[number].event) == complaint.events.end())
+        if (std::find(failure.events.begin(), failure.events.end(),
+                      chronicle.steps()[number].event) == failure.events.end())
             continue;
         steps.push_back(number);
         std::vector<std::optional<std::uint32_t>> const to_this =
@@ -128,43 +129,43 @@ std::vector<Number> causal_steps_of(Chronicle const& chronicle, cli::Complaint c
             4 * static_cast<std::int64_t>(step.weight) - std::int64_t{*distances[number]}, number);
     }
     std::sort(candidates.rbegin(), candidates.rend());
-    for (auto const& [merit, number] : candidates)
+    for (auto const& [score, number] : candidates)
         if (steps.size() < max_causal_steps)
             steps.push_back(number);
     std::sort(steps.begin(), steps.end());
     return steps;
 }
 
-std::string promise_of(cli::RunRecord const& record, std::string const& law)
+std::string invariant_description(cli::RunRecord const& record, std::string const& invariant)
 {
     for (sim::Property const& property : record.result.properties)
-        if (property.name == law)
+        if (property.name == invariant)
             return std::string(property.law);
     return {};
 }
 
-RecordedFinding finding_of(cli::Complaint const& complaint, cli::RunRecord const& record)
+RecordedFinding finding_of(cli::Complaint const& failure, cli::RunRecord const& record)
 {
     RecordedFinding finding;
-    finding.law = complaint.name;
-    finding.about = complaint.partition.empty() ? complaint.lacking_in : complaint.partition;
-    finding.promise = promise_of(record, complaint.name);
-    finding.text = complaint.what;
+    finding.law = failure.name;
+    finding.about = failure.partition.empty() ? failure.lacking_in : failure.partition;
+    finding.promise = invariant_description(record, failure.name);
+    finding.text = failure.what;
     if (auto const* const found =
-            record.causes ? cli::find_cause(*record.causes, complaint.name, complaint.partition)
+            record.causes ? cli::find_cause(*record.causes, failure.name, failure.partition)
                           : nullptr)
-        finding.text += ". " + cli::cause_sentences(*found, complaint.expected);
-    finding.because = complaint.because;
-    finding.count = complaint.count;
-    finding.unit = complaint.unit;
-    finding.expected = complaint.expected;
-    finding.at = complaint.time;
+        finding.text += ". " + cli::cause_sentences(*found, failure.expected);
+    finding.because = failure.because;
+    finding.count = failure.count;
+    finding.unit = failure.unit;
+    finding.expected = failure.expected;
+    finding.at = failure.time;
     return finding;
 }
 
 // The index of the note that summarizes a step: the last one that is unique in kind, unlike, for
 // example, one of a hundred leader elections.
-std::size_t main_one(std::vector<kafka::explain::Saying> const& notes)
+std::size_t main_note_index(std::vector<kafka::explain::Saying> const& notes)
 {
     if (notes.size() < 2)
         return 0;
@@ -178,14 +179,14 @@ std::size_t main_one(std::vector<kafka::explain::Saying> const& notes)
 }
 
 // Truncates a long text, such as a list of a thousand partitions.
-std::string in_short(std::string text)
+std::string truncated_text(std::string text)
 {
-    constexpr std::size_t most = 400;
-    if (text.size() <= most)
+    constexpr std::size_t limit = 400;
+    if (text.size() <= limit)
         return text;
-    std::size_t end = text.rfind(' ', most);
+    std::size_t end = text.rfind(' ', limit);
     if (end == std::string::npos)
-        end = kafka::utf8_until(std::string_view(text).substr(0, most));
+        end = kafka::utf8_until(std::string_view(text).substr(0, limit));
     return text.substr(0, end) + " ...";
 }
 
@@ -200,29 +201,30 @@ bool has_lane(sim::Subject const& about)
 RecordedStep recorded(kafka::explain::Step const& step, ProcessesOverTime const& processes)
 {
     // A broker may emit a note for each of thousands of partitions.
-    constexpr std::size_t most_notes = 20;
+    constexpr std::size_t max_notes = 20;
     RecordedStep recorded;
     recorded.at = step.time;
     recorded.event = step.event;
     recorded.process = processes.place_of(step.process);
     recorded.weight = weight_of(step);
-    std::size_t const what = main_one(step.notes);
-    bool const is_deed = step.process.empty();
-    recorded.what = in_short(is_deed || step.notes.empty() ? step.what : step.notes[what].words);
-    if (!is_deed)
+    std::size_t const main_note = main_note_index(step.notes);
+    bool const is_action = step.process.empty();
+    recorded.what =
+        truncated_text(is_action || step.notes.empty() ? step.what : step.notes[main_note].words);
+    if (!is_action)
         recorded.input = step.what;
     for (std::size_t i = 0; i < step.notes.size(); ++i) {
-        if ((is_deed || i != what) && recorded.notes.size() < most_notes)
-            recorded.notes.push_back(in_short(step.notes[i].words));
+        if ((is_action || i != main_note) && recorded.notes.size() < max_notes)
+            recorded.notes.push_back(truncated_text(step.notes[i].words));
         for (sim::Subject const& about : step.notes[i].about)
-            if (has_lane(about) && recorded.about.size() < most_notes &&
+            if (has_lane(about) && recorded.about.size() < max_notes &&
                 std::find(recorded.about.begin(), recorded.about.end(), about.name) ==
                     recorded.about.end())
                 recorded.about.push_back(about.name);
     }
-    if (std::size_t const told = recorded.notes.size() + (is_deed ? 0 : 1);
-        told < step.notes.size())
-        recorded.notes.push_back(fmt::format("and {} more", step.notes.size() - told));
+    if (std::size_t const shown = recorded.notes.size() + (is_action ? 0 : 1);
+        shown < step.notes.size())
+        recorded.notes.push_back(fmt::format("and {} more", step.notes.size() - shown));
     return recorded;
 }
 
@@ -232,8 +234,8 @@ std::map<std::uint64_t, Number> steps_of_events(Chronicle const& chronicle,
 {
     std::set<std::uint64_t> events;
     for (FoundOut const& found : found_out)
-        for (FoundOut::Led const& led : found.events)
-            events.insert(led.event);
+        for (FoundOut::CausalEvent const& cause : found.events)
+            events.insert(cause.event);
     std::map<std::uint64_t, Number> steps;
     for (Number number = 0; number < chronicle.effect(); ++number) {
         kafka::explain::Step const& step = chronicle.steps()[number];
@@ -250,8 +252,8 @@ std::map<std::uint64_t, Number> steps_of_events(Chronicle const& chronicle,
 RecordedFinding& finding_about(FoundOut const& found, std::vector<RecordedFinding>& findings)
 {
     auto const known =
-        std::find_if(findings.begin(), findings.end(), [&](RecordedFinding const& one) {
-            return one.law == found.law && one.about == found.about;
+        std::find_if(findings.begin(), findings.end(), [&](RecordedFinding const& entry) {
+            return entry.law == found.law && entry.about == found.about;
         });
     if (known != findings.end())
         return *known;
@@ -285,34 +287,34 @@ std::uint8_t weight_of(kafka::explain::Step const& step)
     return 0;
 }
 
-Question question_about(std::vector<cli::Complaint> const& complaints)
+Question question_about(std::vector<cli::Complaint> const& failures)
 {
     Question question;
     question.to_the_end = true;
-    for (cli::Complaint const& complaint : complaints) {
-        if (!complaint.partition.empty())
+    for (cli::Complaint const& failure : failures) {
+        if (!failure.partition.empty())
             question.about.insert(
-                kafka::subject(kafka::Matter::Kind::partition, complaint.partition));
-        for (std::size_t i = 0; i < complaint.events.size(); ++i) {
-            std::string const words = complaint.has_life() ? complaint.facts[i] : "";
-            question.proof.push_back({complaint.events[i], words, words.empty()});
+                kafka::subject(kafka::Matter::Kind::partition, failure.partition));
+        for (std::size_t i = 0; i < failure.events.size(); ++i) {
+            std::string const words = failure.has_life() ? failure.facts[i] : "";
+            question.proof.push_back({failure.events[i], words, words.empty()});
         }
     }
     return question;
 }
 
-void add_steps(Chronicle const& chronicle, std::vector<cli::Complaint> const& complaints,
+void add_steps(Chronicle const& chronicle, std::vector<cli::Complaint> const& failures,
                cli::RunRecord const& record, std::set<std::uint64_t> const& elections,
                std::vector<FoundOut> const& found_out, ProcessesOverTime const& processes,
                RecordedRun& run)
 {
-    std::vector<std::vector<Number>> behind;
+    std::vector<std::vector<Number>> causes_by_step;
     std::set<Number> needed;
-    for (cli::Complaint const& complaint : complaints) {
-        if (behind.size() == max_report_findings)
+    for (cli::Complaint const& failure : failures) {
+        if (causes_by_step.size() == max_report_findings)
             break;
-        behind.push_back(causal_steps_of(chronicle, complaint));
-        needed.insert(behind.back().begin(), behind.back().end());
+        causes_by_step.push_back(causal_steps_of(chronicle, failure));
+        needed.insert(causes_by_step.back().begin(), causes_by_step.back().end());
     }
     std::map<std::uint64_t, Number> const by_event = steps_of_events(chronicle, found_out);
     for (auto const& [event, number] : by_event)
@@ -325,24 +327,24 @@ void add_steps(Chronicle const& chronicle, std::vector<cli::Complaint> const& co
         if (elections.contains(run.steps.back().event))
             run.steps.back().weight = 3;
     }
-    for (std::size_t i = 0; i < behind.size(); ++i) {
-        RecordedFinding finding = finding_of(complaints[i], record);
-        for (Number const number : behind[i])
+    for (std::size_t i = 0; i < causes_by_step.size(); ++i) {
+        RecordedFinding finding = finding_of(failures[i], record);
+        for (Number const number : causes_by_step[i])
             finding.steps.push_back(*selection.place_of(number));
         run.findings.push_back(std::move(finding));
     }
     for (FoundOut const& found : found_out) {
         RecordedFinding& finding = finding_about(found, run.findings);
         finding.steps.clear();
-        for (FoundOut::Led const& led : found.events) {
-            auto const number = by_event.find(led.event);
+        for (FoundOut::CausalEvent const& cause : found.events) {
+            auto const number = by_event.find(cause.event);
             if (number == by_event.end())
                 continue;
             Place const place = *selection.place_of(number->second);
             finding.steps.push_back(place);
-            if (led.needed)
+            if (cause.needed)
                 finding.needed.push_back(place);
-            if (led.turn)
+            if (cause.turn)
                 finding.turn = place;
         }
     }

@@ -19,12 +19,12 @@ namespace odradek::report {
 std::uint8_t weight_of(kafka::explain::Step const& step);
 
 // The query that makes a Chronicle record the causes of these failures.
-kafka::explain::Question question_about(std::vector<cli::Complaint> const& complaints);
+kafka::explain::Question question_about(std::vector<cli::Complaint> const& failures);
 
 // Fills in steps and findings. The leader changes in `elections` are always shown. An entry of
 // `found_out` takes precedence over the causes derived here.
 void add_steps(kafka::explain::Chronicle const& chronicle,
-               std::vector<cli::Complaint> const& complaints, cli::RunRecord const& record,
+               std::vector<cli::Complaint> const& failures, cli::RunRecord const& record,
                std::set<std::uint64_t> const& elections, std::vector<FoundOut> const& found_out,
                ProcessesOverTime const& processes, RecordedRun& run);
 

@@ -9,9 +9,9 @@
 namespace odradek::report {
 
 // Also removes the references to omitted partitions, and notes the omission in the summary.
-void keep_partitions(RecordedRun& run, std::size_t most);
+void keep_partitions(RecordedRun& run, std::size_t limit);
 
 // Limits the total number of owner entries. Each change stores the complete assignment.
-void thin_out_owners(RecordedGroup& group, std::size_t most);
+void thin_out_owners(RecordedGroup& group, std::size_t limit);
 
 }  // namespace odradek::report

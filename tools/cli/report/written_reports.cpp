@@ -17,7 +17,7 @@ namespace odradek::report {
 namespace {
 
 // The total for all runs, so that a report with several runs opens equally fast.
-constexpr std::size_t most_moments = 20'000;
+constexpr std::size_t total_log_samples = 20'000;
 
 std::string in_format(std::string_view format, ReportData const& data)
 {
@@ -35,7 +35,7 @@ void record_runs(ReportData& data, std::vector<RunToRecord> runs, std::function<
     cli::in_order(
         runs.size(), cli::read_jobs(""),
         [&](std::size_t i) {
-            runs[i].moments = most_moments / runs.size();
+            runs[i].moments = total_log_samples / runs.size();
             data.runs[i] = record_run(runs[i], interrupted);
         },
         [](std::size_t) {}, tick, interrupted);

@@ -53,16 +53,17 @@ bool has_browser()
 
 bool open_in_browser(std::string const& address)
 {
-    posix_spawn_file_actions_t quiet{};
-    posix_spawn_file_actions_init(&quiet);
+    posix_spawn_file_actions_t redirections{};
+    posix_spawn_file_actions_init(&redirections);
     for (int const stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
-        posix_spawn_file_actions_addopen(&quiet, stream, "/dev/null", O_RDWR, 0);
+        posix_spawn_file_actions_addopen(&redirections, stream, "/dev/null", O_RDWR, 0);
     std::string program = opener;
-    std::string to = address;
-    std::array<char*, 3> arguments{program.data(), to.data(), nullptr};
+    std::string url = address;
+    std::array<char*, 3> arguments{program.data(), url.data(), nullptr};
     pid_t child = 0;
-    int const failed = posix_spawnp(&child, opener, &quiet, nullptr, arguments.data(), environ);
-    posix_spawn_file_actions_destroy(&quiet);
+    int const failed =
+        posix_spawnp(&child, opener, &redirections, nullptr, arguments.data(), environ);
+    posix_spawn_file_actions_destroy(&redirections);
     return failed == 0;
 }
 

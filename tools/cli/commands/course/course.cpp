@@ -41,7 +41,7 @@ struct CourseArguments {
 struct ChosenLesson {
     lessons::Course course;
     lessons::Page const* page{nullptr};
-    std::string typed;  // The course argument, such as " lessons/"; may be empty.
+    std::string course_argument;  // The course argument, such as " lessons/"; may be empty.
 };
 
 bool is_all_digits(std::string const& word)
@@ -50,10 +50,10 @@ bool is_all_digits(std::string const& word)
            std::all_of(word.begin(), word.end(), [](char c) { return c >= '0' && c <= '9'; });
 }
 
-lessons::Page const& page_called(lessons::Course const& course, std::string const& word)
+lessons::Page const& find_lesson_page(lessons::Course const& course, std::string const& word)
 {
-    constexpr std::size_t most_digits = 6;
-    if (is_all_digits(word) && word.size() <= most_digits) {
+    constexpr std::size_t max_digits = 6;
+    if (is_all_digits(word) && word.size() <= max_digits) {
         std::size_t const number = std::stoul(word);
         if (number >= 1 && number <= course.pages.size())
             return course.pages[number - 1];
@@ -74,7 +74,7 @@ ChosenLesson choose_lesson(CourseArguments const& arguments)
     std::error_code error;
     if (!words.empty() && !is_all_digits(words.front()) &&
         (lessons::is_markdown(first.string()) || std::filesystem::is_directory(first, error))) {
-        chosen.typed = " " + shell_word(words.front());
+        chosen.course_argument = " " + shell_word(words.front());
         words.erase(words.begin());
         if (lessons::is_markdown(first.string())) {
             std::filesystem::path const folder = first.parent_path();
@@ -94,7 +94,7 @@ ChosenLesson choose_lesson(CourseArguments const& arguments)
         throw usage_error(fmt::format("unexpected argument \"{}\"", words[1]),
                           "course takes one lesson");
     if (!words.empty())
-        chosen.page = &page_called(chosen.course, words.front());
+        chosen.page = &find_lesson_page(chosen.course, words.front());
     return chosen;
 }
 
@@ -109,7 +109,7 @@ void list_lessons(ChosenLesson const& chosen)
         fmt::print("{:>3}  {}\n", number, sim::one_line(title));
     }
     fmt::print("\nRun `odradek course{} 1` to open lesson 1 in a browser (--terminal prints it).\n",
-               chosen.typed);
+               chosen.course_argument);
 }
 
 // The terminal's width, clamped to a readable range.
@@ -117,9 +117,9 @@ std::size_t text_width()
 {
     constexpr std::size_t narrowest = 60;
     constexpr std::size_t widest = 100;
-    constexpr std::size_t usual = 80;
+    constexpr std::size_t default_width = 80;
     winsize size{};
-    std::size_t width = usual;
+    std::size_t width = default_width;
     if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0)
         width = size.ws_col;
     else if (char const* const columns = std::getenv("COLUMNS");
@@ -128,37 +128,37 @@ std::size_t text_width()
     return std::clamp(width, narrowest, widest);
 }
 
-std::uint16_t read_port(std::string const& typed)
+std::uint16_t read_port(std::string const& text)
 {
-    constexpr std::size_t most_digits = 5;
-    if (typed.empty())
+    constexpr std::size_t max_digits = 5;
+    if (text.empty())
         return 0;
     unsigned long const port =
-        is_all_digits(typed) && typed.size() <= most_digits ? std::stoul(typed) : ~0UL;
+        is_all_digits(text) && text.size() <= max_digits ? std::stoul(text) : ~0UL;
     if (port > std::numeric_limits<std::uint16_t>::max())
-        throw usage_error(fmt::format("--port: invalid port \"{}\"", typed),
+        throw usage_error(fmt::format("--port: invalid port \"{}\"", text),
                           "use a port from 1024 to 65535, or 0 for any free port");
     return static_cast<std::uint16_t>(port);
 }
 
 void serve_lesson(ChosenLesson const& chosen, CourseArguments const& arguments)
 {
-    constexpr unsigned usual_seconds = 60;
+    constexpr unsigned default_seconds = 60;
     unsigned const seconds =
-        arguments.seconds.empty() ? usual_seconds : read_count("--seconds", arguments.seconds);
+        arguments.seconds.empty() ? default_seconds : read_count("--seconds", arguments.seconds);
     lessons::LessonSite site(chosen.course, seconds);
     catch_interrupts();
     lessons::serve_locally(
         read_port(arguments.port),
         [&](std::uint16_t port) {
-            std::string const address =
-                fmt::format("http://127.0.0.1:{}/{}", port, lessons::in_address(chosen.page->name));
+            std::string const address = fmt::format("http://127.0.0.1:{}/{}", port,
+                                                    lessons::percent_encode(chosen.page->name));
             fmt::print("{}\nPress Ctrl-C to stop the server.\n", address);
             std::fflush(stdout);
             if (lessons::has_browser() && !lessons::open_in_browser(address))
                 fmt::print(stderr, "odradek: could not start a browser; open the URL manually\n");
         },
-        [&](lessons::WebRequest const& request) { return site.answer(request); },
+        [&](lessons::WebRequest const& request) { return site.respond(request); },
         interrupted_flag());
 }
 

@@ -64,14 +64,14 @@ void add_commands(Node const& node, std::vector<std::string>& commands,
         add_commands(child, commands, warnings);
     if (node.kind != Node::Kind::code_block)
         return;
-    std::string const all = plain_words(node);
-    std::string_view code = all;
-    bool goes_on = false;
+    std::string const block = plain_text_of(node);
+    std::string_view code = block;
+    bool continues = false;
     while (!code.empty()) {
         std::size_t const end = std::min(code.find('\n'), code.size());
         std::string_view line = code.substr(0, end);
         code.remove_prefix(std::min(end + 1, code.size()));
-        if (!goes_on) {
+        if (!continues) {
             std::optional<RunCall> const call = run_call_in(line);
             if (!call || call->before.ends_with(':'))  // Output, such as "repeat: odradek run".
                 continue;
@@ -84,8 +84,8 @@ void add_commands(Node const& node, std::vector<std::string>& commands,
             line = call->arguments;
             commands.emplace_back("odradek ");
         }
-        goes_on = line.ends_with('\\') || line.ends_with(" `") || line.ends_with(" ^");
-        if (goes_on)
+        continues = line.ends_with('\\') || line.ends_with(" `") || line.ends_with(" ^");
+        if (continues)
             line.remove_suffix(1);
         commands.back() += line;
     }
@@ -117,38 +117,40 @@ std::string value_at(Json const& scenario, std::string const& name)
 
 LessonScenario scenario_of(Course const& course, cli::RunArguments const& arguments)
 {
-    std::string const typed = arguments.files.empty() ? cli::need_exhibit(arguments.exhibit).file
-                                                      : arguments.files.front();
+    std::string const file_argument = arguments.files.empty()
+                                          ? cli::need_exhibit(arguments.exhibit).file
+                                          : arguments.files.front();
     std::error_code error;
-    std::string const beside = (fs::path(course.folder) / typed).string();
-    std::string const file = !course.folder.empty() && fs::exists(beside, error) ? beside : typed;
+    std::string const in_course = (fs::path(course.folder) / file_argument).string();
+    std::string const file =
+        !course.folder.empty() && fs::exists(in_course, error) ? in_course : file_argument;
     cli::ScenarioText const found = cli::find_scenario(file);
     LessonScenario scenario{fs::path(found.name).stem().string(), file};
     scenario.arguments = arguments;
-    auto const given = [&](std::string_view option, std::string const& value) {
+    auto const add_option = [&](std::string_view option, std::string const& value) {
         if (!value.empty())
             scenario.options += fmt::format(" {} {}", option, value);
         return !value.empty();
     };
-    if (arguments.seed != "random" && given("--seed", arguments.seed))
+    if (arguments.seed != "random" && add_option("--seed", arguments.seed))
         scenario.seeds = cli::SeedRange{true, cli::read_seed("--seed", arguments.seed), 1};
-    if (given("--seeds", arguments.seeds))
+    if (add_option("--seeds", arguments.seeds))
         scenario.seeds = cli::read_seeds(arguments.seeds);
-    if (given("--until", arguments.until))
+    if (add_option("--until", arguments.until))
         scenario.until = cli::read_time("--until", arguments.until);
-    if (given("--exhibit", arguments.exhibit) && arguments.with_fix)
+    if (add_option("--exhibit", arguments.exhibit) && arguments.with_fix)
         scenario.options += " --with-fix";
     return scenario;
 }
 
 void add_settings(LessonScenario& scenario, std::vector<std::string> const& set)
 {
-    for (std::string const& one : set) {
-        std::size_t const equals = one.find('=');
+    for (std::string const& entry : set) {
+        std::size_t const equals = entry.find('=');
         if (equals == std::string::npos)
-            throw cli::usage_error(fmt::format("--set: \"{}\" has no value", one),
+            throw cli::usage_error(fmt::format("--set: \"{}\" has no value", entry),
                                    "for example, --set /run/duration=10s");
-        std::string const name = one.substr(0, equals);
+        std::string const name = entry.substr(0, equals);
         auto setting = std::find_if(scenario.settings.begin(), scenario.settings.end(),
                                     [&](Setting const& known) { return known.name == name; });
         if (setting == scenario.settings.end()) {
@@ -157,7 +159,7 @@ void add_settings(LessonScenario& scenario, std::vector<std::string> const& set)
                 Json::parse(cli::find_scenario(scenario.file).text, nullptr, false, true);
             setting = scenario.settings.insert(setting, Setting{name, value_at(json, name), {}});
         }
-        std::string const value = one.substr(equals + 1);
+        std::string const value = entry.substr(equals + 1);
         if (std::find(setting->tried.begin(), setting->tried.end(), value) == setting->tried.end())
             setting->tried.push_back(value);
     }
@@ -180,30 +182,30 @@ Lesson read_lesson(Course const& course, Page const& page)
     add_commands(lesson.text, commands, lesson.warnings);
     for (std::string const& command : commands) {
         try {
-            cli::RunArguments const typed = arguments_of_command(command);
-            if (typed.files.empty() && typed.exhibit.empty())
+            cli::RunArguments const arguments = arguments_of_command(command);
+            if (arguments.files.empty() && arguments.exhibit.empty())
                 continue;
-            if (!typed.real.empty() || typed.seed == "random")
+            if (!arguments.real.empty() || arguments.seed == "random")
                 lesson.warnings.push_back(
                     fmt::format("the lesson page runs `{}` without {}", command,
-                                typed.real.empty() ? "--seed random" : "--real"));
-            LessonScenario scenario = scenario_of(course, typed);
+                                arguments.real.empty() ? "--seed random" : "--real"));
+            LessonScenario scenario = scenario_of(course, arguments);
             auto known = std::find_if(
-                lesson.scenarios.begin(), lesson.scenarios.end(), [&](LessonScenario const& one) {
-                    return one.file == scenario.file && one.options == scenario.options;
+                lesson.scenarios.begin(), lesson.scenarios.end(), [&](LessonScenario const& entry) {
+                    return entry.file == scenario.file && entry.options == scenario.options;
                 });
             if (known == lesson.scenarios.end()) {
                 if (lesson.find(scenario.name) != nullptr)
                     scenario.name = scenario.file + scenario.options;
                 known = lesson.scenarios.insert(known, std::move(scenario));
             }
-            if (known->arguments.variant != typed.variant)
+            if (known->arguments.variant != arguments.variant)
                 known->arguments.variant.clear();
-            add_settings(*known, typed.set);
+            add_settings(*known, arguments.set);
         } catch (cli::UserError const& error) {
-            std::string const where = error.file.empty() ? "" : error.file + ": ";
+            std::string const location = error.file.empty() ? "" : error.file + ": ";
             throw cli::UserError{error.code, page.path,
-                                 fmt::format("in `{}`: {}{}", command, where, error.message),
+                                 fmt::format("in `{}`: {}{}", command, location, error.message),
                                  error.suggestion};
         }
     }

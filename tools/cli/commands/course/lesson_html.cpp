@@ -52,7 +52,7 @@ std::string_view tag_of(Kind kind)
 void add_html(std::string& html, Node const& node, Address const& address)
 {
     std::string tag{tag_of(node.kind)};
-    std::string to;
+    std::string href;
     switch (node.kind) {
     case Kind::text:
         html += report::html_text(node.text);
@@ -64,21 +64,21 @@ void add_html(std::string& html, Node const& node, Address const& address)
         html += "<br>";
         return;
     case Kind::code_block:
-        html += "<pre>" + report::html_text(plain_words(node)) + "</pre>";
+        html += "<pre>" + report::html_text(plain_text_of(node)) + "</pre>";
         return;
     case Kind::heading:
         // The lesson's title is the page's second-level heading.
         tag = node.level <= 2 ? "h3" : "h4";
         break;
     case Kind::link:
-        to = address(node.text);
-        tag = to.empty() ? "" : "a";
+        href = address(node.text);
+        tag = href.empty() ? "" : "a";
         break;
     default:
         break;
     }
-    if (!to.empty())
-        html += fmt::format("<a href=\"{}\">", report::html_text(to));
+    if (!href.empty())
+        html += fmt::format("<a href=\"{}\">", report::html_text(href));
     else if (!tag.empty())
         html += "<" + tag + ">";
     for (Node const& child : node.children)

@@ -29,23 +29,23 @@ namespace {
 // A time limit that also expires on an interrupt.
 class Budget {
 public:
-    explicit Budget(unsigned seconds) : most_ms_(std::int64_t{seconds} * 1000) {}
+    explicit Budget(unsigned seconds) : limit_ms_(std::int64_t{seconds} * 1000) {}
 
-    void look()
+    void check()
     {
-        if (watch_.milliseconds() >= most_ms_ || cli::interrupted_flag())
+        if (watch_.milliseconds() >= limit_ms_ || cli::interrupted_flag())
             is_over_ = true;
     }
     std::atomic<bool> const& is_over() const { return is_over_; }
 
 private:
     cli::Stopwatch watch_;
-    std::int64_t most_ms_;
+    std::int64_t limit_ms_;
     std::atomic<bool> is_over_{false};
 };
 
 std::vector<std::string> changes_by(LessonScenario const& scenario, Values const& values,
-                                    std::vector<SettingError>& mistakes)
+                                    std::vector<SettingError>& errors)
 {
     std::vector<std::string> set;
     std::vector<std::string_view> known;
@@ -57,24 +57,25 @@ std::vector<std::string> changes_by(LessonScenario const& scenario, Values const
     }
     for (auto const& [name, value] : values)
         if (std::find(known.begin(), known.end(), name) == known.end()) {
-            std::string const right =
+            std::string const hint =
                 kafka::listed(known.size() == 1 ? "the only setting" : "the settings", known);
-            mistakes.push_back({"", fmt::format("unknown setting \"{}\"{}{}", name,
-                                                right.empty() ? "" : "; ", right)});
+            errors.push_back({"", fmt::format("unknown setting \"{}\"{}{}", name,
+                                              hint.empty() ? "" : "; ", hint)});
         }
     return set;
 }
 
 // Attributes a diagnostic to the setting that caused it, by its JSON pointer or its source.
-SettingError mistake_of(kafka::Diagnostic const& wrong, LessonScenario const& scenario)
+SettingError setting_error_of(kafka::Diagnostic const& diagnostic, LessonScenario const& scenario)
 {
     std::string const text =
-        wrong.message + (wrong.suggestion.empty() ? "" : "; " + wrong.suggestion);
+        diagnostic.message + (diagnostic.suggestion.empty() ? "" : "; " + diagnostic.suggestion);
     for (Setting const& setting : scenario.settings)
-        if (wrong.pointer == setting.name || wrong.pointer.starts_with(setting.name + "/") ||
-            wrong.file.find(setting.name + "=") != std::string::npos)
+        if (diagnostic.pointer == setting.name ||
+            diagnostic.pointer.starts_with(setting.name + "/") ||
+            diagnostic.file.find(setting.name + "=") != std::string::npos)
             return {setting.name, text};
-    return {"", wrong.pointer.empty() ? text : wrong.pointer + ": " + text};
+    return {"", diagnostic.pointer.empty() ? text : diagnostic.pointer + ": " + text};
 }
 
 cli::Sweep sweep_of(LessonScenario const& scenario, kafka::ReadResult const& read,
@@ -85,18 +86,19 @@ cli::Sweep sweep_of(LessonScenario const& scenario, kafka::ReadResult const& rea
     sweep.variants_in_file = read.variants.size();
     cli::ScenarioArguments arguments = scenario.arguments;
     cli::SeedRange const seeds = scenario.seeds.value_or(cli::SeedRange{});
-    constexpr std::uint64_t most_seeds = 10'000;
-    if (seeds.count == 0 || seeds.count > most_seeds)
-        throw cli::usage_error(fmt::format("--seeds: a lesson runs at most {} seeds", most_seeds));
+    constexpr std::uint64_t max_seeds = 10'000;
+    if (seeds.count == 0 || seeds.count > max_seeds)
+        throw cli::usage_error(fmt::format("--seeds: a lesson runs at most {} seeds", max_seeds));
     for (std::size_t const number : cli::chosen_variants(read.variants, arguments.variant)) {
-        kafka::Scenario const& one = read.variants[number];
+        kafka::Scenario const& chosen_scenario = read.variants[number];
         cli::Variant variant;
         variant.number = number;
-        variant.scenario = std::make_shared<kafka::Scenario const>(one);
-        variant.first_seed = seeds.has_first ? seeds.first : one.run.seed.value_or(1);
+        variant.scenario = std::make_shared<kafka::Scenario const>(chosen_scenario);
+        variant.first_seed = seeds.has_first ? seeds.first : chosen_scenario.run.seed.value_or(1);
         variant.seeds = seeds.count;
         variant.chosen = seeds.chosen;
-        variant.whole = static_cast<std::uint64_t>(one.run.seeds) <= seeds.count && !scenario.until;
+        variant.whole =
+            static_cast<std::uint64_t>(chosen_scenario.run.seeds) <= seeds.count && !scenario.until;
         sweep.variants.push_back(std::move(variant));
     }
     arguments.set = set;
@@ -112,21 +114,21 @@ cli::Sweep sweep_of(LessonScenario const& scenario, kafka::ReadResult const& rea
 
 LessonRun run_lesson(LessonScenario const& scenario, Values const& values, unsigned seconds)
 {
-    LessonRun done;
+    LessonRun result;
     kafka::ReadOptions options;
     options.exhibit = scenario.arguments.exhibit;
     options.with_fix = scenario.arguments.with_fix;
     options.lenient_config = scenario.arguments.lenient_config;
-    options.set = changes_by(scenario, values, done.mistakes);
-    if (!done.mistakes.empty())
-        return done;
+    options.set = changes_by(scenario, values, result.errors);
+    if (!result.errors.empty())
+        return result;
     kafka::ReadResult const read = cli::refuse_external_workloads(
         cli::read_text(cli::find_scenario(scenario.file), options), scenario.file);
-    for (kafka::Diagnostic const& wrong : read.diagnostics)
-        if (wrong.severity == kafka::Severity::error)
-            done.mistakes.push_back(mistake_of(wrong, scenario));
+    for (kafka::Diagnostic const& diagnostic : read.diagnostics)
+        if (diagnostic.severity == kafka::Severity::error)
+            result.errors.push_back(setting_error_of(diagnostic, scenario));
     if (read.has_errors())
-        return done;
+        return result;
 
     cli::Sweep const sweep = sweep_of(scenario, read, options.set);
     Budget budget(seconds);
@@ -144,23 +146,23 @@ LessonRun run_lesson(LessonScenario const& scenario, Values const& values, unsig
             report.runs[run] = cli::run_one(request, watch);
             report.runs[run].variant = variant;
         },
-        [](std::size_t) {}, [&] { budget.look(); }, budget.is_over());
+        [](std::size_t) {}, [&] { budget.check(); }, budget.is_over());
     if (!budget.is_over()) {
         cli::judge(report);
-        done.data.kind = "run";
-        done.data.title = sweep.variants.front().scenario->name;
-        done.data.command = sweep.command();
-        done.data.text = cli::report_text(report, false, cli::Paint{});
+        result.data.kind = "run";
+        result.data.title = sweep.variants.front().scenario->name;
+        result.data.command = sweep.command();
+        result.data.text = cli::report_text(report, false, cli::Paint{});
         std::vector<report::RunToRecord> const shown =
-            report::describe_runs(done.data, report::candidates_in(report));
+            report::describe_runs(result.data, report::candidates_in(report));
         report::record_runs(
-            done.data, shown, [&] { budget.look(); }, budget.is_over());
+            result.data, shown, [&] { budget.check(); }, budget.is_over());
     }
     if (budget.is_over())
-        done.mistakes.push_back({"", fmt::format("the simulation exceeded the time limit of {} s; "
+        result.errors.push_back({"", fmt::format("the simulation exceeded the time limit of {} s; "
                                                  "use a smaller value, or run it in a terminal: {}",
                                                  seconds, sweep.command())});
-    return done;
+    return result;
 }
 
 }  // namespace odradek::lessons

@@ -19,7 +19,7 @@ struct SettingError {
 
 struct LessonRun {
     report::ReportData data;
-    std::vector<SettingError> mistakes;  // If not empty, nothing was run.
+    std::vector<SettingError> errors;  // If not empty, nothing was run.
 };
 
 // Runs all variants like `odradek run`, for at most `seconds`. Ignores values that are empty or

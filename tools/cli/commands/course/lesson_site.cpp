@@ -18,23 +18,24 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-constexpr std::string_view scenario_is = "scenario=";
+constexpr std::string_view scenario_query = "scenario=";
 
 std::string address_of(Page const& page, LessonScenario const& scenario)
 {
-    return fmt::format("/{}?{}{}", in_address(page.name), scenario_is, in_address(scenario.name));
+    return fmt::format("/{}?{}{}", percent_encode(page.name), scenario_query,
+                       percent_encode(scenario.name));
 }
 
 // Keeps web links, and maps links to lessons to local URLs. Other files are not served.
-std::string address_of_link(Course const& course, std::string const& to)
+std::string address_of_link(Course const& course, std::string const& target)
 {
-    if (to.starts_with("https://") || to.starts_with("http://"))
-        return to;
-    std::string_view const file = std::string_view(to).substr(0, to.find('#'));
+    if (target.starts_with("https://") || target.starts_with("http://"))
+        return target;
+    std::string_view const file = std::string_view(target).substr(0, target.find('#'));
     if (!is_markdown(file))
         return {};
-    Page const* const page = course.find(from_address(file.substr(0, file.rfind('.'))));
-    return page == nullptr ? std::string{} : "/" + in_address(page->name);
+    Page const* const page = course.find(percent_decode(file.substr(0, file.rfind('.'))));
+    return page == nullptr ? std::string{} : "/" + percent_encode(page->name);
 }
 
 std::string help_for(Setting const& setting)
@@ -48,17 +49,16 @@ WebResponse plain_text_response(unsigned status, std::string text)
     return {status, "text/plain; charset=utf-8", std::move(text) + "\n", {}};
 }
 
-WebResponse mistakes_as_json(std::vector<SettingError> const& mistakes)
+WebResponse errors_response(std::vector<SettingError> const& errors)
 {
-    Json errors = Json::array();
-    for (SettingError const& mistake : mistakes)
-        errors.push_back({{"setting", mistake.setting}, {"text", mistake.text}});
+    Json list = Json::array();
+    for (SettingError const& setting_error : errors)
+        list.push_back({{"setting", setting_error.setting}, {"text", setting_error.text}});
     constexpr unsigned unprocessable = 422;
-    return {
-        unprocessable,
-        "application/json",
-        Json{{"errors", std::move(errors)}}.dump(-1, ' ', false, Json::error_handler_t::replace),
-        {}};
+    return {unprocessable,
+            "application/json",
+            Json{{"errors", std::move(list)}}.dump(-1, ' ', false, Json::error_handler_t::replace),
+            {}};
 }
 
 // { "settings": { name: value } }
@@ -76,20 +76,20 @@ Values values_in(std::string const& body)
 
 }  // namespace
 
-WebResponse LessonSite::answer(WebRequest const& request)
+WebResponse LessonSite::respond(WebRequest const& request)
 {
-    constexpr unsigned found_elsewhere = 302;
+    constexpr unsigned redirect = 302;
     constexpr unsigned not_found = 404;
     if (request.path == "/")
-        return {found_elsewhere, "text/plain", {}, "/" + in_address(course_.pages.front().name)};
+        return {redirect, "text/plain", {}, "/" + percent_encode(course_.pages.front().name)};
     Page const* const page =
-        course_.find(request.path.empty() ? "" : from_address(request.path.substr(1)));
+        course_.find(request.path.empty() ? "" : percent_decode(request.path.substr(1)));
     if (page == nullptr)
         return plain_text_response(not_found, fmt::format("unknown lesson \"{}\"", request.path));
     Lesson const lesson = read_lesson(course_, *page);
     LessonScenario const* shown = lesson.scenarios.empty() ? nullptr : &lesson.scenarios.front();
-    if (request.query.starts_with(scenario_is)) {
-        std::string const name = from_address(request.query.substr(scenario_is.size()));
+    if (request.query.starts_with(scenario_query)) {
+        std::string const name = percent_decode(request.query.substr(scenario_query.size()));
         shown = lesson.find(name);
         if (shown == nullptr)
             return plain_text_response(not_found,
@@ -102,31 +102,32 @@ WebResponse LessonSite::answer(WebRequest const& request)
     try {
         return run_again(lesson, *shown, request.body);
     } catch (cli::UserError const& error) {
-        std::string const right = error.suggestion.empty() ? "" : "; " + error.suggestion;
-        return mistakes_as_json({{"", error.message + right}});
+        std::string const hint = error.suggestion.empty() ? "" : "; " + error.suggestion;
+        return errors_response({{"", error.message + hint}});
     }
 }
 
-report::LessonBeside LessonSite::beside(Lesson const& lesson, LessonScenario const* shown,
-                                        Values const& values) const
+report::EmbeddedLesson LessonSite::embed_lesson(Lesson const& lesson, LessonScenario const* shown,
+                                                Values const& values) const
 {
-    report::LessonBeside beside;
-    beside.title = lesson.title;
-    beside.html = lesson_html(
-        lesson.text, [this](std::string const& to) { return address_of_link(course_, to); });
+    report::EmbeddedLesson embedded;
+    embedded.title = lesson.title;
+    embedded.html = lesson_html(lesson.text, [this](std::string const& target) {
+        return address_of_link(course_, target);
+    });
     for (LessonScenario const& scenario : lesson.scenarios)
-        beside.scenarios.push_back(
+        embedded.scenarios.push_back(
             {scenario.name, address_of(*lesson.page, scenario), &scenario == shown});
     if (shown == nullptr)
-        return beside;
-    beside.action = address_of(*lesson.page, *shown);
+        return embedded;
+    embedded.action = address_of(*lesson.page, *shown);
     for (Setting const& setting : shown->settings) {
         auto const value = values.find(setting.name);
-        beside.settings.push_back({setting.name, setting.name.substr(setting.name.rfind('/') + 1),
-                                   value == values.end() ? setting.value : value->second,
-                                   help_for(setting)});
+        embedded.settings.push_back({setting.name, setting.name.substr(setting.name.rfind('/') + 1),
+                                     value == values.end() ? setting.value : value->second,
+                                     help_for(setting)});
     }
-    return beside;
+    return embedded;
 }
 
 WebResponse LessonSite::page_of(Lesson const& lesson, LessonScenario const* shown)
@@ -134,25 +135,25 @@ WebResponse LessonSite::page_of(Lesson const& lesson, LessonScenario const* show
     std::string const address =
         shown == nullptr ? lesson.page->name : address_of(*lesson.page, *shown);
     {
-        std::scoped_lock const lock(made_mutex_);
-        if (auto const made = made_.find(address); made != made_.end())
-            return {200, "text/html; charset=utf-8", made->second, {}};
+        std::scoped_lock const lock(cache_mutex_);
+        if (auto const cached = page_cache_.find(address); cached != page_cache_.end())
+            return {200, "text/html; charset=utf-8", cached->second, {}};
     }
     LessonRun run;
     if (shown != nullptr) {
         std::scoped_lock const lock(run_mutex_);
         run = run_lesson(*shown, {}, seconds_);
     }
-    for (SettingError const& mistake : run.mistakes)
-        run.data.text += mistake.text + "\n";
-    if (!run.mistakes.empty())
+    for (SettingError const& setting_error : run.errors)
+        run.data.text += setting_error.text + "\n";
+    if (!run.errors.empty())
         run.data.runs.clear();
     run.data.title = lesson.title;
-    run.data.lesson = beside(lesson, shown, {});
+    run.data.lesson = embed_lesson(lesson, shown, {});
     std::string page = report::report_page(run.data);
-    if (run.mistakes.empty()) {
-        std::scoped_lock const lock(made_mutex_);
-        made_[address] = page;
+    if (run.errors.empty()) {
+        std::scoped_lock const lock(cache_mutex_);
+        page_cache_[address] = page;
     }
     return {200, "text/html; charset=utf-8", std::move(page), {}};
 }
@@ -163,10 +164,10 @@ WebResponse LessonSite::run_again(Lesson const& lesson, LessonScenario const& sh
     Values const values = values_in(body);
     std::scoped_lock const lock(run_mutex_);
     LessonRun run = run_lesson(shown, values, seconds_);
-    if (!run.mistakes.empty())
-        return mistakes_as_json(run.mistakes);
+    if (!run.errors.empty())
+        return errors_response(run.errors);
     run.data.title = lesson.title;
-    run.data.lesson = beside(lesson, &shown, values);
+    run.data.lesson = embed_lesson(lesson, &shown, values);
     return {200, "application/json", report::report_json(run.data), {}};
 }
 

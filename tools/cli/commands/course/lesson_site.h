@@ -20,11 +20,11 @@ public:
 
     // Serves paths such as "/03-acks?scenario=acks". A POST reruns with new settings. Thread-safe.
     // Runs are serialized, but a page that needs no run does not wait.
-    WebResponse answer(WebRequest const& request);
+    WebResponse respond(WebRequest const& request);
 
 private:
-    report::LessonBeside beside(Lesson const& lesson, LessonScenario const* shown,
-                                Values const& values) const;
+    report::EmbeddedLesson embed_lesson(Lesson const& lesson, LessonScenario const* shown,
+                                        Values const& values) const;
     WebResponse page_of(Lesson const& lesson, LessonScenario const* shown);
     WebResponse run_again(Lesson const& lesson, LessonScenario const& shown,
                           std::string const& body) const;
@@ -32,8 +32,8 @@ private:
     Course const& course_;
     unsigned seconds_;
     mutable std::mutex run_mutex_;
-    std::mutex made_mutex_;
-    std::map<std::string, std::string> made_;  // Pages, by lesson and scenario.
+    std::mutex cache_mutex_;
+    std::map<std::string, std::string> page_cache_;  // Pages, by lesson and scenario.
 };
 
 }  // namespace odradek::lessons

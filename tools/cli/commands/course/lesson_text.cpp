@@ -30,8 +30,8 @@ std::string cut_front(std::string& text, std::size_t columns)
 {
     std::size_t end = 0;
     for (std::size_t seen = 0; end < text.size(); ++end) {
-        bool const begins_one = (static_cast<unsigned char>(text[end]) >> 6) != 2;
-        if (begins_one && seen++ == columns)
+        bool const begins_character = (static_cast<unsigned char>(text[end]) >> 6) != 2;
+        if (begins_character && seen++ == columns)
             break;
     }
     std::string front = text.substr(0, end);
@@ -88,7 +88,7 @@ public:
             add_heading(node);
             break;
         case Kind::code_block:
-            add_code(plain_words(node), margin);
+            add_code(plain_text_of(node), margin);
             break;
         case Kind::bullets:
         case Kind::numbers:
@@ -145,7 +145,7 @@ private:
         gap();
         std::string const indent(margin + 2, ' ');
         std::size_t const room = width_ - indent.size();
-        bool of_command = false;
+        bool is_command = false;
         while (!code.empty()) {
             std::size_t const end = std::min(code.find('\n'), code.size());
             std::string line;
@@ -153,13 +153,13 @@ private:
                 line += c == '\t' ? "  " : std::string(1, c);
             line = sim::one_line(std::move(line));
             code.remove_prefix(std::min(end + 1, code.size()));
-            of_command = of_command || line.starts_with("$ ") || line.starts_with("odradek ");
+            is_command = is_command || line.starts_with("$ ") || line.starts_with("odradek ");
             while (columns_of(line) > room) {
                 std::size_t const at =
-                    of_command ? break_of_command(line, room) : std::string_view::npos;
-                if (of_command && at == std::string_view::npos)
+                    is_command ? break_of_command(line, room) : std::string_view::npos;
+                if (is_command && at == std::string_view::npos)
                     break;  // A single long word is not split.
-                if (of_command) {
+                if (is_command) {
                     text += indent + line.substr(0, at) + " \\\n";
                     line = "  " + line.substr(at + 1);
                 } else {
@@ -173,7 +173,7 @@ private:
                     line = "    " + line;
                 }
             }
-            of_command = of_command && line.ends_with('\\');
+            is_command = is_command && line.ends_with('\\');
             text += line.empty() ? "\n" : indent + line + "\n";
         }
     }

@@ -18,7 +18,7 @@ static WebResponse plain_text_error(unsigned status, std::string const& message)
 }
 
 void serve_locally(std::uint16_t port, std::function<void(std::uint16_t)> const& ready,
-                   std::function<WebResponse(WebRequest const&)> const& answer,
+                   std::function<WebResponse(WebRequest const&)> const& handler,
                    std::atomic<bool> const& stop)
 {
     // More than the six connections that a browser opens, so that waiting runs leave a thread free.
@@ -27,7 +27,7 @@ void serve_locally(std::uint16_t port, std::function<void(std::uint16_t)> const&
     auto const work = [&](WebRequest const& request, web::Respond& respond) {
         WebResponse response;
         try {
-            response = answer(request);
+            response = handler(request);
         } catch (std::exception const& error) {
             response = plain_text_error(500, error.what());
         }

@@ -91,9 +91,9 @@ std::string_view character(std::string_view entity)
 {
     static constexpr std::array<std::pair<std::string_view, std::string_view>, 5> known{
         {{"&amp;", "&"}, {"&lt;", "<"}, {"&gt;", ">"}, {"&quot;", "\""}, {"&nbsp;", "\u00a0"}}};
-    for (auto const& [name, is] : known)
+    for (auto const& [name, decoded] : known)
         if (name == entity)
-            return is;
+            return decoded;
     return entity;
 }
 
@@ -133,9 +133,9 @@ bool is_a_node(MD_BLOCKTYPE type)
     return type != MD_BLOCK_DOC && type != MD_BLOCK_THEAD && type != MD_BLOCK_TBODY;
 }
 
-int enter_block(MD_BLOCKTYPE type, void* detail, void* told)
+int enter_block(MD_BLOCKTYPE type, void* detail, void* user_data)
 {
-    Tree& tree = *static_cast<Tree*>(told);
+    Tree& tree = *static_cast<Tree*>(user_data);
     if (type == MD_BLOCK_HTML) {
         tree.in_html = true;
     } else if (is_a_node(type)) {
@@ -149,9 +149,9 @@ int enter_block(MD_BLOCKTYPE type, void* detail, void* told)
     return tree.status();
 }
 
-int leave_block(MD_BLOCKTYPE type, void* /*detail*/, void* told)
+int leave_block(MD_BLOCKTYPE type, void* /*detail*/, void* user_data)
 {
-    Tree& tree = *static_cast<Tree*>(told);
+    Tree& tree = *static_cast<Tree*>(user_data);
     if (type == MD_BLOCK_HTML) {
         tree.in_html = false;
         tree.add_html(std::exchange(tree.html, {}));
@@ -161,12 +161,12 @@ int leave_block(MD_BLOCKTYPE type, void* /*detail*/, void* told)
     return tree.status();
 }
 
-int enter_span(MD_SPANTYPE type, void* detail, void* told)
+int enter_span(MD_SPANTYPE type, void* detail, void* user_data)
 {
-    Tree& tree = *static_cast<Tree*>(told);
+    Tree& tree = *static_cast<Tree*>(user_data);
     if (type == MD_SPAN_A) {
-        MD_ATTRIBUTE const& to = static_cast<MD_SPAN_A_DETAIL const*>(detail)->href;
-        tree.begin(Kind::link, std::string(to.text, to.size));
+        MD_ATTRIBUTE const& href = static_cast<MD_SPAN_A_DETAIL const*>(detail)->href;
+        tree.begin(Kind::link, std::string(href.text, href.size));
     } else {
         tree.begin(type == MD_SPAN_CODE     ? Kind::code
                    : type == MD_SPAN_STRONG ? Kind::strong
@@ -175,15 +175,15 @@ int enter_span(MD_SPANTYPE type, void* detail, void* told)
     return tree.status();
 }
 
-int leave_span(MD_SPANTYPE /*type*/, void* /*detail*/, void* told)
+int leave_span(MD_SPANTYPE /*type*/, void* /*detail*/, void* user_data)
 {
-    static_cast<Tree*>(told)->end();
+    static_cast<Tree*>(user_data)->end();
     return 0;
 }
 
-int add_text(MD_TEXTTYPE type, MD_CHAR const* begin, MD_SIZE size, void* told)
+int add_text(MD_TEXTTYPE type, MD_CHAR const* begin, MD_SIZE size, void* user_data)
 {
-    Tree& tree = *static_cast<Tree*>(told);
+    Tree& tree = *static_cast<Tree*>(user_data);
     std::string_view const text(begin, size);
     if (tree.in_html) {
         tree.html += text;
@@ -222,13 +222,13 @@ Node read_markdown(std::string_view page, std::string const& path)
     return read;
 }
 
-std::string plain_words(Node const& node)
+std::string plain_text_of(Node const& node)
 {
     if (node.kind == Kind::text)
         return node.text;
     std::string words = node.kind == Kind::line_break ? " " : "";
     for (Node const& child : node.children)
-        words += plain_words(child);
+        words += plain_text_of(child);
     return words;
 }
 

@@ -44,6 +44,6 @@ struct Node {
 Node read_markdown(std::string_view page, std::string const& path);
 
 // The node's text without markup.
-std::string plain_words(Node const& node);
+std::string plain_text_of(Node const& node);
 
 }  // namespace odradek::lessons

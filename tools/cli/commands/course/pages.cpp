@@ -28,8 +28,8 @@ std::string language_of_environment()
 {
     for (char const* const name : {"LC_ALL", "LC_MESSAGES", "LANG"})
         if (char const* const value = std::getenv(name); value != nullptr && *value != '\0') {
-            std::string_view const all = value;
-            return std::string(all.substr(0, all.find_first_of("_.@")));
+            std::string_view const locale = value;
+            return std::string(locale.substr(0, locale.find_first_of("_.@")));
         }
     return {};
 }
@@ -37,20 +37,20 @@ std::string language_of_environment()
 // Pages by language folder. The originals have the key "".
 using Folders = std::map<std::string, std::vector<Page>, std::less<>>;
 
-Course in_language(Folders folders, std::string const& wanted, std::string folder)
+Course in_language(Folders folders, std::string const& requested, std::string folder)
 {
     Course course{std::move(folder), std::move(folders[""])};
     folders.erase("");
-    std::string const language = wanted.empty() ? language_of_environment() : wanted;
+    std::string const language = requested.empty() ? language_of_environment() : requested;
     auto const found = folders.find(language);
     if (found == folders.end()) {
-        if (wanted.empty() || wanted == "en")
+        if (requested.empty() || requested == "en")
             return course;
         std::vector<std::string_view> known{"en"};
         for (auto const& [name, pages] : folders)
             known.push_back(name);
         throw cli::usage_error(
-            fmt::format("--language: no lessons are available in \"{}\"", wanted),
+            fmt::format("--language: no lessons are available in \"{}\"", requested),
             kafka::listed(known.size() == 1 ? "the only language" : "the languages", known));
     }
     for (Page& page : course.pages)
@@ -60,14 +60,14 @@ Course in_language(Folders folders, std::string const& wanted, std::string folde
     return course;
 }
 
-std::vector<Page> pages_in(fs::path const& folder, std::string const& also)
+std::vector<Page> pages_in(fs::path const& folder, std::string const& extra_page)
 {
     std::vector<Page> pages;
     std::error_code error;
     for (fs::directory_entry const& entry : fs::directory_iterator(folder, error)) {
         std::string const name = entry.path().stem().string();
         bool const has_number = std::isdigit(static_cast<unsigned char>(name.front())) != 0;
-        if (is_markdown(entry.path().string()) && (has_number || name == also))
+        if (is_markdown(entry.path().string()) && (has_number || name == extra_page))
             pages.push_back({name, entry.path().string(),
                              cli::plain_text(cli::read_file(entry.path().string()))});
     }
@@ -116,17 +116,18 @@ Course built_in_course(std::string const& language)
     return in_language(std::move(folders), language, {});
 }
 
-Course course_in(std::string const& folder, std::string const& language, std::string const& also)
+Course course_in(std::string const& folder, std::string const& language,
+                 std::string const& extra_page)
 {
     Folders folders;
-    folders[""] = pages_in(folder, also);
+    folders[""] = pages_in(folder, extra_page);
     if (folders[""].empty())
         throw cli::UserError{cli::ExitCode::io, folder, "the folder contains no lessons",
                              "add numbered Markdown files, such as 01-orders.md"};
     std::error_code error;
     for (fs::directory_entry const& entry : fs::directory_iterator(folder, error))
         if (entry.is_directory(error) && is_language(entry.path().filename().string()))
-            folders[entry.path().filename().string()] = pages_in(entry.path(), also);
+            folders[entry.path().filename().string()] = pages_in(entry.path(), extra_page);
     return in_language(std::move(folders), language, folder);
 }
 
@@ -134,7 +135,7 @@ std::string title_of(Page const& page)
 {
     for (Node const& node : read_markdown(page.text, page.path).children)
         if (node.kind == Node::Kind::heading && node.level == 1)
-            return plain_words(node);
+            return plain_text_of(node);
     return page.name;
 }
 

@@ -32,10 +32,10 @@ struct Course {
 // `language` is a code such as "fr", or empty for the environment's language. Untranslated pages
 // fall back to the original. Throws a UserError (64) if an explicit language has no pages.
 Course built_in_course(std::string const& language);
-// Loads the folder's Markdown pages whose names begin with a number, and the page `also`. Throws a
-// UserError (74) if it finds no page.
+// Loads the folder's Markdown pages whose names begin with a number, and the page `extra_page`.
+// Throws a UserError (74) if it finds no page.
 Course course_in(std::string const& folder, std::string const& language,
-                 std::string const& also = {});
+                 std::string const& extra_page = {});
 
 std::string title_of(Page const& page);
 

@@ -6,7 +6,7 @@
 
 namespace odradek::lessons {
 
-std::string in_address(std::string_view name)
+std::string percent_encode(std::string_view name)
 {
     constexpr std::string_view plain =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.~";
@@ -18,7 +18,7 @@ std::string in_address(std::string_view name)
     return part;
 }
 
-std::string from_address(std::string_view part)
+std::string percent_decode(std::string_view part)
 {
     constexpr int hexadecimal = 16;
     std::string name;

@@ -6,7 +6,7 @@
 
 namespace odradek::lessons {
 
-std::string in_address(std::string_view name);    // "my orders" becomes "my%20orders".
-std::string from_address(std::string_view part);  // The inverse.
+std::string percent_encode(std::string_view name);  // "my orders" becomes "my%20orders".
+std::string percent_decode(std::string_view part);  // The inverse.
 
 }  // namespace odradek::lessons

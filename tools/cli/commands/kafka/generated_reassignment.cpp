@@ -26,14 +26,14 @@ UserError refused_proposal(std::string message)
 
 // The duplicate entries, such as "[1, 3]", or an empty string.
 template <class Entry>
-std::string twice_in(std::vector<Entry> list)
+std::string duplicates_text(std::vector<Entry> list)
 {
     std::sort(list.begin(), list.end());
-    std::vector<Entry> twice;
+    std::vector<Entry> duplicates;
     for (std::size_t i = 1; i < list.size(); ++i)
-        if (list[i] == list[i - 1] && (twice.empty() || twice.back() != list[i]))
-            twice.push_back(list[i]);
-    return twice.empty() ? std::string{} : fmt::format("[{}]", fmt::join(twice, ", "));
+        if (list[i] == list[i - 1] && (duplicates.empty() || duplicates.back() != list[i]))
+            duplicates.push_back(list[i]);
+    return duplicates.empty() ? std::string{} : fmt::format("[{}]", fmt::join(duplicates, ", "));
 }
 
 std::vector<std::int32_t> broker_ids_in(std::string const& text)
@@ -45,14 +45,14 @@ std::vector<std::int32_t> broker_ids_in(std::string const& text)
             throw refused_proposal(fmt::format("For input string: \"{}\"", word));
         ids.push_back(static_cast<std::int32_t>(*id));
     }
-    if (std::string const twice = twice_in(ids); !twice.empty())
-        throw refused_proposal("Broker list contains duplicate entries: " + twice);
+    if (std::string const duplicates = duplicates_text(ids); !duplicates.empty())
+        throw refused_proposal("Broker list contains duplicate entries: " + duplicates);
     return ids;
 }
 
 // The live brokers among `named`.
 std::vector<kafka::UsableBroker>
-usable_brokers(Cluster const& cluster, std::vector<std::int32_t> const& named, bool racks_count)
+usable_brokers(Cluster const& cluster, std::vector<std::int32_t> const& named, bool is_rack_aware)
 {
     std::vector<kafka::UsableBroker> brokers;
     std::size_t without_rack = 0;
@@ -60,11 +60,11 @@ usable_brokers(Cluster const& cluster, std::vector<std::int32_t> const& named, b
         if (!is_live(cluster, BrokerId{id}))
             continue;
         std::string const rack =
-            racks_count ? cluster.scenario().cluster.rack_of_broker(id) : std::string{};
+            is_rack_aware ? cluster.scenario().cluster.rack_of_broker(id) : std::string{};
         without_rack += rack.empty() ? 1 : 0;
         brokers.push_back({BrokerId{id}, rack, false});
     }
-    if (racks_count && without_rack != 0 && without_rack != brokers.size())
+    if (is_rack_aware && without_rack != 0 && without_rack != brokers.size())
         throw refused_proposal(
             "Not all brokers have rack information. Add --disable-rack-aware in command "
             "line to make replica assignment without rack information.");
@@ -80,21 +80,22 @@ ReassignedPartition placed_partition(std::string const& topic, std::int32_t numb
 
 }  // namespace
 
-GeneratedReassignment generate_reassignment(SavedCluster const& of, std::string const& topics,
-                                            std::string const& brokers, bool racks_count)
+GeneratedReassignment generate_reassignment(SavedCluster const& saved, std::string const& topics,
+                                            std::string const& brokers, bool is_rack_aware)
 {
-    Cluster const& cluster = *of.cluster;
+    Cluster const& cluster = *saved.cluster;
     std::vector<std::int32_t> const ids = broker_ids_in(brokers);
     std::vector<std::string> const names = parse_topics(topics);
-    if (std::string const twice = twice_in(names); !twice.empty())
-        throw refused_proposal("List of topics to reassign contains duplicate entries: " + twice);
-    std::uint64_t drawn = of.seed();
+    if (std::string const duplicates = duplicates_text(names); !duplicates.empty())
+        throw refused_proposal("List of topics to reassign contains duplicate entries: " +
+                               duplicates);
+    std::uint64_t drawn = saved.seed();
     auto const draw = [&drawn](std::uint64_t n) {
         drawn = sim::mix64(drawn + 1);
         return drawn % n;
     };
-    GeneratedReassignment made;
-    std::vector<kafka::UsableBroker> const there = usable_brokers(cluster, ids, racks_count);
+    GeneratedReassignment result;
+    std::vector<kafka::UsableBroker> const usable = usable_brokers(cluster, ids, is_rack_aware);
     for (std::string const& name : names) {
         auto const topic = cluster.image().topic(std::string_view(name));
         if (!topic)
@@ -103,17 +104,17 @@ GeneratedReassignment generate_reassignment(SavedCluster const& of, std::string 
                             "Exception: Topic {} not found.",
                             name));
         for (std::int32_t i = 0; i < topic->partition_count(); ++i)
-            made.current.push_back(placed_partition(name, i, topic->partition(i).replicas));
+            result.current.push_back(placed_partition(name, i, topic->partition(i).replicas));
         kafka::Placement const placed = kafka::place_replicas(
-            there, topic->partition_count(),
+            usable, topic->partition_count(),
             static_cast<std::int32_t>(topic->partition(0).replicas.size()), draw);
         if (!placed.problem.empty())
             throw refused_proposal(placed.problem);
         for (std::size_t i = 0; i < placed.replicas.size(); ++i)
-            made.proposed.push_back(
+            result.proposed.push_back(
                 placed_partition(name, static_cast<std::int32_t>(i), placed.replicas[i]));
     }
-    return made;
+    return result;
 }
 
 }  // namespace odradek::cli

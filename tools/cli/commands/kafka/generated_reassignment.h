@@ -19,7 +19,7 @@ struct GeneratedReassignment {
 // `topics` is the content of the topics file, and `brokers` a list such as "1,2,3". Random choices
 // derive from the run's seed, so the result is repeatable. Invalid input throws a UserError (1)
 // with Kafka's message.
-GeneratedReassignment generate_reassignment(SavedCluster const& of, std::string const& topics,
-                                            std::string const& brokers, bool racks_count);
+GeneratedReassignment generate_reassignment(SavedCluster const& saved, std::string const& topics,
+                                            std::string const& brokers, bool is_rack_aware);
 
 }  // namespace odradek::cli

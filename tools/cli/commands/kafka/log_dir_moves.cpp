@@ -46,11 +46,11 @@ std::vector<LogDirMove> log_dir_moves(kafka::Cluster const& cluster,
                                       std::vector<ReassignedPartition> const& targets)
 {
     std::vector<LogDirMove> moves;
-    for (ReassignedPartition const& one : targets)
-        for (std::size_t i = 0; i < one.replicas.size(); ++i)
-            if (one.log_dirs[i] != "any") {
-                moves.push_back({one.topic, one.partition, one.replicas[i],
-                                 kafka::log_dir_of_path(one.replicas[i], one.log_dirs[i])});
+    for (ReassignedPartition const& target : targets)
+        for (std::size_t i = 0; i < target.replicas.size(); ++i)
+            if (target.log_dirs[i] != "any") {
+                moves.push_back({target.topic, target.partition, target.replicas[i],
+                                 kafka::log_dir_of_path(target.replicas[i], target.log_dirs[i])});
                 locate_moved_replica(cluster, moves.back());
             }
     std::stable_sort(moves.begin(), moves.end(), [](auto const& a, auto const& b) {
@@ -70,14 +70,15 @@ void require_log_dir_moves(kafka::Cluster const& cluster, std::vector<LogDirMove
 void start_log_dir_moves(kafka::Cluster& cluster, std::vector<LogDirMove> const& moves)
 {
     for (LogDirMove const& move : moves) {
-        kafka::AlterReplicaLogDirsOrder order{
+        kafka::AlterReplicaLogDirsOrder request{
             {{move.broker, {move.topic, move.partition, move.target}}}, true};
-        kafka::BrokerAnswer const answer = ask_brokers(cluster, std::move(order)).at(0);
-        if (answer.error != kafka::Error::none)
+        kafka::BrokerAnswer const response = ask_brokers(cluster, std::move(request)).at(0);
+        if (response.error != kafka::Error::none)
             throw UserError{ExitCode::violated,
                             {},
                             fmt::format("Failed to alter dir for {}-{}-{}: {}", move.topic,
-                                        move.partition, move.broker.value, exception_text(answer)),
+                                        move.partition, move.broker.value,
+                                        exception_text(response)),
                             {}};
         fmt::print(
             "Successfully started moving log directory to {} for replica {}-{} with broker {} \n",

@@ -92,12 +92,12 @@ using ShareListings = std::map<std::string, ShareListing>;
 ShareListings find_share_groups(Cluster& cluster)
 {
     ShareListings groups;
-    for (kafka::BrokerAnswer const& answer : list_groups(cluster)) {
-        if (answer.error != Error::none)
-            share_command_failed(answer.error);
-        for (kafka::ListedGroup const& group : answer.groups)
+    for (kafka::BrokerAnswer const& response : list_groups(cluster)) {
+        if (response.error != Error::none)
+            share_command_failed(response.error);
+        for (kafka::ListedGroup const& group : response.groups)
             if (group.is_share_group())
-                groups[group.group] = {group.state, answer.broker};
+                groups[group.group] = {group.state, response.broker};
     }
     return groups;
 }
@@ -105,8 +105,9 @@ ShareListings find_share_groups(Cluster& cluster)
 void list_share_groups(ShareListings groups, Arguments const& arguments)
 {
     std::set<std::string> const states = wanted_share_states(arguments);
-    std::erase_if(groups, [&](auto const& one) {
-        return !states.empty() && !states.contains(kafka::lower(kafka::name_of(one.second.state)));
+    std::erase_if(groups, [&](auto const& entry) {
+        return !states.empty() &&
+               !states.contains(kafka::lower(kafka::name_of(entry.second.state)));
     });
     Json names = Json::array();
     std::size_t width = 15;
@@ -147,18 +148,18 @@ Json share_offsets_json(Cluster& cluster, std::string const& id)
         return std::tie(a.topic, a.partition) < std::tie(b.topic, b.partition);
     });
     Json rows = Json::array();
-    for (kafka::ShareGroupOffset const& one : offsets) {
+    for (kafka::ShareGroupOffset const& entry : offsets) {
         auto const known = [&](std::int64_t value) {
-            return value < 0 || one.start.value < 0 ? Json() : Json(value);
+            return value < 0 || entry.start.value < 0 ? Json() : Json(value);
         };
-        if (one.error != Error::none)
-            fmt::print(stderr, "odradek: the lag of {}-{} is unknown: {}\n", one.topic,
-                       one.partition, to_string(one.error));
-        rows.push_back({{"topic", one.topic},
-                        {"partition", one.partition},
-                        {"leaderEpoch", known(one.leader_epoch.value)},
-                        {"startOffset", known(one.start.value)},
-                        {"lag", known(one.lag)}});
+        if (entry.error != Error::none)
+            fmt::print(stderr, "odradek: the lag of {}-{} is unknown: {}\n", entry.topic,
+                       entry.partition, to_string(entry.error));
+        rows.push_back({{"topic", entry.topic},
+                        {"partition", entry.partition},
+                        {"leaderEpoch", known(entry.leader_epoch.value)},
+                        {"startOffset", known(entry.start.value)},
+                        {"lag", known(entry.lag)}});
     }
     return rows;
 }
@@ -224,10 +225,10 @@ void reset_share_offsets(Cluster& cluster, Arguments const& arguments)
     if (!reset.refusal().empty())
         throw UserError{ExitCode::violated, {}, reset.refusal(), {}};
     Json rows = Json::array();
-    for (kafka::GroupReset::Partition const& one : reset.partitions())
-        rows.push_back({{"topic", one.topic},
-                        {"partition", one.id.partition},
-                        {"newOffset", one.offset.value_or(-1)}});
+    for (kafka::GroupReset::Partition const& entry : reset.partitions())
+        rows.push_back({{"topic", entry.topic},
+                        {"partition", entry.id.partition},
+                        {"newOffset", entry.offset.value_or(-1)}});
     for (std::string const& warning : reset.warnings())
         fmt::print(stderr, "\n{}\n", warning);
     if (is_json(arguments.format))
@@ -255,11 +256,11 @@ void delete_share_offsets(Cluster& cluster, Arguments const& arguments)
     }
     Json rows = Json::array();
     std::string text = fmt::format("\n{:<{}} STATUS\n", "TOPIC", width);
-    for (kafka::ShareGroupOffset const& one : query_share_group(cluster, request).offsets) {
-        rows.push_back({{"topic", one.topic}, {"error", to_string(one.error)}});
-        text += fmt::format("{:<{}} {}\n", sim::one_line(one.topic), width,
-                            one.error == Error::none ? "Successful"
-                                                     : "Error: " + exception_message(one.error));
+    for (kafka::ShareGroupOffset const& entry : query_share_group(cluster, request).offsets) {
+        rows.push_back({{"topic", entry.topic}, {"error", to_string(entry.error)}});
+        text += fmt::format(
+            "{:<{}} {}\n", sim::one_line(entry.topic), width,
+            entry.error == Error::none ? "Successful" : "Error: " + exception_message(entry.error));
     }
     if (is_json(arguments.format))
         return fmt::print(
@@ -305,13 +306,13 @@ ExitCode kafka_share_groups(Arguments const& arguments)
     SavedCluster const opened =
         (changes ? replay_to_change : replay_to_ask)(arguments, "kafka-share-groups");
     Cluster& cluster = *opened.cluster;
-    ShareListings const all = find_share_groups(cluster);
-    ShareListings groups = arguments.groups.empty() ? all : ShareListings{};
+    ShareListings const existing = find_share_groups(cluster);
+    ShareListings groups = arguments.groups.empty() ? existing : ShareListings{};
     for (std::string const& id : arguments.groups) {
-        if (!all.contains(id))
+        if (!existing.contains(id))
             share_command_failed(Error::group_id_not_found,
                                  fmt::format("Share group {} not found.", id));
-        groups[id] = all.at(id);
+        groups[id] = existing.at(id);
     }
     if (arguments.list) {
         list_share_groups(groups, arguments);

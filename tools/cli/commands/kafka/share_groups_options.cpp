@@ -27,29 +27,30 @@ std::set<std::string> wanted_share_states(ConsumerGroupsArguments const& argumen
 
 void check_share_arguments(ConsumerGroupsArguments const& a)
 {
-    auto const given = [](std::initializer_list<bool> flags) {
+    auto const count_set = [](std::initializer_list<bool> flags) {
         return std::count(flags.begin(), flags.end(), true);
     };
     auto const require = [](bool condition, char const* message) {
         if (!condition)
             throw usage_error(message);
     };
-    require(given({a.list, a.describe, a.delete_groups, a.reset_offsets, a.delete_offsets}) == 1,
+    require(count_set({a.list, a.describe, a.delete_groups, a.reset_offsets, a.delete_offsets}) ==
+                1,
             "kafka-share-groups needs one of --list, --describe, --delete, --reset-offsets and "
             "--delete-offsets");
-    require(given({a.list, a.all_groups, !a.groups.empty()}) == 1,
+    require(count_set({a.list, a.all_groups, !a.groups.empty()}) == 1,
             a.list ? "--list takes neither --group nor --all-groups"
                    : "select groups with either --group or --all-groups");
-    require(given({a.offsets, a.members, !a.list && !a.states.empty()}) <= (a.describe ? 1 : 0),
+    require(count_set({a.offsets, a.members, !a.list && !a.states.empty()}) <= (a.describe ? 1 : 0),
             "--offsets, --members and --state require --describe, and are mutually exclusive");
     require(wanted_share_states(a).empty() || a.list,
             "--state with a list of states requires --list");
     auto const targets =
-        given({a.to_earliest, a.to_latest, !a.to_datetime.empty(), !a.to_offset.empty()});
+        count_set({a.to_earliest, a.to_latest, !a.to_datetime.empty(), !a.to_offset.empty()});
     require(
         !a.reset_offsets || targets == 1,
         "--reset-offsets needs one of --to-earliest, --to-latest, --to-datetime and --to-offset");
-    require(a.reset_offsets || given({targets > 0, a.all_topics, a.dry_run, a.execute}) == 0,
+    require(a.reset_offsets || count_set({targets > 0, a.all_topics, a.dry_run, a.execute}) == 0,
             "--to-*, --all-topics, --dry-run and --execute require --reset-offsets");
     require(!a.dry_run || !a.execute, "--dry-run and --execute are mutually exclusive");
     if (a.reset_offsets || a.delete_offsets)

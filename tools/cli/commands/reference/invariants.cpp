@@ -43,7 +43,7 @@ constexpr CheckMode check_modes[] = {
 CheckMode const& check_mode(kafka::Law const& invariant)
 {
     return *std::find_if(std::begin(check_modes), std::end(check_modes),
-                         [&](CheckMode const& each) { return each.mode == invariant.judged; });
+                         [&](CheckMode const& entry) { return entry.mode == invariant.judged; });
 }
 
 bool is_liveness(kafka::Law const& invariant)

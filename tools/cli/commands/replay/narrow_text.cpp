@@ -14,14 +14,14 @@ bool begins_with_time(std::string_view line)
     return line.size() > 16 && line.substr(12, 4) == " s  ";
 }
 
-// Broken at the last space that leaves the first part short enough; a longer word stays whole.
+// Breaks at the last space that keeps the first part short enough. A longer word stays whole.
 std::string narrow_line(std::string line)
 {
     constexpr std::string_view note = "-> ";
-    constexpr std::size_t margin_of_story = 17;
+    constexpr std::size_t trace_margin = 17;
     std::size_t const indent = std::min(line.find_first_not_of(' '), line.size());
-    std::size_t margin = begins_with_time(line) ? margin_of_story : indent + 2;
-    if (indent > margin_of_story && line.compare(indent, note.size(), note) == 0) {
+    std::size_t margin = begins_with_time(line) ? trace_margin : indent + 2;
+    if (indent > trace_margin && line.compare(indent, note.size(), note) == 0) {
         line = std::string(6, ' ') + line.substr(indent);
         margin = 9;
     }

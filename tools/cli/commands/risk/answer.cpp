@@ -92,15 +92,15 @@ Table risk_table(Risks const& risks)
 }
 
 // "None of 200 runs lost acknowledged records: the probability is below 1.8 %."
-std::string answer(Risks const& risks, RiskRow const& row, Harm const& harm)
+std::string risk_sentence(Risks const& risks, RiskRow const& row, Harm const& harm)
 {
     std::uint64_t const hits = (row.*harm.hits).runs;
-    std::string const what = with_bound(harm, harm.sentence, risks.bound);
+    std::string const description = with_bound(harm, harm.sentence, risks.bound);
     Interval const interval = interval_of(hits, row.runs);
     if (hits == 0)
-        return fmt::format("None of {} runs {}: the probability is below {}.", row.runs, what,
-                           percentage(interval.high));
-    return fmt::format("{} of {} runs {}: {}.", hits, row.runs, what,
+        return fmt::format("None of {} runs {}: the probability is below {}.", row.runs,
+                           description, percentage(interval.high));
+    return fmt::format("{} of {} runs {}: {}.", hits, row.runs, description,
                        hits == row.runs ? "the probability is above " + percentage(interval.low)
                                         : share_words(hits, row.runs));
 }
@@ -130,7 +130,7 @@ std::string trial_options(Trial const& trial)
 }
 
 // The command for one example run, or with `verbose` for each configuration and harm.
-std::string ways_to_see(Risks const& risks, bool verbose)
+std::string example_commands(Risks const& risks, bool verbose)
 {
     std::string text;
     for (RiskRow const& row : risks.rows)
@@ -163,10 +163,10 @@ void RiskRow::add(RunRecord const& run, sim::Duration bound, RiskRow const& firs
                                    &kafka::check::Violation::name) != 0,
                 run.seed);
     failed_sends.add(!failed_sends_of(run.result).empty(), run.seed);
-    for (ChosenDelay const& one : notable_delays(run.result))
-        if (!longest_delay || one.delay->total() > longest_delay->delay.total())
+    for (ChosenDelay const& entry : notable_delays(run.result))
+        if (!longest_delay || entry.delay->total() > longest_delay->delay.total())
             longest_delay =
-                LongestDelay{run.seed, one.workload->name, delay_sentence(one), *one.delay};
+                LongestDelay{run.seed, entry.workload->name, delay_sentence(entry), *entry.delay};
     latest_seed = run.seed;
     if (this == &first || first.latest_seed != run.seed)
         return;
@@ -218,7 +218,7 @@ std::string risks_text(Risks const& risks, bool verbose, Paint const& paint)
     text += risk_faults_text(risks);
     for (Harm const& harm : harms_of(risks))
         if (harm.hits != &RiskRow::failed_sends || first.failed_sends.runs != 0)
-            text += paragraph("  ", 4, answer(risks, first, harm));
+            text += paragraph("  ", 4, risk_sentence(risks, first, harm));
     if (auto const& longest = first.longest_delay)
         text += paragraph("", 2,
                           fmt::format("Seed {} had the longest delay. {}", longest->seed,
@@ -226,7 +226,7 @@ std::string risks_text(Risks const& risks, bool verbose, Paint const& paint)
                           100);
     text += "\n" + table_text(risk_table(risks)) + risk_ties_text(risks);
     text += paragraph("  ", 2, runs_description(risks));
-    return text + ways_to_see(risks, verbose);
+    return text + example_commands(risks, verbose);
 }
 
 std::string risks_markdown(Risks const& risks)
@@ -255,32 +255,32 @@ std::string risks_json(Risks const& risks)
                 {"varied", risks.faults.varied}}},
               {"configurations", Json::array()}};
     for (RiskRow const& row : risks.rows) {
-        Json one{{"settings", Json::object()}, {"runs", row.runs}};
+        Json entry{{"settings", Json::object()}, {"runs", row.runs}};
         if (row.unfinished != 0)
-            one["unfinished"] = row.unfinished;
+            entry["unfinished"] = row.unfinished;
         for (std::size_t i = 0; i < risks.grid.keys.size(); ++i)
             if (!row.trial.values[i].empty())
-                one["settings"][risks.grid.keys[i]] = row.trial.values[i];
+                entry["settings"][risks.grid.keys[i]] = row.trial.values[i];
         for (Harm const& harm : harms_of(risks)) {
             Hits const& hits = row.*harm.hits;
             Interval const interval = interval_of(hits.runs, row.runs);
-            one[harm.key] = {{"runs", hits.runs}, {"low", interval.low}, {"high", interval.high}};
+            entry[harm.key] = {{"runs", hits.runs}, {"low", interval.low}, {"high", interval.high}};
             if (row.compared != 0)
-                one[harm.key]["differingSeeds"] = hits.differing;
+                entry[harm.key]["differingSeeds"] = hits.differing;
             if (hits.seed) {
-                one[harm.key]["seed"] = std::to_string(*hits.seed);
-                one[harm.key]["repeat"] = risks.command(row, *hits.seed);
+                entry[harm.key]["seed"] = std::to_string(*hits.seed);
+                entry[harm.key]["repeat"] = risks.command(row, *hits.seed);
             }
         }
         if (row.compared != 0)
-            one["comparedSeeds"] = row.compared;
+            entry["comparedSeeds"] = row.compared;
         if (auto const& longest = row.longest_delay) {
-            one["longestDelay"] = delay_json(longest->delay);
-            one["longestDelay"]["workload"] = longest->workload;
-            one["longestDelay"]["repeat"] = risks.command(row, longest->seed);
+            entry["longestDelay"] = delay_json(longest->delay);
+            entry["longestDelay"]["workload"] = longest->workload;
+            entry["longestDelay"]["repeat"] = risks.command(row, longest->seed);
         }
-        one["explore"] = risks.explore_command(row);
-        json["configurations"].push_back(std::move(one));
+        entry["explore"] = risks.explore_command(row);
+        json["configurations"].push_back(std::move(entry));
     }
     if (TieWarning const ties = tie_warning(risks, without_markup); !ties.text.empty())
         json["warning"] = ties.text + " " + ties.command;

@@ -24,12 +24,12 @@ struct Hits {
     bool in_latest_run{false};
     std::uint64_t differing{0};  // Seeds whose result is not that of the first configuration.
 
-    void add(bool is_so, std::uint64_t in)
+    void add(bool occurred, std::uint64_t run_seed)
     {
-        in_latest_run = is_so;
-        runs += is_so ? 1 : 0;
-        if (is_so && !seed)
-            seed = in;
+        in_latest_run = occurred;
+        runs += occurred ? 1 : 0;
+        if (occurred && !seed)
+            seed = run_seed;
     }
 };
 

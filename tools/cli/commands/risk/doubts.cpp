@@ -43,14 +43,14 @@ std::string without_racks(kafka::Selector const& selector, kafka::ClusterSpec co
 std::optional<Trial> regardless_of_racks(kafka::Scenario const& scenario)
 {
     Trial trial;
-    auto const spell_out = [&](kafka::Action const& action, std::string const& place) {
+    auto const spell_out = [&](kafka::Action const& action, std::string const& pointer) {
         if (names_rack(action.target))
-            trial.sets.push_back(
-                fmt::format("{}/target={}", place, without_racks(action.target, scenario.cluster)));
+            trial.sets.push_back(fmt::format("{}/target={}", pointer,
+                                             without_racks(action.target, scenario.cluster)));
         for (std::size_t side = 0; side < action.between.size(); ++side)
             if (names_rack(action.between[side]))
                 trial.sets.push_back(
-                    fmt::format("{}/between/{}={}", place, side,
+                    fmt::format("{}/between/{}={}", pointer, side,
                                 without_racks(action.between[side], scenario.cluster)));
     };
     for (std::size_t i = 0; i < scenario.timeline.size(); ++i)
@@ -66,7 +66,7 @@ std::optional<Trial> regardless_of_racks(kafka::Scenario const& scenario)
 
 }  // namespace
 
-Grid usual_doubts(kafka::Scenario const& scenario)
+Grid default_risk_grid(kafka::Scenario const& scenario)
 {
     static std::vector<Knob> const usual{
         {"acks", {"all", "1"}},
@@ -86,16 +86,16 @@ Grid usual_doubts(kafka::Scenario const& scenario)
     return grid;
 }
 
-std::string faults_for(kafka::Scenario const& scenario)
+std::string default_chaos_setting(kafka::Scenario const& scenario)
 {
-    auto const harms = [](kafka::Step const& step) {
+    auto const is_fault = [](kafka::Step const& step) {
         if (step.action.verb == kafka::Verb::move_replica)
             return false;
         return !step.action.target.empty() || !step.action.between.empty() ||
                step.action.verb == kafka::Verb::remote_store;
     };
     bool const has_faults =
-        scenario.chaos || std::any_of(scenario.timeline.begin(), scenario.timeline.end(), harms);
+        scenario.chaos || std::any_of(scenario.timeline.begin(), scenario.timeline.end(), is_fault);
     return has_faults ? std::string{} : "/chaos={\"profile\":\"moderate\"}";
 }
 

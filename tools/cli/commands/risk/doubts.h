@@ -11,10 +11,10 @@ namespace odradek::cli {
 
 // Varies the durability settings one at a time: acks, min.insync.replicas, replication factor,
 // unclean elections and racks.
-Grid usual_doubts(kafka::Scenario const& scenario);
+Grid default_risk_grid(kafka::Scenario const& scenario);
 
 // A --set value that adds faults to a scenario without any, which would otherwise show no risk.
 // Empty if the scenario has faults.
-std::string faults_for(kafka::Scenario const& scenario);
+std::string default_chaos_setting(kafka::Scenario const& scenario);
 
 }  // namespace odradek::cli

@@ -9,14 +9,14 @@ namespace odradek::cli {
 
 namespace {
 
-constexpr double outside = 0.025;  // The probability of each tail.
+constexpr double tail_probability = 0.025;  // The probability of each tail.
 
-// The binomial distribution function: the probability of at most `most` hits in `runs` trials.
-double at_most(std::uint64_t most, std::uint64_t runs, double probability)
+// The binomial distribution function: the probability of at most `max_hits` hits in `runs` trials.
+double at_most(std::uint64_t max_hits, std::uint64_t runs, double probability)
 {
     double const n = static_cast<double>(runs);
     double sum = 0;
-    for (std::uint64_t i = 0; i <= most; ++i) {
+    for (std::uint64_t i = 0; i <= max_hits; ++i) {
         double const k = static_cast<double>(i);
         sum += std::exp(std::lgamma(n + 1) - std::lgamma(k + 1) - std::lgamma(n - k + 1) +
                         k * std::log(probability) + (n - k) * std::log1p(-probability));
@@ -25,14 +25,14 @@ double at_most(std::uint64_t most, std::uint64_t runs, double probability)
 }
 
 // Solves at_most() == wanted by bisection. at_most() decreases as the probability increases.
-double probability_for(std::uint64_t most, std::uint64_t runs, double wanted)
+double probability_for(std::uint64_t max_hits, std::uint64_t runs, double target)
 {
     double low = 0;
     double high = 1;
     constexpr int halvings = 40;
     for (int i = 0; i < halvings; ++i) {
         double const middle = (low + high) / 2;
-        (at_most(most, runs, middle) > wanted ? low : high) = middle;
+        (at_most(max_hits, runs, middle) > target ? low : high) = middle;
     }
     return (low + high) / 2;
 }
@@ -45,9 +45,9 @@ Interval interval_of(std::uint64_t hits, std::uint64_t runs)
     if (runs == 0)
         return interval;
     if (hits > 0)
-        interval.low = probability_for(hits - 1, runs, 1 - outside);
+        interval.low = probability_for(hits - 1, runs, 1 - tail_probability);
     if (hits < runs)
-        interval.high = probability_for(hits, runs, outside);
+        interval.high = probability_for(hits, runs, tail_probability);
     return interval;
 }
 

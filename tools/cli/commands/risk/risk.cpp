@@ -71,10 +71,10 @@ void run_each(Risks& risks, std::vector<std::shared_ptr<kafka::Scenario const>> 
 {
     CampaignRunner runner(read_jobs(arguments.jobs), arguments.quiet);
     std::size_t const configurations = scenarios.size();
-    constexpr std::size_t most = 1'000'000;
-    if (seeds.count == 0 || seeds.count > most / std::max<std::size_t>(configurations, 1))
+    constexpr std::size_t max_runs = 1'000'000;
+    if (seeds.count == 0 || seeds.count > max_runs / std::max<std::size_t>(configurations, 1))
         throw usage_error(
-            fmt::format("--seeds: the limit is {} runs per command", most),
+            fmt::format("--seeds: the limit is {} runs per command", max_runs),
             fmt::format("each seed is run in {} configurations; use fewer seeds", configurations));
     std::size_t const count = configurations * seeds.count;
     runner.run(
@@ -95,7 +95,7 @@ void run_each(Risks& risks, std::vector<std::shared_ptr<kafka::Scenario const>> 
         });
 }
 
-std::string in_form(Risks const& risks, RiskArguments const& arguments)
+std::string formatted_risks(Risks const& risks, RiskArguments const& arguments)
 {
     return arguments.format == "json"  ? risks_json(risks)
            : arguments.format == "csv" ? risks_csv(risks)
@@ -123,16 +123,16 @@ ExitCode conclude_risks(Risks const& risks)
 
 }  // namespace
 
-static ExitCode risk(RiskArguments const& typed)
+static ExitCode risk(RiskArguments const& original)
 {
-    if (typed.files.size() != 1)
-        throw usage_error(typed.files.empty()
+    if (original.files.size() != 1)
+        throw usage_error(original.files.empty()
                               ? std::string{"risk needs a scenario file"}
-                              : fmt::format("unexpected argument \"{}\"", typed.files[1]),
+                              : fmt::format("unexpected argument \"{}\"", original.files[1]),
                           "try `odradek risk three-brokers --seeds 200`");
-    choose("--format", typed.format, {"text", "json", "csv", "markdown"});
-    RiskArguments arguments = typed;
-    arguments.seeds = selected_seeds(typed);
+    choose("--format", original.format, {"text", "json", "csv", "markdown"});
+    RiskArguments arguments = original;
+    arguments.seeds = selected_seeds(original);
     Risks risks;
     risks.bound = read_time("--outage", arguments.outage) - sim::Instant{};
     SeedRange seeds = read_seeds(arguments.seeds.empty() ? "100" : arguments.seeds);
@@ -142,7 +142,7 @@ static ExitCode risk(RiskArguments const& typed)
         arguments.set.emplace_back("/sweep={}");
     std::vector<kafka::Diagnostic> printed;
     std::optional<kafka::Scenario> file =
-        read_for_trial(text, arguments, {}, Told::warnings_too, &printed);
+        read_for_trial(text, arguments, {}, DiagnosticLevel::errors_and_warnings, &printed);
     if (!file)
         return ExitCode::invalid;
     if (!has_writers(*file))
@@ -152,10 +152,10 @@ static ExitCode risk(RiskArguments const& typed)
     if (!seeds.has_first && seeds.chosen.empty())
         seeds.first = file->run.seed.value_or(1);
     risks.explore_settings = scenario_options_text(arguments);
-    std::string const default_chaos = faults_for(*file);
+    std::string const default_chaos = default_chaos_setting(*file);
     if (!default_chaos.empty()) {
         arguments.set.push_back(default_chaos);
-        file = read_for_trial(text, arguments, {}, Told::errors);
+        file = read_for_trial(text, arguments, {}, DiagnosticLevel::errors);
         if (!file)
             return ExitCode::invalid;
     }
@@ -165,14 +165,16 @@ static ExitCode risk(RiskArguments const& typed)
     risks.file = arguments.files.front();
     risks.scenario = &*file;
     risks.settings = scenario_options_text(arguments);
-    risks.grid = knobs.empty() ? usual_doubts(*file) : every_combination(knobs, *file);
+    risks.grid = knobs.empty() ? default_risk_grid(*file) : every_combination(knobs, *file);
 
     std::vector<std::shared_ptr<kafka::Scenario const>> scenarios;
     for (Trial const& trial : risks.grid.trials) {
         // Skip a default trial that is invalid for this cluster.
         std::optional<kafka::Scenario> changed =
             read_for_trial(text, arguments, trial.sets,
-                           risks.grid.one_at_a_time ? Told::nothing : Told::warnings_too, &printed);
+                           risks.grid.one_at_a_time ? DiagnosticLevel::nothing
+                                                    : DiagnosticLevel::errors_and_warnings,
+                           &printed);
         if (!changed && !risks.grid.one_at_a_time)
             return ExitCode::invalid;
         if (!changed)
@@ -183,7 +185,7 @@ static ExitCode risk(RiskArguments const& typed)
     risks.faults = summarize_faults(*scenarios.at(0), risks.grid);
     risks.faults.default_chaos = !default_chaos.empty() && !risks.faults.varied;
     run_each(risks, scenarios, seeds, arguments);
-    fmt::print("{}", in_form(risks, arguments));
+    fmt::print("{}", formatted_risks(risks, arguments));
     if (arguments.format == "csv" && !arguments.quiet)  // CSV has no place for sentences.
         fmt::print(stderr, "{}{}", risk_faults_text(risks), risk_ties_text(risks));
     return conclude_risks(risks);

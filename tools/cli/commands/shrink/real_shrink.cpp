@@ -87,11 +87,11 @@ public:
 
     void remove_steps()
     {
-        Scenario const all = result_.after;
-        kafka::shrink::ddmin(all.timeline.size(), [&](auto const& subsets) {
+        Scenario const original = result_.after;
+        kafka::shrink::ddmin(original.timeline.size(), [&](auto const& subsets) {
             std::vector<Scenario> candidates;
             for (kafka::shrink::Subset const& subset : subsets)
-                candidates.push_back(kafka::shrink::with_steps(all, subset));
+                candidates.push_back(kafka::shrink::with_steps(original, subset));
             return take_first(candidates);
         });
     }

@@ -27,10 +27,10 @@ public:
 
     RunRecord execute(std::size_t run) const override
     {
-        std::int64_t const begun = thread_and_children_cpu_us();
+        std::int64_t const start_us = thread_and_children_cpu_us();
         kafka::Scenario const& scenario = campaign_.scenario_of(run);
         RealRun real = run_in_virtual_time(scenario, campaign_.seed_of(run), kafka_, out_);
-        real.record.cpu_us = thread_and_children_cpu_us() - begun;
+        real.record.cpu_us = thread_and_children_cpu_us() - start_us;
         if (options_.run_twice && is_in_share(run, *options_.run_twice) && !interrupted_flag())
             compare_repetition(real, run_in_virtual_time(scenario, campaign_.seed_of(run), kafka_));
         return std::move(real.record);
@@ -70,11 +70,11 @@ void check_real_sweep_options(SweepArguments const& arguments)
 
 }  // namespace
 
-ExitCode sweep_on_real_kafka(SweepArguments const& given)
+ExitCode sweep_on_real_kafka(SweepArguments const& original)
 {
-    check_real_sweep_options(given);
-    SweepArguments arguments = given;
-    arguments.real_version = version_setting(given.real);
+    check_real_sweep_options(original);
+    SweepArguments arguments = original;
+    arguments.real_version = version_setting(original.real);
     SweepOptions const options = read_sweep_options(arguments);
     std::unique_ptr<Campaign> const campaign = read_or_refuse(arguments);
     if (campaign == nullptr)

@@ -205,9 +205,9 @@ private:
         record.run_twice = runs_twice_;
         record.cpu_us = (std::clock() - started_) / (CLOCKS_PER_SEC / 1000) * 1000;
         SearchDetails details{totals_.counts(), false, {}, causes_};
-        for (auto const& [key, each] : confirmed_) {
-            append_failure(record, each.failure);
-            details.findings.push_back(each.finding);
+        for (auto const& [key, entry] : confirmed_) {
+            append_failure(record, entry.failure);
+            details.findings.push_back(entry.finding);
         }
         std::stable_sort(details.findings.begin(), details.findings.end(),
                          [](auto const& a, auto const& b) { return a.steps < b.steps; });

@@ -16,25 +16,26 @@ namespace odradek::cli {
 namespace {
 
 // A machine resource, its display name, and the remedy when it is saturated.
-struct PartWords {
+struct ResourceText {
     std::string_view part;
-    std::string_view words;
+    std::string_view label;
     std::string_view remedy;
 };
-constexpr std::array part_words{
-    PartWords{"request handlers", "request handlers", "use larger batches or raise num.io.threads"},
-    PartWords{"network threads", "network threads",
-              "use larger batches or raise num.network.threads"},
-    PartWords{"replica fetchers", "replica fetchers",
-              "use larger batches or raise num.replica.fetchers"},
-    PartWords{"cores", "cores", "use larger batches or add brokers"},
-    PartWords{"network in", "network card (in)", "use compression or a faster network card"},
-    PartWords{"network out", "network card (out)", "use compression or a faster network card"},
-    PartWords{"disk", "disk", "use compression or a faster disk"},
-    PartWords{"log", "log of one partition", "add partitions or use larger batches"},
-    PartWords{"sender", "sender thread", "use larger batches or add producers"},
-    PartWords{"send()", "application thread in send()", "add producers"},
-    PartWords{"poll()", "thread in poll()", "add consumers"},
+constexpr std::array resource_texts{
+    ResourceText{"request handlers", "request handlers",
+                 "use larger batches or raise num.io.threads"},
+    ResourceText{"network threads", "network threads",
+                 "use larger batches or raise num.network.threads"},
+    ResourceText{"replica fetchers", "replica fetchers",
+                 "use larger batches or raise num.replica.fetchers"},
+    ResourceText{"cores", "cores", "use larger batches or add brokers"},
+    ResourceText{"network in", "network card (in)", "use compression or a faster network card"},
+    ResourceText{"network out", "network card (out)", "use compression or a faster network card"},
+    ResourceText{"disk", "disk", "use compression or a faster disk"},
+    ResourceText{"log", "log of one partition", "add partitions or use larger batches"},
+    ResourceText{"sender", "sender thread", "use larger batches or add producers"},
+    ResourceText{"send()", "application thread in send()", "add producers"},
+    ResourceText{"poll()", "thread in poll()", "add consumers"},
 };
 
 // The utilization at which a resource counts as saturated, and work starts to queue.
@@ -55,11 +56,12 @@ Busiest busiest_of(kafka::RunResult const& result)
     return busiest;
 }
 
-PartWords words_for(std::string_view part)
+ResourceText resource_text(std::string_view part)
 {
-    auto const* const known = std::find_if(part_words.begin(), part_words.end(),
-                                           [&](PartWords const& one) { return one.part == part; });
-    return known != part_words.end() ? *known : PartWords{part, part, ""};
+    auto const* const known =
+        std::find_if(resource_texts.begin(), resource_texts.end(),
+                     [&](ResourceText const& entry) { return entry.part == part; });
+    return known != resource_texts.end() ? *known : ResourceText{part, part, ""};
 }
 
 // Whether every producer reached its configured rate.
@@ -73,12 +75,12 @@ bool keeps_up(kafka::Scenario const& scenario, kafka::RunResult const& result)
             return false;
         for (kafka::ClientResult const& client : result.clients) {
             // Require 95 % of the expected records, or fewer if random variation explains it.
-            double const wanted = static_cast<double>(client.sending.ns) /
-                                  static_cast<double>(producer->rate->per.ns) *
-                                  static_cast<double>(producer->rate->events);
+            double const expected = static_cast<double>(client.sending.ns) /
+                                    static_cast<double>(producer->rate->per.ns) *
+                                    static_cast<double>(producer->rate->events);
             if (client.workload == workload.name &&
                 static_cast<double>(client.records_acknowledged) <
-                    std::min(0.95 * wanted, wanted - 3 * std::sqrt(wanted) - 1))
+                    std::min(0.95 * expected, expected - 3 * std::sqrt(expected) - 1))
                 return false;
         }
     }
@@ -112,11 +114,12 @@ std::string bottleneck_of(kafka::Scenario const& scenario, kafka::RunResult cons
     if (wait != nullptr && wait->reason.kind == kafka::delays::WaitKind::quota)
         return reason + ": raise the quota";
     Busiest const busiest = busiest_of(result);
-    PartWords const words = words_for(busiest.part.name);
-    std::string const how_busy = fmt::format("{}'s {}, {} % busy", busiest.machine, words.words,
-                                             (busiest.part.thousandths + 5) / 10);
+    ResourceText const resource = resource_text(busiest.part.name);
+    std::string const utilization = fmt::format(
+        "{}'s {}, {} % busy", busiest.machine, resource.label, (busiest.part.thousandths + 5) / 10);
     if (busiest.part.thousandths >= busy_thousandths)
-        return words.remedy.empty() ? how_busy : fmt::format("{}: {}", how_busy, words.remedy);
+        return resource.remedy.empty() ? utilization
+                                       : fmt::format("{}: {}", utilization, resource.remedy);
     if (auto const slow =
             std::ranges::find(result.notices, "consumer-too-slow", &kafka::Notice::name);
         slow != result.notices.end())
@@ -126,7 +129,7 @@ std::string bottleneck_of(kafka::Scenario const& scenario, kafka::RunResult cons
     if (keeps_up(scenario, result))
         return busiest.machine.empty()
                    ? std::string{"no bottleneck at this rate"}
-                   : fmt::format("no bottleneck at this rate (busiest: {})", how_busy);
+                   : fmt::format("no bottleneck at this rate (busiest: {})", utilization);
     return "waiting for responses on each connection: use larger batches or add producers";
 }
 

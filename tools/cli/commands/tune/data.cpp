@@ -39,8 +39,8 @@ Json row_json(Tuning const& tuning, TunedRow const& row)
                                   {"consuming", row.cross_rack->consuming},
                                   {"other", row.cross_rack->other}};
     json["bottleneck"] = row.bottleneck;
-    if (!row.broken.empty())
-        json["notKept"] = row.broken;
+    if (!row.violated.empty())
+        json["notKept"] = row.violated;
     json["hosts"] = Json::array();
     for (HostUse const& host : row.hosts)
         json["hosts"].push_back({{"name", host.name},
@@ -86,15 +86,15 @@ std::string tuning_csv(Tuning const& tuning)
     for (TunedRow const& row : tuning.rows) {
         for (std::string const& value : row.trial.values)
             text += csv_cell(value) + ",";
-        HostUse const most = row.busiest();
+        HostUse const peak = row.busiest();
         auto const optional = [](std::optional<std::int64_t> const& us) {
             return us ? std::to_string(*us) : std::string{};
         };
         text += fmt::format("{:.1f},{:.0f},{},{},{},{},{},{},{},{},{},{},{},{}\n",
                             row.records_per_second, row.bytes_per_second, row.p50_us, row.p99_us,
                             row.p999_us, row.max_us, optional(row.read_p50_us),
-                            optional(row.read_p99_us), share(most.cpu), share(most.network),
-                            share(most.disk), csv_cell(row.bottleneck), csv_cell(row.broken),
+                            optional(row.read_p99_us), share(peak.cpu), share(peak.network),
+                            share(peak.disk), csv_cell(row.bottleneck), csv_cell(row.violated),
                             csv_cell(row.error));
     }
     return text;

@@ -49,15 +49,15 @@ std::int64_t share_busy(kafka::MachineResult const& machine, std::string_view na
 
 HostUse TunedRow::busiest() const
 {
-    HostUse most;
+    HostUse peak;
     for (HostUse const& host : hosts) {
         if (!host.name.starts_with("broker"))
             continue;
-        most.cpu = std::max(most.cpu, host.cpu);
-        most.network = std::max(most.network, host.network);
-        most.disk = std::max(most.disk, host.disk);
+        peak.cpu = std::max(peak.cpu, host.cpu);
+        peak.network = std::max(peak.network, host.network);
+        peak.disk = std::max(peak.disk, host.disk);
     }
-    return most;
+    return peak;
 }
 
 TunedRow row_of(Trial const& trial, kafka::Scenario const& scenario, RunRecord const& run)
@@ -67,7 +67,7 @@ TunedRow row_of(Trial const& trial, kafka::Scenario const& scenario, RunRecord c
     row.error = run.error;
     kafka::RunResult const& result = run.result;
     row.cross_rack = result.cross_rack;
-    row.broken = violated_invariants_text(result);
+    row.violated = violated_invariants_text(result);
     for (kafka::ClientResult const& client : result.clients) {
         if (client.producer)
             add_producer(row, client);

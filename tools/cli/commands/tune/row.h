@@ -23,8 +23,8 @@ struct HostUse {
 
 struct TunedRow {
     Trial trial;
-    std::string error;   // Empty unless the trial has no result.
-    std::string broken;  // The violated invariants, such as "lost-write, duplicate".
+    std::string error;     // Empty unless the trial has no result.
+    std::string violated;  // The violated invariants, such as "lost-write, duplicate".
     double records_per_second{0};
     double bytes_per_second{0};
     std::int64_t p50_us{0};  // From send() to the acknowledgement, for the slowest producer.

@@ -152,8 +152,8 @@ std::string tuning_text(Tuning const& tuning, bool verbose, Paint const& paint)
         if (!row.error.empty())
             continue;
         text += paragraph("  ", 4, row.bottleneck);
-        if (!row.broken.empty())
-            text += "  " + paint.warning("violated: " + row.broken) + "\n";
+        if (!row.violated.empty())
+            text += "  " + paint.warning("violated: " + row.violated) + "\n";
         if (row.read_p50_us)
             text += fmt::format("  end-to-end latency p50 {} ms, p99 {} ms\n",
                                 ms_text(*row.read_p50_us), ms_text(*row.read_p99_us));

@@ -35,8 +35,9 @@ std::optional<std::vector<ScenarioRef>> scenarios_of(ScenarioText const& text,
     std::vector<ScenarioRef> scenarios;
     std::vector<Trial> possible;
     for (Trial& trial : grid.trials) {
-        std::optional<Scenario> scenario = read_for_trial(
-            text, arguments, trial.sets, grid.one_at_a_time ? Told::nothing : Told::errors);
+        std::optional<Scenario> scenario =
+            read_for_trial(text, arguments, trial.sets,
+                           grid.one_at_a_time ? DiagnosticLevel::nothing : DiagnosticLevel::errors);
         if (!scenario && !grid.one_at_a_time)
             return {};
         if (!scenario)
@@ -50,18 +51,19 @@ std::optional<std::vector<ScenarioRef>> scenarios_of(ScenarioText const& text,
 
 }  // namespace
 
-static ExitCode tune(TuneArguments const& typed)
+static ExitCode tune(TuneArguments const& original)
 {
-    if (typed.files.size() != 1)
-        throw usage_error(typed.files.empty()
+    if (original.files.size() != 1)
+        throw usage_error(original.files.empty()
                               ? std::string{"tune needs a scenario file"}
-                              : fmt::format("unexpected argument \"{}\"", typed.files[1]),
+                              : fmt::format("unexpected argument \"{}\"", original.files[1]),
                           "try `odradek tune producer-perf-test --try acks=1,all`");
-    choose("--format", typed.format, {"text", "json", "csv"});
-    TuneArguments arguments = typed;
+    choose("--format", original.format, {"text", "json", "csv"});
+    TuneArguments arguments = original;
     arguments.set.emplace_back("/sweep={}");  // A sweep would override the trial values.
     ScenarioText const text = find_scenario(arguments.files.front());  // Once: it may be stdin.
-    std::optional<Scenario> const file = read_for_trial(text, arguments, {}, Told::warnings_too);
+    std::optional<Scenario> const file =
+        read_for_trial(text, arguments, {}, DiagnosticLevel::errors_and_warnings);
     if (!file)
         return ExitCode::invalid;
     for (std::string& set : machines_for_all(*file))

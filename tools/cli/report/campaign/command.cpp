@@ -16,8 +16,8 @@ namespace odradek::cli {
 
 namespace {
 
-// Why the folder is not complete; empty if it is.
-std::string failure_to_finish(SweepFolder& folder, CampaignResult const& result)
+// Finishes the folder. Returns the error, or an empty string.
+std::string try_finish_folder(SweepFolder& folder, CampaignResult const& result)
 {
     try {
         folder.finish(result, campaign_csv(result), campaign_json(result));
@@ -27,36 +27,36 @@ std::string failure_to_finish(SweepFolder& folder, CampaignResult const& result)
     }
 }
 
-void print_tail(CampaignResult const& result, Conductor const& conductor,
-                SweepArguments const& arguments, bool keep_going)
+void print_sweep_epilogue(CampaignResult const& result, Conductor const& conductor,
+                          SweepArguments const& arguments, bool keep_going)
 {
     if (!arguments.quiet) {
         CampaignRunner const& runner = conductor.runner();
-        Progress const& shown = runner.totals;
-        if (conductor.taken_up() != 0)
-            fmt::print(stderr, "{} {} were already complete\n", conductor.taken_up(),
+        Progress const& totals = runner.totals;
+        if (conductor.resumed_count() != 0)
+            fmt::print(stderr, "{} {} were already complete\n", conductor.resumed_count(),
                        result.campaign->units());
-        if (shown.runs_done != 0)
+        if (totals.runs_done != 0)
             fmt::print(stderr, "{} {}, {} ms of CPU time each\n",
-                       result.campaign->count_text(shown.runs_done), runner.timing_text(),
-                       conductor.cpu_us() / 1000 / static_cast<std::int64_t>(shown.runs_done));
-        std::size_t const left = result.planned_count() - result.run_count();
+                       result.campaign->count_text(totals.runs_done), runner.timing_text(),
+                       conductor.cpu_us() / 1000 / static_cast<std::int64_t>(totals.runs_done));
+        std::size_t const remaining = result.planned_count() - result.run_count();
         std::string const out =
             arguments.out.empty() || arguments.with_programs
                 ? ""
                 : fmt::format(": odradek sweep --out {}", shell_word(arguments.out));
         bool const stopped = !keep_going && result.code != ExitCode::interrupted &&
-                             !runner.out_of_time() && left != 0;
-        if (runner.out_of_time() && left != 0)
+                             !runner.out_of_time() && remaining != 0;
+        if (runner.out_of_time() && remaining != 0)
             fmt::print(stderr, "the time budget of {} expired after {} of {} {}\n",
                        arguments.time_budget, result.run_count(), result.planned_count(),
                        result.campaign->units());
         if (stopped)
             fmt::print(stderr,
-                       "stopped at the first failure; --keep-going runs the remaining {}{}\n", left,
-                       out.empty() ? "" : out + " --keep-going");
-        else if (left != 0 && !out.empty())
-            fmt::print(stderr, "to resume the remaining {}{}\n", left, out);
+                       "stopped at the first failure; --keep-going runs the remaining {}{}\n",
+                       remaining, out.empty() ? "" : out + " --keep-going");
+        else if (remaining != 0 && !out.empty())
+            fmt::print(stderr, "to resume the remaining {}{}\n", remaining, out);
     }
     // The text of a failed test already has this command.
     if (!arguments.with_programs || arguments.format != "text" || result.code != ExitCode::violated)
@@ -120,23 +120,23 @@ ExitCode run_campaign(Campaign const& campaign, SweepArguments const& arguments,
     }
     Conductor conductor(campaign, options, executor, folder ? &*folder : nullptr);
     if (folder)
-        conductor.take_up(folder->runs(campaign));
+        conductor.resume_from(folder->runs(campaign));
     RunsDone done = conductor.perform();
     executor.finish(done);
     save_findings(campaign, done, arguments.out);
     CampaignResult result = sum_up(campaign, options.shard, std::move(done), interrupted_flag(),
                                    read_max_inconclusive(arguments));
-    std::string not_written = conductor.folder_failure();
-    if (folder && not_written.empty() && !interrupted_flag())
-        not_written = failure_to_finish(*folder, result);
-    if (!not_written.empty() &&
+    std::string folder_error = conductor.folder_failure();
+    if (folder && folder_error.empty() && !interrupted_flag())
+        folder_error = try_finish_folder(*folder, result);
+    if (!folder_error.empty() &&
         (result.code == ExitCode::held || result.code == ExitCode::inconclusive))
         result.code = ExitCode::io;
     put_out(result, arguments);
-    if (!not_written.empty())
+    if (!folder_error.empty())
         fmt::print(stderr, "odradek: {}; the result is valid, but the --out folder is incomplete\n",
-                   not_written);
-    print_tail(result, conductor, arguments, options.keep_going);
+                   folder_error);
+    print_sweep_epilogue(result, conductor, arguments, options.keep_going);
     return result.code;
 }
 

@@ -43,18 +43,18 @@ std::string junit_time(std::optional<std::int64_t> ns)
     return ns ? fmt::format("{}.{:03}", *ns / 1'000'000'000, *ns / 1'000'000 % 1000) : "0";
 }
 
-std::string case_xml(std::string const& suite, JunitCase const& each)
+std::string case_xml(std::string const& suite, JunitCase const& test_case)
 {
     std::string body;
-    if (each.status == JunitCase::Status::skipped)
-        body = fmt::format("      <skipped message=\"{}\"/>\n", xml(each.message));
-    if (each.status == JunitCase::Status::failed)
-        body = fmt::format("      <failure message=\"{}\">{}</failure>\n", xml(each.message),
-                           xml(each.text));
-    else if (!each.text.empty())
-        body += fmt::format("      <system-out>{}</system-out>\n", xml(each.text));
+    if (test_case.status == JunitCase::Status::skipped)
+        body = fmt::format("      <skipped message=\"{}\"/>\n", xml(test_case.message));
+    if (test_case.status == JunitCase::Status::failed)
+        body = fmt::format("      <failure message=\"{}\">{}</failure>\n", xml(test_case.message),
+                           xml(test_case.text));
+    else if (!test_case.text.empty())
+        body += fmt::format("      <system-out>{}</system-out>\n", xml(test_case.text));
     return fmt::format("    <testcase classname=\"{}\" name=\"{}\" time=\"{}\"{}\n", xml(suite),
-                       xml(sim::one_line(each.name)), junit_time(each.ns),
+                       xml(sim::one_line(test_case.name)), junit_time(test_case.ns),
                        body.empty() ? "/>" : ">\n" + body + "    </testcase>");
 }
 
@@ -64,13 +64,13 @@ struct JunitTotals {
     std::size_t skipped{0};
     std::optional<std::int64_t> ns;
 
-    void add(JunitCase const& each)
+    void add(JunitCase const& test_case)
     {
         ++tests;
-        failures += each.status == JunitCase::Status::failed;
-        skipped += each.status == JunitCase::Status::skipped;
-        if (each.ns)
-            ns = ns.value_or(0) + *each.ns;
+        failures += test_case.status == JunitCase::Status::failed;
+        skipped += test_case.status == JunitCase::Status::skipped;
+        if (test_case.ns)
+            ns = ns.value_or(0) + *test_case.ns;
     }
 };
 
@@ -79,26 +79,26 @@ struct JunitTotals {
 std::string junit_xml(std::vector<JunitSuite> const& suites)
 {
     std::string body;
-    JunitTotals all;
+    JunitTotals totals;
     for (JunitSuite const& suite : suites) {
         std::string cases;
-        JunitTotals own;
-        for (JunitCase const& each : suite.cases) {
-            cases += case_xml(suite.name, each);
-            own.add(each);
-            all.add(each);
+        JunitTotals suite_totals;
+        for (JunitCase const& test_case : suite.cases) {
+            cases += case_xml(suite.name, test_case);
+            suite_totals.add(test_case);
+            totals.add(test_case);
         }
         if (!suite.output.empty())
             cases += fmt::format("    <system-out>{}</system-out>\n", xml(suite.output));
         body += fmt::format("  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"0\" "
                             "skipped=\"{}\" time=\"{}\">\n{}  </testsuite>\n",
-                            xml(suite.name), own.tests, own.failures, own.skipped,
-                            junit_time(own.ns), cases);
+                            xml(suite.name), suite_totals.tests, suite_totals.failures,
+                            suite_totals.skipped, junit_time(suite_totals.ns), cases);
     }
     return fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
                        "<testsuites name=\"odradek\" tests=\"{}\" failures=\"{}\" errors=\"0\" "
                        "time=\"{}\">\n{}</testsuites>\n",
-                       all.tests, all.failures, junit_time(all.ns), body);
+                       totals.tests, totals.failures, junit_time(totals.ns), body);
 }
 
 }  // namespace odradek::cli

@@ -195,13 +195,14 @@ std::string searches_csv(CampaignResult const& result)
                        "runs,failedRuns,inconclusiveRuns,states,cutShort,repeat";
     text += cause_columns;
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
-        Campaign::Part const& which = campaign.parts()[part];
-        kafka::Scenario const& scenario = *campaign.variant_of(which).scenario;
+        Campaign::Part const& campaign_part = campaign.parts()[part];
+        kafka::Scenario const& scenario = *campaign.variant_of(campaign_part).scenario;
         for (RunRecord const* search : result.of_part(part)) {
             SearchCounts const& counts = search_details(*search).counts;
-            text += fmt::format("{},{},{},{},{},{},", csv_cell(campaign.sweep_of(which).file),
-                                csv_cell(scenario.name), csv_cell(scenario.variant), search->seed,
-                                to_string(search->outcome), csv_cell(violations_text({search})));
+            text +=
+                fmt::format("{},{},{},{},{},{},", csv_cell(campaign.sweep_of(campaign_part).file),
+                            csv_cell(scenario.name), csv_cell(scenario.variant), search->seed,
+                            to_string(search->outcome), csv_cell(violations_text({search})));
             text += fmt::format("{},{},{},{},", search->result.end.ns, search->result.digest,
                                 search->result.events, csv_cell(deciding_notices(search->result)));
             text += fmt::format("{},{},{},{},{},{}", counts.runs, counts.failed_runs,

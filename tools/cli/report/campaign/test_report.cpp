@@ -12,9 +12,9 @@
 namespace odradek::cli {
 
 void write_test_reports(std::vector<ReportFile> const& files, report::ReportData data,
-                        std::vector<report::Candidate> const& all)
+                        std::vector<report::Candidate> const& all_candidates)
 {
-    std::vector<report::Candidate> candidates = all;
+    std::vector<report::Candidate> candidates = all_candidates;
     for (report::Candidate& candidate : candidates)
         if (!test_details(*candidate.record).can_replay())
             candidate.scenario = nullptr;

@@ -9,6 +9,6 @@ namespace odradek::cli {
 
 // Lists all runs, but shows details only for runs with a folder.
 void write_test_reports(std::vector<ReportFile> const& files, report::ReportData data,
-                        std::vector<report::Candidate> const& all);
+                        std::vector<report::Candidate> const& all_candidates);
 
 }  // namespace odradek::cli

@@ -43,19 +43,21 @@ std::vector<TestProblem> test_problems(RunRecord const& run)
                 {violation.name, violation.what, violation.because, violation.parts});
     // A flow describes the same loss with the application's own ID.
     if (std::ranges::count(problems, "output-missing", &TestProblem::name) != 0)
-        std::stable_partition(problems.begin(), problems.end(), [](TestProblem const& one) {
-            return one.name != "inconsistent-offsets" && one.name != "lost-write";
+        std::stable_partition(problems.begin(), problems.end(), [](TestProblem const& entry) {
+            return entry.name != "inconsistent-offsets" && entry.name != "lost-write";
         });
-    for (kafka::ExpectationResult const& each : result.expectations)
-        if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes)
-            problems.push_back({each.name, fmt::format("{}{}: {}", each.name, unmet_text(each.kind),
-                                                       each.detail)});
+    for (kafka::ExpectationResult const& expectation : result.expectations)
+        if (!expectation.held && expectation.kind != kafka::ExpectationResult::Kind::sometimes)
+            problems.push_back(
+                {expectation.name, fmt::format("{}{}: {}", expectation.name,
+                                               unmet_text(expectation.kind), expectation.detail)});
     if (!run.divergence.empty())
         problems.push_back(
             {"not deterministic", run.divergence.substr(0, run.divergence.find('\n'))});
     if (run.outcome == Outcome::inconclusive) {
-        auto const reason = std::ranges::find_if(
-            result.notices, [](kafka::Notice const& one) { return one.untried && !one.expected; });
+        auto const reason = std::ranges::find_if(result.notices, [](kafka::Notice const& entry) {
+            return entry.untried && !entry.expected;
+        });
         if (result.inconclusive_because.empty() && reason != result.notices.end())
             problems.push_back({"inconclusive", reason->what, {}, reason->parts});
         else
@@ -103,8 +105,8 @@ std::string without_quoted_lines(std::string const& message, kafka::MessageParts
 std::string wrapped_evidence(TestProblem const& problem)
 {
     std::string text;
-    for (std::string const& fact : problem.evidence)
-        text += paragraph("    ", 4, fact);
+    for (std::string const& line : problem.evidence)
+        text += paragraph("    ", 4, line);
     return text;
 }
 
@@ -162,8 +164,8 @@ std::string flow_total_lines(std::vector<RunRecord const*> const& runs, std::str
         }
     }
     // "0 missing" would mislead if a run ended before that check.
-    auto const if_any = [](std::uint64_t count, std::string_view what) {
-        return count == 0 ? "" : fmt::format(", {} {}", count, what);
+    auto const if_any = [](std::uint64_t count, std::string_view label) {
+        return count == 0 ? "" : fmt::format(", {} {}", count, label);
     };
     std::string text;
     for (std::size_t i = 0; i < totals.size(); ++i) {
@@ -186,11 +188,12 @@ std::string test_notice_lines(std::vector<RunRecord const*> const& runs, std::st
     for (NoticeKind const& kind : notice_kinds(runs)) {
         if (kind.first.name == "not-checked" && !with_coverage)
             continue;
-        std::string words = prefix + without_quoted_lines(kind.first.what, kind.first.parts) +
-                            (kind.first.expected ? " (expected)" : "");
+        std::string message = prefix + without_quoted_lines(kind.first.what, kind.first.parts) +
+                              (kind.first.expected ? " (expected)" : "");
         if (runs.size() > 1 && kind.first.name != "not-checked")
-            words += fmt::format(" (seed {}; in {} of {} runs)", kind.seed, kind.runs, runs.size());
-        text += wrapped_message("  note:    ", words, kind.first.parts.quoted_lines);
+            message +=
+                fmt::format(" (seed {}; in {} of {} runs)", kind.seed, kind.runs, runs.size());
+        text += wrapped_message("  note:    ", message, kind.first.parts.quoted_lines);
     }
     std::set<std::uint16_t> ports;
     for (RunRecord const* run : runs)
@@ -210,13 +213,13 @@ std::string required_acl_lines(CampaignResult const& result)
 {
     Campaign const& campaign = *result.campaign;
     std::set<std::string> commands;
-    bool is_wanted = false;
+    bool prints_acls = false;
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
-        is_wanted |= campaign.variant_of(campaign.parts()[part]).scenario->security.print_acls;
+        prints_acls |= campaign.variant_of(campaign.parts()[part]).scenario->security.print_acls;
         for (RunRecord const* run : result.of_part(part))
             commands.merge(std::set{test_details(*run).required_acls});
     }
-    return is_wanted ? required_acls_text(commands) : "";
+    return prints_acls ? required_acls_text(commands) : "";
 }
 
 }  // namespace

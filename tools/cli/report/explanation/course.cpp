@@ -22,12 +22,12 @@ using report::RecordedOutage;
 using report::RecordedRun;
 using report::RecordedStep;
 
-bool is_done_to_cluster(RecordedStep const& step) { return !step.process && step.input.empty(); }
+bool is_cluster_action(RecordedStep const& step) { return !step.process && step.input.empty(); }
 
 // The step's text without names and numbers, which identifies recurring steps.
 std::string without_names(RecordedStep const& step)
 {
-    std::string gist;
+    std::string pattern;
     std::string_view rest = step.what;
     while (!rest.empty()) {
         std::size_t const end = std::min(rest.find(' '), rest.size());
@@ -38,10 +38,10 @@ std::string without_names(RecordedStep const& step)
             std::any_of(word.begin(), word.end(),
                         [](unsigned char c) { return std::isdigit(c) != 0; }) ||
             std::find(step.about.begin(), step.about.end(), bare) != step.about.end();
-        gist += is_name ? std::string_view{"#"} : word;
-        gist += ' ';
+        pattern += is_name ? std::string_view{"#"} : word;
+        pattern += ' ';
     }
-    return gist;
+    return pattern;
 }
 
 // The longest write outage, or null if the run had no such outage.
@@ -55,9 +55,10 @@ RecordedOutage const* worst_outage(RecordedRun const& run)
     return worst;
 }
 
-bool has_to_do_with(RecordedStep const& step, RecordedOutage const& outage, RecordedRun const& run)
+bool relates_to_outage(RecordedStep const& step, RecordedOutage const& outage,
+                       RecordedRun const& run)
 {
-    if (is_done_to_cluster(step))
+    if (is_cluster_action(step))
         return step.at == outage.from;
     return outage.from <= step.at && step.at <= outage.to &&
            std::find(step.about.begin(), step.about.end(), run.partitions[outage.partition].name) !=
@@ -66,26 +67,26 @@ bool has_to_do_with(RecordedStep const& step, RecordedOutage const& outage, Reco
 
 // Skips the startup before the first action. Among the remaining steps, favours actions and their
 // effects, the first step of each kind, and the steps related to the worst outage.
-std::vector<CourseStep> steps_that_matter(RecordedRun const& run)
+std::vector<CourseStep> important_steps(RecordedRun const& run)
 {
-    constexpr std::uint8_t least_weight = 2;
-    auto begin = std::find_if(run.steps.begin(), run.steps.end(), is_done_to_cluster);
+    constexpr std::uint8_t min_weight = 2;
+    auto begin = std::find_if(run.steps.begin(), run.steps.end(), is_cluster_action);
     if (begin == run.steps.end())
         begin = run.steps.begin();
     RecordedOutage const* const worst = worst_outage(run);
     std::vector<std::pair<int, CourseStep>> candidates;
     std::multiset<std::string> known;
     for (auto step = begin; step != run.steps.end(); ++step) {
-        if (step->weight < least_weight)
+        if (step->weight < min_weight)
             continue;
-        std::string gist = without_names(*step);
-        int const again = static_cast<int>(std::min<std::size_t>(known.count(gist), 9));
-        known.insert(std::move(gist));
-        int const merit = 10 * step->weight + (is_done_to_cluster(*step) ? 5 : 0) -
-                          (again == 0 ? 0 : 12 + again) +
-                          (worst != nullptr && has_to_do_with(*step, *worst, run) ? 40 : 0);
+        std::string pattern = without_names(*step);
+        int const repeats = static_cast<int>(std::min<std::size_t>(known.count(pattern), 9));
+        known.insert(std::move(pattern));
+        int const score = 10 * step->weight + (is_cluster_action(*step) ? 5 : 0) -
+                          (repeats == 0 ? 0 : 12 + repeats) +
+                          (worst != nullptr && relates_to_outage(*step, *worst, run) ? 40 : 0);
         candidates.emplace_back(
-            merit, CourseStep{step->at, step->process ? run.processes[*step->process].name : "",
+            score, CourseStep{step->at, step->process ? run.processes[*step->process].name : "",
                               step->what});
     }
     std::vector<std::size_t> order(candidates.size());
@@ -95,12 +96,12 @@ std::vector<CourseStep> steps_that_matter(RecordedRun const& run)
         return candidates[a].first > candidates[b].first;
     });
     for (std::size_t rank = 0; rank < order.size(); ++rank) {
-        auto& [merit, step] = candidates[order[rank]];
+        auto& [score, step] = candidates[order[rank]];
         // Keep mere repetitions out of the short form.
-        step.rank = merit < 10 ? std::max(rank, course_in_short) : rank;
+        step.rank = score < 10 ? std::max(rank, course_in_short) : rank;
     }
     std::vector<CourseStep> steps;
-    for (auto& [merit, step] : candidates)
+    for (auto& [score, step] : candidates)
         steps.push_back(std::move(step));
     return steps;
 }
@@ -111,10 +112,10 @@ std::optional<kafka::RecordDelay> slowest_write(kafka::RunResult const& result)
 {
     std::optional<kafka::RecordDelay> slowest;
     if (result.delays)
-        for (kafka::WorkloadDelays const& one : result.delays->workloads)
-            if (one.role == kafka::WorkloadDelays::Role::producer && one.longest &&
-                (!slowest || one.longest->total() > slowest->total()))
-                slowest = one.longest;
+        for (kafka::WorkloadDelays const& workload : result.delays->workloads)
+            if (workload.role == kafka::WorkloadDelays::Role::producer && workload.longest &&
+                (!slowest || workload.longest->total() > slowest->total()))
+                slowest = workload.longest;
     return slowest;
 }
 
@@ -126,7 +127,7 @@ bool asks_where_time_went(kafka::Scenario const& scenario, Complaint const& comp
 
 static Course course_of(RunThatWentWell const& run, RecordedRun const& recorded)
 {
-    Course course{recorded.summary, steps_that_matter(recorded), {}, {}};
+    Course course{recorded.summary, important_steps(recorded), {}, {}};
     // The remaining analyses need the complete run.
     if (run.until || interrupted_flag())
         return course;

@@ -1,5 +1,5 @@
-// Explains a passing run: its summary, the most important steps, the causes of repeated processing,
-// and the delays of the slowest record.
+// Explains the course of a passing run: its summary, the most important steps, the causes of
+// repeated processing, and the delays of the slowest record.
 #pragma once
 
 #include <cstddef>
@@ -43,6 +43,7 @@ struct Course {
     std::string longest_title{};
 };
 
+// A run without a failure, and the inputs that repeat it.
 struct RunThatWentWell {
     std::shared_ptr<kafka::Scenario const> scenario;
     std::uint64_t seed{0};

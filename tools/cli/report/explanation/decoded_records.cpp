@@ -28,9 +28,9 @@ std::vector<DecodedRecords::Line> DecodedRecords::appended(kafka::Observation co
     auto const& decoder = decoders_.try_emplace(topic, scenario, topic).first->second;
     auto const* const registry = scenario.external ? cluster_.gateway().schema_registry() : nullptr;
     std::vector<Line> lines;
-    std::int32_t place = 0;
+    std::int32_t index = 0;
     for (kafka::RecordInFile const& record : kafka::serving::producer_records(*append->batch)) {
-        kafka::RecordId const id = append->batch->record(place++);
+        kafka::RecordId const id = append->batch->record(index++);
         if (auto const decoded = decoder.decode(record, registry); decoded.has_schema())
             lines.push_back(
                 {id, cluster_.names().process_of(append->batch->client),
@@ -53,8 +53,8 @@ find_decoded_record(std::shared_ptr<kafka::Scenario const> const& scenario, std:
     kafka::Cluster cluster(scenario, seed);
     DecodedRecords records(cluster);
     std::pair<std::string, std::string> found;
-    cluster.listen_to_facts([&](kafka::check::Fact const& fact) {
-        for (DecodedRecords::Line const& line : records.appended(fact.is))
+    cluster.listen_to_facts([&](kafka::check::Fact const& observed) {
+        for (DecodedRecords::Line const& line : records.appended(observed.is))
             if (std::string const name = cluster.names().record(line.record);
                 matches(line.record, name))
                 found = {name, line.summary};

@@ -95,25 +95,25 @@ void IdFollower::on_program_event(kafka::ProgramEvent const& event)
                event.kind == Kind::stdout_line ? "stdout: " : "stderr: ", event.text);
 }
 
-void IdFollower::on_observation(kafka::check::Fact const& fact)
+void IdFollower::on_observation(kafka::check::Fact const& observed)
 {
     if (spellings_.empty())
         return;
-    if (auto const* const append = get_if<kafka::RecordsAppended>(&fact.is)) {
+    if (auto const* const append = get_if<kafka::RecordsAppended>(&observed.is)) {
         if (append->as_leader && append->batch->from_producer() && !append->batch->control)
             on_appended(*append);
-    } else if (auto const* const request = get_if<kafka::ServiceRequest>(&fact.is)) {
+    } else if (auto const* const request = get_if<kafka::ServiceRequest>(&observed.is)) {
         if (!request->responded)
-            search("service", *fact.process,
+            search("service", *observed.process,
                    fmt::format("receives from {}: ", cluster_.names().client(request->client)),
                    without_http_headers(request->text));
-    } else if (auto const* const commit = get_if<kafka::OffsetCommitted>(&fact.is)) {
-        for (Place& place : records_)
-            if (place.partition == commit->partition && place.offset < commit->offset.value &&
-                place.passing_groups.insert(commit->group).second)
-                add({"group", cluster_.now(), *fact.process,
+    } else if (auto const* const commit = get_if<kafka::OffsetCommitted>(&observed.is)) {
+        for (RecordPosition& position : records_)
+            if (position.partition == commit->partition && position.offset < commit->offset.value &&
+                position.passing_groups.insert(commit->group).second)
+                add({"group", cluster_.now(), *observed.process,
                      fmt::format("group {} commits past {} offset {}{}", commit->group,
-                                 cluster_.names().partition(place.partition), place.offset,
+                                 cluster_.names().partition(position.partition), position.offset,
                                  commit->transactional ? " in a transaction" : "")});
     }
 }

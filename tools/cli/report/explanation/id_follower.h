@@ -18,11 +18,11 @@ public:
     IdFollower(kafka::Cluster const& cluster, std::string const& id, std::size_t max_entries);
 
     void on_program_event(kafka::ProgramEvent const& event);
-    void on_observation(kafka::check::Fact const& fact);
+    void on_observation(kafka::check::Fact const& observed);
     ProgramTrace::Trail const& trail() const { return trail_; }
 
 private:
-    struct Place {
+    struct RecordPosition {
         kafka::TopicPartition partition;
         std::int64_t offset{0};
         std::set<std::string> passing_groups{};
@@ -39,7 +39,7 @@ private:
     std::vector<std::string> spellings_;  // The ID, and the {uuid} of a number.
     std::size_t max_entries_;
     std::map<std::string, kafka::serving::RecordDecoder> decoders_;  // By topic.
-    std::vector<Place> records_;
+    std::vector<RecordPosition> records_;
     ProgramTrace::Trail trail_;
 };
 

@@ -51,35 +51,35 @@ public:
                 event.text);
     }
 
-    void on_observation(kafka::check::Fact const& fact)
+    void on_observation(kafka::check::Fact const& observed)
     {
-        auto const partition = [&](auto const* of) {
-            return cluster_.names().partition(of->partition);
+        auto const partition = [&](auto const* event) {
+            return cluster_.names().partition(event->partition);
         };
-        follower_.on_observation(fact);
-        for (DecodedRecords::Line const& line : records_.appended(fact.is))
+        follower_.on_observation(observed);
+        for (DecodedRecords::Line const& line : records_.appended(observed.is))
             if (line.writer < cluster_.clients().size())
                 add("record", instance(line.writer), line.text());
-        if (auto const* const request = get_if<kafka::ExternalRequest>(&fact.is)) {
+        if (auto const* const request = get_if<kafka::ExternalRequest>(&observed.is)) {
             if (!request->responded)
-                on_request(*request, *fact.process);
-        } else if (auto const* const served = get_if<kafka::ServiceRequest>(&fact.is)) {
-            on_service_request(*served, *fact.process);
-        } else if (auto const* const written = get_if<kafka::RecordsAcknowledged>(&fact.is)) {
+                on_request(*request, *observed.process);
+        } else if (auto const* const served = get_if<kafka::ServiceRequest>(&observed.is)) {
+            on_service_request(*served, *observed.process);
+        } else if (auto const* const written = get_if<kafka::RecordsAcknowledged>(&observed.is)) {
             if (written->base_offset != kafka::no_offset)
                 add_request(written->client,
                             fmt::format("write to {} is acknowledged at offset {}",
                                         partition(written), written->base_offset.value));
-        } else if (auto const* const error = get_if<kafka::ProduceError>(&fact.is)) {
+        } else if (auto const* const error = get_if<kafka::ProduceError>(&observed.is)) {
             add_request(error->client, fmt::format("write to {} fails with {}", partition(error),
                                                    to_string(error->error)));
-        } else if (auto const* const commit = get_if<kafka::OffsetCommitted>(&fact.is)) {
-            add("group", *fact.process,
+        } else if (auto const* const commit = get_if<kafka::OffsetCommitted>(&observed.is)) {
+            add("group", *observed.process,
                 fmt::format("group {} commits offset {} of {}{}", commit->group,
                             commit->offset.value, partition(commit),
                             commit->transactional ? " in a transaction" : ""));
-        } else if (auto const* const group = get_if<kafka::GroupStateChanged>(&fact.is)) {
-            add("group", *fact.process,
+        } else if (auto const* const group = get_if<kafka::GroupStateChanged>(&observed.is)) {
+            add("group", *observed.process,
                 fmt::format("group {} becomes {}{}", group->group, name_of(group->to),
                             group->reason.empty() ? "" : ": " + group->reason));
         }
@@ -98,12 +98,12 @@ public:
     ProgramTrace finish()
     {
         offer_trigger();
-        for (kafka::Deed deed : effective_actions(cluster_)) {
+        for (kafka::Deed applied : effective_actions(cluster_)) {
             sim::Instant const end =
-                deed.undone.value_or(deed.action.lasts ? cluster_.heal_time() : deed.at);
-            if (deed.action.lasts)
-                deed.action.lasts = kafka::DurationSpec::constant(end - deed.at);
-            offer({"fault", deed.at, "", kafka::explain::words_of(deed, cluster_)}, end);
+                applied.undone.value_or(applied.action.lasts ? cluster_.heal_time() : applied.at);
+            if (applied.action.lasts)
+                applied.action.lasts = kafka::DurationSpec::constant(end - applied.at);
+            offer({"fault", applied.at, "", kafka::explain::words_of(applied, cluster_)}, end);
         }
         offer({"lifecycle", cluster_.heal_time(), "", "all faults are healed"},
               cluster_.heal_time());
@@ -176,10 +176,10 @@ private:
     void offer_trigger()
     {
         std::optional<Entry> const poll = std::exchange(last_poll_, std::nullopt);
-        auto const& deeds = cluster_.deeds();
-        for (auto deed = deeds.rbegin(); poll && deed != deeds.rend() && deed->at >= poll->time;
-             ++deed)
-            if ((deed->at - poll->time).ns <= 1)
+        auto const& actions = cluster_.deeds();
+        for (auto applied = actions.rbegin();
+             poll && applied != actions.rend() && applied->at >= poll->time; ++applied)
+            if ((applied->at - poll->time).ns <= 1)
                 return offer(*poll, poll->time);
     }
 
@@ -216,7 +216,8 @@ ProgramTrace trace_programs(kafka::Cluster& cluster, Complaint const& violation,
     ProgramTracer tracer(cluster, violation, full);
     cluster.listen_to_programs(
         [&](kafka::ProgramEvent const& event) { tracer.on_program_event(event); });
-    cluster.listen_to_facts([&](kafka::check::Fact const& fact) { tracer.on_observation(fact); });
+    cluster.listen_to_facts(
+        [&](kafka::check::Fact const& observed) { tracer.on_observation(observed); });
     cluster.listen([&](sim::StoryEvent const& event) { tracer.on_story_event(event); });
     cluster.run_until(kafka::explain::planned_settle(cluster.scenario()));
     cluster.listen({});
@@ -229,10 +230,10 @@ std::vector<kafka::Deed> effective_actions(kafka::Cluster const& cluster)
 {
     std::vector<kafka::Deed> actions;
     std::uint32_t request_fault = 0;
-    for (kafka::Deed const& deed : cluster.deeds())
-        if (!std::holds_alternative<kafka::DropDetails>(deed.action.with) ||
+    for (kafka::Deed const& applied : cluster.deeds())
+        if (!std::holds_alternative<kafka::DropDetails>(applied.action.with) ||
             cluster.request_faults().has_fired(request_fault++))
-            actions.push_back(deed);
+            actions.push_back(applied);
     return actions;
 }
 

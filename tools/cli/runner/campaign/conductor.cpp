@@ -14,23 +14,23 @@ namespace odradek::cli {
 
 namespace {
 
-// An order is "run 12" or "rerun 12".
-std::size_t run_in(std::string const& order)
+// A worker's task is "run 12" or "rerun 12".
+std::size_t run_of_task(std::string const& task)
 {
-    return std::stoul(order.substr(order.find(' ') + 1));
+    return std::stoul(task.substr(task.find(' ') + 1));
 }
 
 // A worker responds with a run's line, which is a JSON object, or with a UserError as an array.
 std::string worker_response(RunExecutor const& executor, Campaign const& campaign,
-                            std::string const& order)
+                            std::string const& task)
 {
     set_exit_code_for_want_of_memory(static_cast<int>(ExitCode::memory));
     RunLine line;
-    line.run = run_in(order);
+    line.run = run_of_task(task);
     try {
         keep_failure(line.record, [&] {
             line.record =
-                order.starts_with("rerun") ? executor.rerun(line.run) : executor.execute(line.run);
+                task.starts_with("rerun") ? executor.rerun(line.run) : executor.execute(line.run);
         });
     } catch (UserError const& error) {
         return nlohmann::ordered_json::array(
@@ -51,16 +51,16 @@ std::optional<UserError> worker_error(Processes::Done const& done)
     return UserError{fields.at(0).get<ExitCode>(), fields.at(1), fields.at(2), fields.at(3)};
 }
 
-// What a sanitizer or an assertion said in one line that does not depend on addresses; or nothing.
-std::string gist_of(std::string const& last_words)
+// The line of a sanitizer's or an assertion's message that does not depend on addresses, if any.
+std::string crash_summary(std::string const& final_output)
 {
-    for (std::string_view const sign :
+    for (std::string_view const marker :
          {"SUMMARY: ", "runtime error: ", "what():  ", "Assertion "}) {
-        std::size_t const at = last_words.find(sign);
+        std::size_t const at = final_output.find(marker);
         if (at == std::string::npos)
             continue;
-        std::size_t const end = std::min(last_words.find('\n', at), last_words.size());
-        return ": " + last_words.substr(at, end - at);
+        std::size_t const end = std::min(final_output.find('\n', at), final_output.size());
+        return ": " + final_output.substr(at, end - at);
     }
     return {};
 }
@@ -85,12 +85,12 @@ Conductor::Conductor(Campaign const& campaign, SweepOptions const& options,
 
 Processes Conductor::make_workers() const
 {
-    return {options_.jobs, [this](std::string const& order) {
-                return worker_response(executor_, campaign_, order);
+    return {options_.jobs, [this](std::string const& task) {
+                return worker_response(executor_, campaign_, task);
             }};
 }
 
-void Conductor::take_up(std::vector<RunLine> lines)
+void Conductor::resume_from(std::vector<RunLine> lines)
 {
     for (RunLine& line : lines) {
         if (line.record.outcome == Outcome::broken)
@@ -100,33 +100,34 @@ void Conductor::take_up(std::vector<RunLine> lines)
             (options_.keep_going && search.counts.runs < campaign_.runs_per_search())) {
             // The search starts again, and this result stands until the search gets further.
             done_.laws.add(campaign_.part_of(line.run), campaign_.turn_of(line.run), line.laws);
-            take_partial(std::move(line));
+            on_partial_result(std::move(line));
         } else {
             if (has_failed(line.record))
-                stop_behind(campaign_.turn_of(line.run));
+                stop_after(campaign_.turn_of(line.run));
             done_.add(campaign_, std::move(line));
         }
     }
-    std::erase_if(partial_, [&](auto const& each) { return done_.records.contains(each.first); });
-    taken_up_ = done_.records.size();
+    std::erase_if(partial_, [&](auto const& entry) { return done_.records.contains(entry.first); });
+    resumed_count_ = done_.records.size();
 }
 
 RunsDone Conductor::perform()
 {
-    std::size_t mine = 0;
-    for (std::size_t turn = 0; turn < campaign_.run_count(); ++turn)
-        mine += campaign_.is_in(options_.shard, turn);
-    runner_.totals.runs = mine - taken_up_;
+    std::size_t shard_runs = 0;
+    for (std::size_t position = 0; position < campaign_.run_count(); ++position)
+        shard_runs += campaign_.is_in(options_.shard, position);
+    runner_.totals.runs = shard_runs - resumed_count_;
     run_all();
     for (auto& [run, line] : partial_)
-        if (campaign_.turn_of(run) < stop_)
+        if (campaign_.turn_of(run) < stop_position_)
             add_result(std::move(line));
-    done_.cut_behind(campaign_, stop_);
-    for (std::size_t turn = 0; turn < next_turn_; ++turn)
-        if (std::size_t const run = campaign_.run_at(turn);
-            campaign_.is_in(options_.shard, turn) && turn != stop_ && !done_.records.contains(run))
+    done_.cut_behind(campaign_, stop_position_);
+    for (std::size_t position = 0; position < next_position_; ++position)
+        if (std::size_t const run = campaign_.run_at(position);
+            campaign_.is_in(options_.shard, position) && position != stop_position_ &&
+            !done_.records.contains(run))
             executor_.discard(run);
-    if (error_ && error_turn_ == stop_)
+    if (error_ && error_position_ == stop_position_)
         throw UserError{*error_};
     if (folder_failure_.empty())
         rerun_failures();
@@ -138,15 +139,15 @@ void Conductor::run_all()
 {
     Processes processes = make_workers();
     while (!runner_.must_stop()) {
-        while (processes.has_room() && give_next(processes)) {
+        while (processes.has_room() && dispatch_next(processes)) {
         }
         if (!is_waiting(processes))
             break;
         for (Processes::Done const& done : processes.wait(200))
             if (done.is_partial)
-                take_partial(read_run_line(done.answer, campaign_));
+                on_partial_result(read_run_line(done.answer, campaign_));
             else
-                take(done);
+                on_worker_done(done);
         show_progress();
     }
 }
@@ -163,22 +164,22 @@ void Conductor::show_progress()
     for (auto const& [run, line] : partial_)
         searches.push_back(&line.record);
     runner_.progress.say(fmt::format("{}/{} searches, {}", done_.records.size(),
-                                     taken_up_ + runner_.totals.runs,
+                                     resumed_count_ + runner_.totals.runs,
                                      search_counts_text(searches)));
 }
 
-void Conductor::stop_behind(std::size_t turn)
+void Conductor::stop_after(std::size_t position)
 {
     if (!options_.keep_going)
-        stop_ = std::min(stop_, turn);
+        stop_position_ = std::min(stop_position_, position);
 }
 
-bool Conductor::give_next(Processes& processes)
+bool Conductor::dispatch_next(Processes& processes)
 {
-    while (next_turn_ < campaign_.run_count() && next_turn_ < stop_) {
-        std::size_t const turn = next_turn_++;
-        std::size_t const run = campaign_.run_at(turn);
-        if (!campaign_.is_in(options_.shard, turn) || done_.records.contains(run))
+    while (next_position_ < campaign_.run_count() && next_position_ < stop_position_) {
+        std::size_t const position = next_position_++;
+        std::size_t const run = campaign_.run_at(position);
+        if (!campaign_.is_in(options_.shard, position) || done_.records.contains(run))
             continue;
         processes.give(fmt::format("run {}", run));
         return true;
@@ -188,13 +189,13 @@ bool Conductor::give_next(Processes& processes)
 
 bool Conductor::is_waiting(Processes const& processes) const
 {
-    std::vector<std::string> const orders = processes.orders();
-    return std::any_of(orders.begin(), orders.end(), [&](std::string const& order) {
-        return campaign_.turn_of(run_in(order)) < stop_;
+    std::vector<std::string> const tasks = processes.orders();
+    return std::any_of(tasks.begin(), tasks.end(), [&](std::string const& task) {
+        return campaign_.turn_of(run_of_task(task)) < stop_position_;
     });
 }
 
-bool Conductor::took_too_long(Processes::Done const& done) const
+bool Conductor::exceeded_cpu_limit(Processes::Done const& done) const
 {
     return options_.run_limit_s && done.death.ends_with("SIGXCPU");
 }
@@ -204,7 +205,7 @@ RunLine Conductor::line_of(Processes::Done const& done)
     if (done.death.empty())
         return read_run_line(done.answer, campaign_);
     RunLine line;
-    line.run = run_in(done.order);
+    line.run = run_of_task(done.order);
     if (auto const partial = partial_.find(line.run); partial != partial_.end()) {
         line = partial->second;  // Keeps the findings from before the worker died.
         set_cut_short(line.record, false);
@@ -214,14 +215,14 @@ RunLine Conductor::line_of(Processes::Done const& done)
     line.record.seed = line.record.result.seed = campaign_.seed_of(line.run);
     line.record.outcome = Outcome::broken;
     line.record.error =
-        took_too_long(done)
+        exceeded_cpu_limit(done)
             ? fmt::format("the run exceeded the limit of {} s of CPU time", *options_.run_limit_s)
         : done.death.ends_with(fmt::format(" {}", static_cast<int>(ExitCode::memory)))
             ? too_little_memory
         : done.death.ends_with("SIGKILL") && done.last_words.empty()
             ? "the worker process was killed by SIGKILL, possibly because memory ran out; try "
               "fewer --jobs"
-            : "the worker process " + done.death + gist_of(done.last_words);
+            : "the worker process " + done.death + crash_summary(done.last_words);
     if (!done.last_words.empty() && !options_.quiet) {
         runner_.progress.clear();
         fmt::print(stderr, "odradek: {}: the worker process {}:\n{}\n", campaign_.title(line.run),
@@ -230,15 +231,15 @@ RunLine Conductor::line_of(Processes::Done const& done)
     return line;
 }
 
-void Conductor::take(Processes::Done const& done)
+void Conductor::on_worker_done(Processes::Done const& done)
 {
-    std::size_t const turn = campaign_.turn_of(run_in(done.order));
+    std::size_t const position = campaign_.turn_of(run_of_task(done.order));
     if (std::optional<UserError> error = worker_error(done)) {
-        if (turn < stop_) {
+        if (position < stop_position_) {
             if (error->file.empty())
-                error->file = campaign_.title(run_in(done.order));
+                error->file = campaign_.title(run_of_task(done.order));
             error_ = std::move(error);
-            stop_ = error_turn_ = turn;
+            stop_position_ = error_position_ = position;
         }
         return;
     }
@@ -254,7 +255,7 @@ void Conductor::take(Processes::Done const& done)
     add_result(std::move(line));
 }
 
-void Conductor::take_partial(RunLine line)
+void Conductor::on_partial_result(RunLine line)
 {
     set_cut_short(line.record, true);
     if (!has_failed(line.record))
@@ -266,15 +267,15 @@ void Conductor::take_partial(RunLine line)
 
 void Conductor::add_result(RunLine line)
 {
-    std::size_t const turn = campaign_.turn_of(line.run);
+    std::size_t const position = campaign_.turn_of(line.run);
     if (has_failed(line.record))
-        stop_behind(turn);
-    line.laws = done_.laws.add(campaign_.part_of(line.run), turn, line.laws);
-    keep(line);
+        stop_after(position);
+    line.laws = done_.laws.add(campaign_.part_of(line.run), position, line.laws);
+    save_line(line);
     done_.records.insert_or_assign(line.run, std::move(line.record));
 }
 
-void Conductor::keep(RunLine const& line)
+void Conductor::save_line(RunLine const& line)
 {
     if (folder_ == nullptr || !folder_failure_.empty())
         return;
@@ -307,10 +308,10 @@ void Conductor::compare(Processes::Done const& done)
         folder_failure_ = error->file + ": " + error->message;
         return;
     }
-    RunRecord& first = done_.records.at(run_in(done.order));
+    RunRecord& first = done_.records.at(run_of_task(done.order));
     if (!done.death.empty()) {
-        // With its story a run takes longer: that it was too long now says nothing of it.
-        if (first.outcome != Outcome::broken && !took_too_long(done))
+        // Tracing slows the rerun, so exceeding the CPU limit now does not show a divergence.
+        if (first.outcome != Outcome::broken && !exceeded_cpu_limit(done))
             first.divergence = fmt::format("a rerun {}\n", done.death);
         return;
     }

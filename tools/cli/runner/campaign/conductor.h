@@ -27,28 +27,28 @@ public:
 
     // Adopts the results of an earlier start. A run with an internal error is tried again, because
     // the machine may have been short of memory.
-    void take_up(std::vector<RunLine> lines);
+    void resume_from(std::vector<RunLine> lines);
     // Throws the UserError of the earliest run that has one, unless a failure ends the sweep first.
     RunsDone perform();
 
     CampaignRunner const& runner() const { return runner_; }
-    std::size_t taken_up() const { return taken_up_; }
+    std::size_t resumed_count() const { return resumed_count_; }
     std::string const& folder_failure() const { return folder_failure_; }  // Or empty.
     std::int64_t cpu_us() const { return cpu_us_; }
 
 private:
     Processes make_workers() const;
     void run_all();
-    void stop_behind(std::size_t turn);
-    bool give_next(Processes& processes);
+    void stop_after(std::size_t position);
+    bool dispatch_next(Processes& processes);
     bool is_waiting(Processes const& processes) const;  // For a run that still counts.
-    bool took_too_long(Processes::Done const& done) const;
+    bool exceeded_cpu_limit(Processes::Done const& done) const;
     RunLine line_of(Processes::Done const& done);
-    void take(Processes::Done const& done);
+    void on_worker_done(Processes::Done const& done);
     void add_result(RunLine line);
-    void take_partial(RunLine line);
+    void on_partial_result(RunLine line);
     void show_progress();
-    void keep(RunLine const& line);  // A full disk ends the saving, but not the sweep.
+    void save_line(RunLine const& line);  // A full disk ends the saving, but not the sweep.
     void rerun_failures();
     void compare(Processes::Done const& done);
 
@@ -59,12 +59,13 @@ private:
     CampaignRunner runner_;
     RunsDone done_;
     std::map<std::size_t, RunLine> partial_;  // Unfinished searches.
-    std::size_t taken_up_{0};
-    std::size_t next_turn_{0};
+    std::size_t resumed_count_{0};
+    std::size_t next_position_{0};
     std::string folder_failure_;
-    std::size_t stop_{std::numeric_limits<std::size_t>::max()};  // The turn that ends the sweep.
+    std::size_t stop_position_{
+        std::numeric_limits<std::size_t>::max()};  // The position that ends the sweep.
     std::optional<UserError> error_;
-    std::size_t error_turn_{0};
+    std::size_t error_position_{0};
     std::int64_t cpu_us_{0};
 };
 

@@ -22,9 +22,9 @@ namespace fs = std::filesystem;
 
 bool is_result_folder(fs::path const& path)
 {
-    std::error_code absent;
+    std::error_code ignored;
     return is_run_folder(path.string()) || path.filename() == default_findings_folder ||
-           (fs::exists(path / "sweep.json", absent) && fs::exists(path / "runs.ndjson", absent));
+           (fs::exists(path / "sweep.json", ignored) && fs::exists(path / "runs.ndjson", ignored));
 }
 
 std::vector<std::string> scenarios_in_folder(std::string const& folder)
@@ -35,12 +35,12 @@ std::vector<std::string> scenarios_in_folder(std::string const& folder)
             fmt::format("name its scenario.json, or use `odradek replay {}`", shell_word(folder)));
     std::vector<std::string> found;
     std::error_code error;
-    for (fs::recursive_directory_iterator at(folder, error), end; !error && at != end;
-         at.increment(error))
-        if (at->path().extension() == ".json")
-            found.push_back(at->path().lexically_normal().string());
-        else if (is_result_folder(at->path()))
-            at.disable_recursion_pending();
+    for (fs::recursive_directory_iterator entry(folder, error), end; !error && entry != end;
+         entry.increment(error))
+        if (entry->path().extension() == ".json")
+            found.push_back(entry->path().lexically_normal().string());
+        else if (is_result_folder(entry->path()))
+            entry.disable_recursion_pending();
     if (error)
         throw io_error(folder, "cannot be read: " + error.message());
     if (found.empty())
@@ -68,16 +68,16 @@ void add_folder(std::vector<std::string>& files, std::string const& folder, bool
                        sim::one_line(file));
 }
 
-// `word` is a folder of the built-in examples: "chaos", "scenarios/chaos/" or "scenarios".
-bool add_gallery_folder(std::vector<std::string>& files, std::string word)
+// `argument` is a folder of the built-in examples: "chaos", "scenarios/chaos/" or "scenarios".
+bool add_gallery_folder(std::vector<std::string>& files, std::string argument)
 {
-    while (word.ends_with('/'))
-        word.pop_back();
-    word += '/';
+    while (argument.ends_with('/'))
+        argument.pop_back();
+    argument += '/';
     bool found = false;
     for (GalleryScenario const& scenario : gallery()) {
         std::string const path = path_of(scenario);
-        if (!path.starts_with(word) && !scenario.name.starts_with(word))
+        if (!path.starts_with(argument) && !scenario.name.starts_with(argument))
             continue;
         files.push_back(path);
         found = true;
@@ -91,12 +91,12 @@ std::vector<std::string> scenario_files(SweepArguments const& arguments)
 {
     std::vector<std::string> files;
     std::error_code error;
-    for (std::string const& word : arguments.files) {
-        if (fs::is_directory(word, error))
-            add_folder(files, word, arguments.with_programs);
-        else if (fs::exists(word, error) || find_in_gallery(word) != nullptr ||
-                 !add_gallery_folder(files, word))
-            files.push_back(word);  // A missing file is reported when it is read.
+    for (std::string const& argument : arguments.files) {
+        if (fs::is_directory(argument, error))
+            add_folder(files, argument, arguments.with_programs);
+        else if (fs::exists(argument, error) || find_in_gallery(argument) != nullptr ||
+                 !add_gallery_folder(files, argument))
+            files.push_back(argument);  // A missing file is reported when it is read.
     }
     if (files.empty())
         throw usage_error("all of the scenarios have programs",

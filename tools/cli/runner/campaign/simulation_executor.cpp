@@ -52,9 +52,9 @@ RunRecord run_with_causes(RunRequest request, std::optional<std::int64_t> limit_
     RunRecord record = run_one(request, watch);
     if (limit_s)
         limit.emplace(max_reruns * *limit_s);
-    std::int64_t const begun = thread_cpu_us();
+    std::int64_t const start_us = thread_cpu_us();
     name_causes(record, run);
-    record.cpu_us += thread_cpu_us() - begun;
+    record.cpu_us += thread_cpu_us() - start_us;
     return record;
 }
 

@@ -13,8 +13,8 @@ bool is_run_folder(std::string const& folder)
     try {
         std::filesystem::path const file = std::filesystem::path(folder) / "run.json";
         std::string const text = read_file(file.string());
-        kafka::Diagnostics quiet;
-        auto const json = kafka::parse_json(text, quiet.add_text("", text), quiet);
+        kafka::Diagnostics ignored;
+        auto const json = kafka::parse_json(text, ignored.add_text("", text), ignored);
         kafka::Member const* const schema = json ? json->member("schema") : nullptr;
         return schema != nullptr && schema->value.text == run_schema;
     } catch (std::exception const&) {

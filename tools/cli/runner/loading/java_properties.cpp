@@ -37,12 +37,12 @@ bool is_low_surrogate(std::uint32_t code) { return code >= 0xdc00 && code < 0xe0
 
 class PropertiesReader {
 public:
-    PropertiesReader(std::string_view bytes, std::string const& file) : left_(bytes), file_(file) {}
+    PropertiesReader(std::string_view bytes, std::string const& file) : rest_(bytes), file_(file) {}
 
     std::vector<std::pair<std::string, std::string>> read()
     {
-        std::vector<std::pair<std::string, std::string>> all;
-        while (!left_.empty()) {
+        std::vector<std::pair<std::string, std::string>> properties;
+        while (!rest_.empty()) {
             std::string const line = logical_line();
             if (line.empty())
                 continue;
@@ -55,19 +55,19 @@ public:
             std::size_t begin = std::min(line.find_first_not_of(java_blanks, end), line.size());
             if (begin < line.size() && (line[begin] == '=' || line[begin] == ':'))
                 begin = std::min(line.find_first_not_of(java_blanks, begin + 1), line.size());
-            all.emplace_back(plain(line.substr(0, end)), plain(line.substr(begin)));
+            properties.emplace_back(unescape(line.substr(0, end)), unescape(line.substr(begin)));
         }
-        return all;
+        return properties;
     }
 
 private:
     std::string_view take_line()
     {
-        std::size_t const end = std::min(left_.find_first_of("\r\n"), left_.size());
-        std::string_view line = left_.substr(0, end);
-        bool const two = left_.substr(end).starts_with("\r\n");
-        left_.remove_prefix(std::min(left_.size(), end + (two ? 2 : 1)));
-        ++number_;
+        std::size_t const end = std::min(rest_.find_first_of("\r\n"), rest_.size());
+        std::string_view line = rest_.substr(0, end);
+        bool const is_crlf = rest_.substr(end).starts_with("\r\n");
+        rest_.remove_prefix(std::min(rest_.size(), end + (is_crlf ? 2 : 1)));
+        ++line_number_;
         line.remove_prefix(std::min(line.find_first_not_of(java_blanks), line.size()));
         return line;
     }
@@ -77,15 +77,15 @@ private:
         std::string_view line = take_line();
         if (line.empty() || line.front() == '#' || line.front() == '!')
             return {};
-        std::string whole;
+        std::string joined;
         for (;;) {
             std::size_t const last = line.find_last_not_of('\\');
             std::size_t const slashes =
                 line.size() - (last == std::string_view::npos ? 0 : last + 1);
-            bool const goes_on = slashes % 2 == 1;
-            whole += line.substr(0, line.size() - (goes_on ? 1 : 0));
-            if (!goes_on || left_.empty())
-                return whole;
+            bool const continues = slashes % 2 == 1;
+            joined += line.substr(0, line.size() - (continues ? 1 : 0));
+            if (!continues || rest_.empty())
+                return joined;
             line = take_line();
         }
     }
@@ -98,14 +98,14 @@ private:
                 std::string_view("0123456789abcdef")
                     .find(c >= 'A' && c <= 'F' ? static_cast<char>(c - 'A' + 'a') : c);
             if (digit == std::string_view::npos)
-                throw UserError{ExitCode::invalid, fmt::format("{}:{}", file_, number_),
+                throw UserError{ExitCode::invalid, fmt::format("{}:{}", file_, line_number_),
                                 "\\u must be followed by four hexadecimal digits",
                                 "for example, \\u00e9"};
             code = code * 16 + static_cast<std::uint32_t>(digit);
         }
         return code;
     }
-    std::string plain(std::string const& text) const
+    std::string unescape(std::string const& text) const
     {
         std::string result;
         for (std::size_t i = 0; i < text.size(); ++i) {
@@ -136,9 +136,9 @@ private:
         return result;
     }
 
-    std::string_view left_;
+    std::string_view rest_;
     std::string const& file_;
-    int number_{0};
+    int line_number_{0};
 };
 
 }  // namespace

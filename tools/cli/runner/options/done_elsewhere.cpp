@@ -6,29 +6,30 @@ namespace {
 
 struct OtherTool {
     std::string_view name;
-    std::string_view instead;
+    std::string_view hint;
 };
 
-constexpr std::string_view by_running = "`odradek run FILE` starts and stops a whole cluster, and "
-                                        "`odradek serve` starts one for real clients";
-constexpr std::string_view by_workloads =
+constexpr std::string_view running_hint =
+    "`odradek run FILE` starts and stops a whole cluster, and "
+    "`odradek serve` starts one for real clients";
+constexpr std::string_view workloads_hint =
     "define clients under \"workloads\" in a scenario, or use `odradek kafka-producer-perf-test` "
     "or `odradek kafka-consumer-perf-test`";
 
-constexpr std::string_view by_importing =
+constexpr std::string_view importing_hint =
     "`odradek new --from FILE` imports a cluster's files, and `odradek new --bootstrap-server "
     "HOST:PORT` a running cluster";
-constexpr std::string_view by_generating = "`odradek new` generates a scenario";
+constexpr std::string_view generating_hint = "`odradek new` generates a scenario";
 
 constexpr OtherTool other_tools[] = {
-    {"import", by_importing},
-    {"convert", by_importing},
-    {"init", by_generating},
-    {"create", by_generating},
-    {"generate", by_generating},
-    {"simulate", by_running},
-    {"start", by_running},
-    {"up", by_running},
+    {"import", importing_hint},
+    {"convert", importing_hint},
+    {"init", generating_hint},
+    {"create", generating_hint},
+    {"generate", generating_hint},
+    {"simulate", running_hint},
+    {"start", running_hint},
+    {"up", running_hint},
     {"list", "`odradek examples` lists the built-in scenarios"},
     {"lint", "`odradek validate FILE` checks a scenario"},
     {"fuzz", "`odradek sweep FILE` runs many seeds, and `odradek explore FILE` searches faults"},
@@ -41,18 +42,18 @@ constexpr OtherTool other_tools[] = {
     {"kafka-metadata-shell",
      "`odradek kafka-dump-log --cluster-metadata-decoder --files FILE` prints the metadata log; "
      "kafka-topics, kafka-configs and `odradek debug` show the metadata at a given time"},
-    {"kafka-server-start", by_running},
-    {"zookeeper-server-start", by_running},
+    {"kafka-server-start", running_hint},
+    {"zookeeper-server-start", running_hint},
     {"kafka-server-stop", "add a step to the scenario's timeline: {\"at\": \"20s\", \"do\": "
                           "\"shutdown\", \"target\": \"broker:1\"}"},
-    {"zookeeper-server-stop", by_running},
+    {"zookeeper-server-stop", running_hint},
     {"zookeeper-shell",
      "the contents of znodes cannot be shown; `odradek debug` shows the leader of the ensemble"},
-    {"kafka-console-producer", by_workloads},
+    {"kafka-console-producer", workloads_hint},
     {"kafka-console-consumer", "`odradek kafka-dump-log --print-data-log` prints records; define "
                                "consumers under \"workloads\" in a scenario"},
-    {"kafka-verifiable-producer", by_workloads},
-    {"kafka-verifiable-consumer", by_workloads},
+    {"kafka-verifiable-producer", workloads_hint},
+    {"kafka-verifiable-consumer", workloads_hint},
     {"kafka-e2e-latency", "`odradek run -v` reports the latency of each workload"},
     {"kafka-groups", "`odradek kafka-consumer-groups --list --type` lists groups"},
     {"kafka-cluster", "`odradek kafka-metadata-quorum describe --status` prints the cluster id"},
@@ -80,16 +81,16 @@ constexpr OtherTool other_tools[] = {
 struct OtherOption {
     std::string_view verb;
     std::string_view option;
-    std::string_view instead;
+    std::string_view hint;
 };
 
-constexpr std::string_view by_topics = "a saved run is read-only; define topics under \"topics\" "
-                                       "in the scenario, or change them with a timeline step";
+constexpr std::string_view topics_hint = "a saved run is read-only; define topics under \"topics\" "
+                                         "in the scenario, or change them with a timeline step";
 
 constexpr OtherOption other_options[] = {
-    {"kafka-topics", "--create", by_topics},
-    {"kafka-topics", "--delete", by_topics},
-    {"kafka-topics", "--alter", by_topics},
+    {"kafka-topics", "--create", topics_hint},
+    {"kafka-topics", "--delete", topics_hint},
+    {"kafka-topics", "--alter", topics_hint},
     {"kafka-topics", "--zookeeper", "Kafka removed this option in 3.0; use --bootstrap-server"},
     {"kafka-configs", "--alter",
      "a saved run is read-only; add a \"config\" step to the scenario's timeline instead"},
@@ -101,19 +102,19 @@ constexpr OtherOption other_options[] = {
 std::string without_sh(std::string_view word)
 {
     std::string_view name = word.substr(word.rfind('/') + 1);
-    bool const of_kafka = name.starts_with("kafka-") || name.starts_with("zookeeper-") ||
-                          name.starts_with("connect-");
+    bool const is_kafka_tool = name.starts_with("kafka-") || name.starts_with("zookeeper-") ||
+                               name.starts_with("connect-");
     for (std::string_view const ending : {".sh", ".bat"})
         if (name.ends_with(ending))
             name.remove_suffix(ending.size());
-    return std::string(of_kafka && name.find('.') == std::string_view::npos ? name : word);
+    return std::string(is_kafka_tool && name.find('.') == std::string_view::npos ? name : word);
 }
 
 std::string_view done_instead_of(std::string_view tool)
 {
     for (OtherTool const& other : other_tools)
         if (other.name == tool)
-            return other.instead;
+            return other.hint;
     return {};
 }
 
@@ -121,7 +122,7 @@ std::string_view done_instead_of(std::string_view verb, std::string_view option)
 {
     for (OtherOption const& other : other_options)
         if (other.verb == verb && other.option == option)
-            return other.instead;
+            return other.hint;
     return {};
 }
 

@@ -53,9 +53,9 @@ ProgramArguments without_passwords(ProgramArguments programs)
     return programs;
 }
 
-std::string program_options_text(ProgramArguments const& given)
+std::string program_options_text(ProgramArguments const& unfiltered)
 {
-    ProgramArguments const programs = without_passwords(given);
+    ProgramArguments const programs = without_passwords(unfiltered);
     std::string text = programs.real_time ? " --real-time" : "";
     for (std::string const& variable : programs.environment)
         text += " --env " + shell_word(variable);

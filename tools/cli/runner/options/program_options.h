@@ -26,7 +26,7 @@ struct ProgramArguments {
 void add_program_options(Options& options, ProgramArguments& programs, ScenarioArguments& scenario);
 
 // The end of a shell command line with these options: " --real-time -- python3 billing.py".
-std::string program_options_text(ProgramArguments const& given);
+std::string program_options_text(ProgramArguments const& unfiltered);
 
 // " python3 'my app.py'"
 std::string shell_arguments(std::vector<std::string> const& words);

@@ -26,18 +26,19 @@ void add_reports(Options& options, std::vector<std::string>& reports)
                   "for ui.perfetto.dev, or shiviz=run.log for ShiViz. May be repeated.");
 }
 
-std::vector<ReportFile> read_reports(std::vector<std::string> const& typed, bool quiet,
-                                     std::vector<std::string_view> const& more)
+std::vector<ReportFile> read_reports(std::vector<std::string> const& values, bool quiet,
+                                     std::vector<std::string_view> const& extra_formats)
 {
-    std::vector<std::string_view> formats = more;
+    std::vector<std::string_view> formats = extra_formats;
     formats.insert(formats.end(), formats_of_runs.begin(), formats_of_runs.end());
     std::vector<ReportFile> files;
-    for (std::string const& report : typed) {
+    for (std::string const& report : values) {
         std::size_t const equals = report.find('=');
         if (equals == std::string::npos || equals + 1 == report.size())
             throw usage_error(fmt::format("--report: \"{}\" has no file name", report),
-                              fmt::format("use the form --report {}",
-                                          more.empty() ? "html=report.html" : "junit=sweep.xml"));
+                              fmt::format("use the form --report {}", extra_formats.empty()
+                                                                          ? "html=report.html"
+                                                                          : "junit=sweep.xml"));
         files.push_back({report.substr(0, equals), report.substr(equals + 1), !quiet});
         choose("--report", files.back().format, formats);
     }

@@ -13,16 +13,16 @@
 namespace odradek::cli {
 
 struct Verb {
-    // Executes the command with its parsed arguments.
+    // The action that executes the command with its parsed arguments.
     using Deed = std::function<ExitCode()>;
 
     template <class Arguments>
     Verb(void (*options)(Options&, Arguments&), ExitCode (*perform)(Arguments const&),
          char const* usage = "")
-        : examples(usage), declare([options, perform](Options& behind) -> Deed {
-              auto const typed = std::make_shared<Arguments>();
-              options(behind, *typed);
-              return [perform, typed] { return perform(*typed); };
+        : examples(usage), declare([options, perform](Options& parser) -> Deed {
+              auto const arguments = std::make_shared<Arguments>();
+              options(parser, *arguments);
+              return [perform, arguments] { return perform(*arguments); };
           })
     {
     }

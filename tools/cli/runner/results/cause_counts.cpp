@@ -33,8 +33,8 @@ std::vector<CauseCount> causes_in_run(RunRecord const& run)
     for (FailureKind const& kind : failure_kinds_by_cause(run))
         if (kind.cause->empty())
             add(std::nullopt, kind.name);
-    for (CauseCount& each : counts)
-        each.runs = 1;
+    for (CauseCount& entry : counts)
+        entry.runs = 1;
     return counts;
 }
 
@@ -42,17 +42,17 @@ std::vector<CauseCount> causes_in_run(RunRecord const& run)
 
 void add_cause_counts(std::vector<CauseCount>& totals, std::vector<CauseCount> const& more)
 {
-    for (CauseCount const& each : more) {
+    for (CauseCount const& entry : more) {
         auto const total = std::ranges::find_if(totals, [&](CauseCount const& known) {
-            return known.name() == each.name() && known.accepted == each.accepted &&
-                   known.cause.has_value() == each.cause.has_value();
+            return known.name() == entry.name() && known.accepted == entry.accepted &&
+                   known.cause.has_value() == entry.cause.has_value();
         });
         if (total == totals.end()) {
-            totals.push_back(each);
+            totals.push_back(entry);
             continue;
         }
-        total->runs += each.runs;
-        for (std::string const& failure : each.failures)
+        total->runs += entry.runs;
+        for (std::string const& failure : entry.failures)
             if (std::ranges::count(total->failures, failure) == 0)
                 total->failures.push_back(failure);
     }
@@ -70,38 +70,39 @@ std::vector<CauseCount> count_causes(std::vector<RunRecord const*> const& runs)
 std::vector<std::string> accepted_cause_lines(std::vector<RunRecord const*> const& runs)
 {
     std::vector<std::string> lines;
-    for (CauseCount const& each : count_causes(runs))
-        if (each.accepted)
-            lines.push_back(fmt::format("accepted in {}: {}", counted(each.runs, "run"),
-                                        each.cause->kind == kafka::explain::Cause::Kind::known_bug
-                                            ? "known Kafka bug " + each.name()
-                                            : cause_title(*each.cause)));
+    for (CauseCount const& entry : count_causes(runs))
+        if (entry.accepted)
+            lines.push_back(fmt::format("accepted in {}: {}", counted(entry.runs, "run"),
+                                        entry.cause->kind == kafka::explain::Cause::Kind::known_bug
+                                            ? "known Kafka bug " + entry.name()
+                                            : cause_title(*entry.cause)));
     return lines;
 }
 
 nlohmann::ordered_json cause_counts_json(std::vector<CauseCount> const& counts)
 {
     auto json = nlohmann::ordered_json::array();
-    for (CauseCount const& each : counts)
-        json.push_back({{"cause", each.cause ? cause_json(*each.cause) : nlohmann::ordered_json()},
-                        {"accepted", each.accepted},
-                        {"failures", each.failures},
-                        {"runs", each.runs},
-                        {"firstSeed", std::to_string(each.first_seed)}});
+    for (CauseCount const& entry : counts)
+        json.push_back(
+            {{"cause", entry.cause ? cause_json(*entry.cause) : nlohmann::ordered_json()},
+             {"accepted", entry.accepted},
+             {"failures", entry.failures},
+             {"runs", entry.runs},
+             {"firstSeed", std::to_string(entry.first_seed)}});
     return json;
 }
 
 std::vector<CauseCount> read_cause_counts(nlohmann::ordered_json const& json)
 {
     std::vector<CauseCount> counts;
-    for (auto const& each : json) {
+    for (auto const& entry : json) {
         CauseCount& count = counts.emplace_back();
-        if (!each.at("cause").is_null())
-            count.cause = read_cause(each.at("cause")).cause;
+        if (!entry.at("cause").is_null())
+            count.cause = read_cause(entry.at("cause")).cause;
         count.accepted = count.cause && count.cause->allowed;
-        count.failures = each.at("failures").get<std::vector<std::string>>();
-        count.runs = each.at("runs");
-        count.first_seed = std::stoull(each.at("firstSeed").get<std::string>());
+        count.failures = entry.at("failures").get<std::vector<std::string>>();
+        count.runs = entry.at("runs");
+        count.first_seed = std::stoull(entry.at("firstSeed").get<std::string>());
         if (count.failures.empty())
             throw std::runtime_error("a cause has no failures");
     }

@@ -73,7 +73,7 @@ std::map<std::pair<bool, std::string>, NoticeCount> count_notices(std::span<Repo
             if (std::ranges::count(run.result.violations, "lost-processing",
                                    &kafka::check::Violation::name) != 0)
                 std::erase_if(notices,
-                              [](kafka::Notice const& one) { return one.name == "lost-work"; });
+                              [](kafka::Notice const& entry) { return entry.name == "lost-work"; });
             if (!run.result.inconclusive_because.empty())
                 notices.push_back({"stopped early", "", run.result.inconclusive_because, true});
             for (kafka::Notice const& notice : notices) {
@@ -135,9 +135,9 @@ ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const
             bool is_first = true;
             for (CauseCount const& count : count_causes(runs)) {
                 std::vector<FailureKind> const kinds = failures_by_harm(first_run_of(count, runs));
-                auto const kind = std::ranges::find_if(kinds, [&](FailureKind const& each) {
-                    return count.cause ? each.cause == count.name()
-                                       : each.cause->empty() && each.name == count.name();
+                auto const kind = std::ranges::find_if(kinds, [&](FailureKind const& entry) {
+                    return count.cause ? entry.cause == count.name()
+                                       : entry.cause->empty() && entry.name == count.name();
                 });
                 if (count.accepted || kind == kinds.end())
                     continue;
@@ -157,15 +157,16 @@ ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const
     return section;
 }
 
-ScreenSection sweep_notice_section(std::span<Report const> reports, bool of_searches)
+ScreenSection sweep_notice_section(std::span<Report const> reports, bool counts_searches)
 {
     constexpr std::size_t max_length = 100;
-    bool const shows_all = reports.size() == 1 && !of_searches;
+    bool const shows_all = reports.size() == 1 && !counts_searches;
     std::size_t runs = 0;
     for (Report const& report : reports)
         runs += report.runs.size();
-    std::string const total = of_searches ? fmt::format("{} search{}", runs, runs == 1 ? "" : "es")
-                                          : counted(runs, "run");
+    std::string const total = counts_searches
+                                  ? fmt::format("{} search{}", runs, runs == 1 ? "" : "es")
+                                  : counted(runs, "run");
     ScreenSection section{"notice"};
     for (auto const& [key, count] : count_notices(reports)) {
         auto const& [conclusive, name] = key;

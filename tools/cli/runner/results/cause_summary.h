@@ -25,7 +25,7 @@ ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const
 // A line with `lead` and the `run` command for real Kafka. Empty if that cannot run the scenario.
 std::string real_kafka_line(std::string_view lead, std::string const& run_command,
                             kafka::Scenario const& scenario);
-ScreenSection sweep_notice_section(std::span<Report const> reports, bool of_searches = false);
+ScreenSection sweep_notice_section(std::span<Report const> reports, bool counts_searches = false);
 
 // A summary prints such a notice even if the screen is full.
 bool is_essential_notice(std::string_view name);

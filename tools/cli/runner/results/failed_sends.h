@@ -13,9 +13,9 @@ namespace odradek::cli {
 inline std::map<std::string, std::uint64_t> failed_sends_of(kafka::RunResult const& result)
 {
     std::map<std::string, std::uint64_t> counts;
-    for (kafka::ClientErrorResult const& each : result.client_errors)
-        if (each.call == "send" && each.error != "TransactionAbortedException")
-            counts[each.error] += each.count;
+    for (kafka::ClientErrorResult const& entry : result.client_errors)
+        if (entry.call == "send" && entry.error != "TransactionAbortedException")
+            counts[entry.error] += entry.count;
     return counts;
 }
 

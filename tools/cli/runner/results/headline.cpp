@@ -17,7 +17,7 @@ namespace odradek::report {
 namespace {
 
 // Two or three digits are enough: "8.2 s", "430 ms".
-std::string about(sim::Duration duration)
+std::string approximate_text(sim::Duration duration)
 {
     std::int64_t unit = 1'000;
     while (duration.ns / unit >= 1000)
@@ -30,9 +30,9 @@ std::string about(sim::Duration duration)
 
 // The user-visible harm of violating each invariant, worst first.
 struct Harm {
-    std::string_view law;
-    std::string_view of_one;   // "1 acknowledged record is lost"; empty: no count is shown.
-    std::string_view of_many;  // "190 acknowledged records are lost"
+    std::string_view invariant;
+    std::string_view singular;  // "1 acknowledged record is lost"; empty: no count is shown.
+    std::string_view plural;    // "190 acknowledged records are lost"
 };
 constexpr Harm harms[] = {
     {"lost-write", "acknowledged record is lost", "acknowledged records are lost"},
@@ -85,7 +85,7 @@ std::string sentence(std::string text)
 }
 
 // From the account, so it does not depend on the invariants that the scenario checks.
-std::string loss_of(kafka::RunResult const& result, std::vector<cli::Complaint> const& complaints)
+std::string loss_of(kafka::RunResult const& result, std::vector<cli::Complaint> const& failures)
 {
     if (!result.records || result.records->lost + result.records->unreadable == 0)
         return {};
@@ -98,41 +98,41 @@ std::string loss_of(kafka::RunResult const& result, std::vector<cli::Complaint> 
     if (result.records->unreadable != 0)
         text += (text.empty() ? "" : " ") + records_are(result.records->unreadable) +
                 " in a log but cannot be read.";
-    bool const reported = std::any_of(complaints.begin(), complaints.end(), [](auto const& one) {
-        return one.name == "lost-write" || one.name == "unseen";
+    bool const reported = std::any_of(failures.begin(), failures.end(), [](auto const& entry) {
+        return entry.name == "lost-write" || entry.name == "unseen";
     });
     return reported ? text : text + " The scenario's invariants do not cover this.";
 }
 
-std::string harm_done(std::vector<cli::Complaint> const& complaints)
+std::string harm_sentence(std::vector<cli::Complaint> const& failures)
 {
     for (Harm const& harm : harms) {
         std::uint64_t count = 0;
-        for (cli::Complaint const& complaint : complaints)
-            count += complaint.name == harm.law ? complaint.count : 0;
-        if (count != 0 && harm.of_one.empty())
-            return std::string{harm.of_many};
+        for (cli::Complaint const& failure : failures)
+            count += failure.name == harm.invariant ? failure.count : 0;
+        if (count != 0 && harm.singular.empty())
+            return std::string{harm.plural};
         if (count != 0)
-            return fmt::format("{} {}.", count, count == 1 ? harm.of_one : harm.of_many);
+            return fmt::format("{} {}.", count, count == 1 ? harm.singular : harm.plural);
     }
     return {};
 }
 
 // Describes a failure that caused no user-visible harm.
-std::string broken_promise(cli::RunRecord const& record, cli::Complaint const& complaint)
+std::string violation_sentence(cli::RunRecord const& record, cli::Complaint const& failure)
 {
-    if (complaint.asked_for)
-        return fmt::format("An expectation is not met: {}.", complaint.name);
+    if (failure.asked_for)
+        return fmt::format("An expectation is not met: {}.", failure.name);
     for (sim::Property const& property : record.result.properties)
-        if (property.name == complaint.name)
+        if (property.name == failure.name)
             return fmt::format("An invariant is violated: {}.", property.law);
-    return sentence(complaint.what);
+    return sentence(failure.what);
 }
 
 // Describes the longest write outage, if any.
 std::string longest_outage(cli::RunRecord const& record)
 {
-    constexpr sim::Duration noticed{1'000'000'000};
+    constexpr sim::Duration noticeable{1'000'000'000};
     constexpr sim::Duration millisecond{1'000'000};
     auto const& partitions = record.result.availability.partitions;
     auto const longest =
@@ -143,17 +143,20 @@ std::string longest_outage(cli::RunRecord const& record)
         return {};
     kafka::OutageResult const& outages = longest->outages;
     sim::Duration const time = outages.unwritable.longest;
-    if (time < noticed)
-        return "every partition accepted writes again within " + about(std::max(time, millisecond));
+    if (time < noticeable)
+        return "every partition accepted writes again within " +
+               approximate_text(std::max(time, millisecond));
     // Without a fault, the responses may merely have been slow.
     if (record.result.faults == 0 && outages.leaderless.count + outages.under_min_isr.count == 0)
-        return fmt::format("writes to {} made no progress for {}", longest->name, about(time));
+        return fmt::format("writes to {} made no progress for {}", longest->name,
+                           approximate_text(time));
     bool const had_leader = outages.under_min_isr.longest > outages.leaderless.longest + time / 2;
-    return fmt::format("{} was unavailable for writes for {}{}{}", longest->name, about(time),
-                       had_leader ? " with acks=all" : "",
-                       outages.unwritable.all >= time + noticed
-                           ? fmt::format(", and for {} in total", about(outages.unwritable.all))
-                           : "");
+    return fmt::format(
+        "{} was unavailable for writes for {}{}{}", longest->name, approximate_text(time),
+        had_leader ? " with acks=all" : "",
+        outages.unwritable.all >= time + noticeable
+            ? fmt::format(", and for {} in total", approximate_text(outages.unwritable.all))
+            : "");
 }
 
 // Records that consumers missed because of the configuration, which violates no invariant.
@@ -174,7 +177,7 @@ std::string lost_by_readers(kafka::RunResult const& result)
     return {};
 }
 
-std::string how_it_went(cli::RunRecord const& record)
+std::string passing_sentence(cli::RunRecord const& record)
 {
     for (kafka::Notice const& notice : record.result.notices)
         if (notice.name == "programs-not-tested")
@@ -196,35 +199,35 @@ std::string how_it_went(cli::RunRecord const& record)
 
 }  // namespace
 
-void sort_by_harm(std::vector<cli::Complaint>& complaints)
+void sort_by_harm(std::vector<cli::Complaint>& failures)
 {
-    auto const rank = [](cli::Complaint const& complaint) {
+    auto const rank = [](cli::Complaint const& failure) {
         return std::find_if(std::begin(harms), std::end(harms),
-                            [&](Harm const& harm) { return harm.law == complaint.name; });
+                            [&](Harm const& harm) { return harm.invariant == failure.name; });
     };
     std::stable_sort(
-        complaints.begin(), complaints.end(),
+        failures.begin(), failures.end(),
         [&](cli::Complaint const& a, cli::Complaint const& b) { return rank(a) < rank(b); });
 }
 
 std::vector<std::string> summary_of(cli::RunRecord const& record,
-                                    std::vector<cli::Complaint> const& complaints)
+                                    std::vector<cli::Complaint> const& failures)
 {
     kafka::RunResult const& result = record.result;
     std::vector<std::string> lines;
-    std::string const harm = harm_done(complaints);
-    if (std::string const loss = loss_of(result, complaints); !loss.empty())
+    std::string const harm = harm_sentence(failures);
+    if (std::string const loss = loss_of(result, failures); !loss.empty())
         lines.push_back(loss);
     else if (!harm.empty())
         lines.push_back(harm);
-    else if (!complaints.empty())
-        lines.push_back(broken_promise(record, complaints.front()));
+    else if (!failures.empty())
+        lines.push_back(violation_sentence(record, failures.front()));
     else if (!record.error.empty())
         lines.push_back(sentence(record.error.substr(0, record.error.find('\n'))));
     else if (!result.inconclusive_because.empty())
         lines.push_back(sentence(result.inconclusive_because));
     else
-        lines.push_back(how_it_went(record));
+        lines.push_back(passing_sentence(record));
     if (std::vector<cli::ChosenDelay> const delays = cli::notable_delays(result); !delays.empty())
         lines.push_back(cli::delay_sentence(delays.front()));
     for (kafka::Notice const& notice : result.notices)
@@ -238,7 +241,7 @@ std::vector<std::string> summary_of(cli::RunRecord const& record,
     if (sum.acknowledged != 0)
         lines.push_back(fmt::format(
             "{} written, the slowest in {}{}; {} read.", cli::counted(sum.acknowledged, "record"),
-            about(sim::Duration{sum.max_us * 1000}),
+            approximate_text(sim::Duration{sum.max_us * 1000}),
             failed == 0 ? "" : fmt::format("; {} not acknowledged", failed), sum.consumed));
     if (result.elections != 0 && result.unclean_elections == result.elections)
         lines.push_back(cli::counted(result.elections, "unclean leader election") + ".");
@@ -252,20 +255,20 @@ std::vector<std::string> summary_of(cli::RunRecord const& record,
         if (group.rebalances != 0)
             lines.push_back(fmt::format("{} rebalanced {}; the longest rebalance took {}.",
                                         group.name, cli::counted(group.rebalances, "time"),
-                                        about(group.longest_rebalance)));
+                                        approximate_text(group.longest_rebalance)));
     return lines;
 }
 
 std::string headline_of(cli::RunRecord const& record)
 {
-    std::vector<cli::Complaint> complaints = cli::complaints_of(record);
+    std::vector<cli::Complaint> failures = cli::complaints_of(record);
     bool const has_verdict = record.outcome == cli::Outcome::held ||
                              record.outcome == cli::Outcome::expected ||
                              record.outcome == cli::Outcome::violated;
     if (!has_verdict)
-        return loss_of(record.result, complaints);
-    sort_by_harm(complaints);
-    return summary_of(record, complaints).front();
+        return loss_of(record.result, failures);
+    sort_by_harm(failures);
+    return summary_of(record, failures).front();
 }
 
 }  // namespace odradek::report

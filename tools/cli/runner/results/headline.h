@@ -11,12 +11,12 @@ namespace odradek::report {
 
 // The headline, followed by supporting sentences.
 std::vector<std::string> summary_of(cli::RunRecord const& record,
-                                    std::vector<cli::Complaint> const& complaints);
+                                    std::vector<cli::Complaint> const& failures);
 
 // For a terminal. Empty if the run has no verdict and lost nothing.
 std::string headline_of(cli::RunRecord const& record);
 
 // Sorts by harm to users, worst first. The headline describes the first entry.
-void sort_by_harm(std::vector<cli::Complaint>& complaints);
+void sort_by_harm(std::vector<cli::Complaint>& failures);
 
 }  // namespace odradek::report

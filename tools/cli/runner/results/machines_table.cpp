@@ -38,8 +38,9 @@ std::string pauses(kafka::MachineUse const& use)
 {
     if (use.collections == 0)
         return "-";
-    std::int64_t const each_us = use.paused.us() / use.collections;
-    return fmt::format("{} of {}.{} ms", use.collections, each_us / 1'000, each_us / 100 % 10);
+    std::int64_t const average_us = use.paused.us() / use.collections;
+    return fmt::format("{} of {}.{} ms", use.collections, average_us / 1'000,
+                       average_us / 100 % 10);
 }
 
 }  // namespace

@@ -37,21 +37,21 @@ std::string heading_of(AvailabilityResult const& availability,
 // The maximum over all seeds.
 std::string longest(std::vector<RunRecord const*> const& runs, std::string const& heading)
 {
-    sim::Duration most{};
+    sim::Duration maximum{};
     bool is_done = false;
     for (RunRecord const* run : runs)
-        for (AvailabilityResult::Request const& one : run->result.availability.requests)
-            if (heading_of(run->result.availability, one) == heading) {
-                most = std::max(most, one.took);
+        for (AvailabilityResult::Request const& entry : run->result.availability.requests)
+            if (heading_of(run->result.availability, entry) == heading) {
+                maximum = std::max(maximum, entry.took);
                 is_done = true;
             }
-    return is_done ? seconds_of(most) : "-";
+    return is_done ? seconds_of(maximum) : "-";
 }
 
 // The latency from send() to acknowledgement, over all producers.
 struct Sends {
     std::int64_t records{0};
-    std::int64_t all_us{0};
+    std::int64_t total_us{0};
     std::int64_t longest_us{0};
 
     void add(RunRecord const& run)
@@ -59,13 +59,13 @@ struct Sends {
         for (kafka::ClientResult const& client : run.result.clients) {
             auto const acknowledged = static_cast<std::int64_t>(client.records_acknowledged);
             records += acknowledged;
-            all_us += acknowledged * client.latency_avg_us;
+            total_us += acknowledged * client.latency_avg_us;
             longest_us = std::max(longest_us, client.latency_max_us);
         }
     }
     std::string mean() const
     {
-        return records == 0 ? "-" : seconds_of(sim::Duration{all_us / records * 1000});
+        return records == 0 ? "-" : seconds_of(sim::Duration{total_us / records * 1000});
     }
     std::string longest() const
     {
@@ -88,8 +88,8 @@ std::string modes_table(Report const& report)
     std::vector<std::string> requests;
     bool any_sends = false;
     for (RunRecord const& run : report.runs) {
-        for (AvailabilityResult::Request const& one : run.result.availability.requests)
-            if (std::string const heading = heading_of(run.result.availability, one);
+        for (AvailabilityResult::Request const& entry : run.result.availability.requests)
+            if (std::string const heading = heading_of(run.result.availability, entry);
                 std::find(requests.begin(), requests.end(), heading) == requests.end())
                 requests.push_back(heading);
         any_sends = any_sends || std::any_of(run.result.clients.begin(), run.result.clients.end(),
@@ -109,9 +109,9 @@ std::string modes_table(Report const& report)
         std::uint64_t messages = 0;
         Sends sends;
         for (RunRecord const* run : runs) {
-            AvailabilityResult const& is = run->result.availability;
-            without_controller = std::max(without_controller, is.without_controller);
-            without_leader = std::max(without_leader, is.without_leader);
+            AvailabilityResult const& availability = run->result.availability;
+            without_controller = std::max(without_controller, availability.without_controller);
+            without_leader = std::max(without_leader, availability.without_leader);
             messages += run->result.messages;
             sends.add(*run);
         }

@@ -11,7 +11,7 @@ std::vector<NoticeKind> notice_kinds(std::vector<RunRecord const*> const& runs)
 {
     std::vector<NoticeKind> kinds;
     for (RunRecord const* run : runs) {
-        std::vector<kafka::Notice const*> of_this_run;
+        std::vector<kafka::Notice const*> run_notices;
         for (kafka::Notice const& notice : run->result.notices) {
             // Steps have no names. A single run lists each step's notice; several runs merge them.
             auto const known =
@@ -21,12 +21,12 @@ std::vector<NoticeKind> notice_kinds(std::vector<RunRecord const*> const& runs)
                 });
             if (known == kinds.end())
                 kinds.push_back({notice, run->seed, 1});
-            else if (std::none_of(of_this_run.begin(), of_this_run.end(),
-                                  [&](kafka::Notice const* one) {
-                                      return one->name == notice.name && one->about == notice.about;
-                                  }))
+            else if (std::none_of(
+                         run_notices.begin(), run_notices.end(), [&](kafka::Notice const* entry) {
+                             return entry->name == notice.name && entry->about == notice.about;
+                         }))
                 ++known->runs;
-            of_this_run.push_back(&notice);
+            run_notices.push_back(&notice);
         }
     }
     std::stable_sort(kinds.begin(), kinds.end(), [](NoticeKind const& a, NoticeKind const& b) {
@@ -35,20 +35,21 @@ std::vector<NoticeKind> notice_kinds(std::vector<RunRecord const*> const& runs)
     return kinds;
 }
 
-std::string notices_text(std::vector<RunRecord const*> const& runs, std::string const& whose,
+std::string notices_text(std::vector<RunRecord const*> const& runs, std::string const& prefix,
                          Paint const& paint, bool deciding)
 {
     std::string text;
     for (NoticeKind const& kind : notice_kinds(runs)) {
         if (deciding && !kind.decides() && kind.first.name != "protocol-differs")
             continue;
-        std::string const said = sim::one_line(kind.first.what);
-        std::string const what = kind.decides() ? paint.warning(said) : said;
-        std::string const where = runs.size() == 1 ? ""
-                                                   : fmt::format(" (seed {}; in {} of {} runs)",
-                                                                 kind.seed, kind.runs, runs.size());
-        text += fmt::format("  {}{}{}{}\n", whose, what, kind.first.expected ? " (expected)" : "",
-                            where);
+        std::string const line = sim::one_line(kind.first.what);
+        std::string const painted = kind.decides() ? paint.warning(line) : line;
+        std::string const occurrence =
+            runs.size() == 1
+                ? ""
+                : fmt::format(" (seed {}; in {} of {} runs)", kind.seed, kind.runs, runs.size());
+        text += fmt::format("  {}{}{}{}\n", prefix, painted,
+                            kind.first.expected ? " (expected)" : "", occurrence);
     }
     return text.empty() ? text : text + "\n";
 }

@@ -26,7 +26,7 @@ std::vector<NoticeKind> notice_kinds(std::vector<RunRecord const*> const& runs);
 
 // One line per notice and a final blank line, or an empty string without notices. `deciding`
 // selects only the notices that made a run inconclusive.
-std::string notices_text(std::vector<RunRecord const*> const& runs, std::string const& whose,
+std::string notices_text(std::vector<RunRecord const*> const& runs, std::string const& prefix,
                          Paint const& paint, bool deciding = false);
 
 // The notices that made the run inconclusive, such as "topic-not-created, step-refused".

@@ -43,10 +43,10 @@ std::string spell_text(sim::Duration time)
 std::string kinds_text(OutageResult const& outages)
 {
     std::string text;
-    auto const add = [&](char const* what, OutageResult::Spells const& spells) {
+    auto const add = [&](char const* label, OutageResult::Spells const& spells) {
         if (spells.longest != sim::Duration{})
             text +=
-                fmt::format("{}{} {}", text.empty() ? "" : ", ", what, spell_text(spells.longest));
+                fmt::format("{}{} {}", text.empty() ? "" : ", ", label, spell_text(spells.longest));
     };
     add("not writable", outages.unwritable);
     add("no leader", outages.leaderless);
@@ -56,27 +56,27 @@ std::string kinds_text(OutageResult const& outages)
 
 std::string fault_line(AvailabilityResult::OfFault const& fault)
 {
-    std::string what = fault.what.empty() ? "without a fault" : sim::one_line(fault.what);
+    std::string label = fault.what.empty() ? "without a fault" : sim::one_line(fault.what);
     if (fault.times > 1)
-        what += fmt::format(", {} times", fault.times);
-    return fmt::format("      {}, starting at {}: {}; {}\n", what,
+        label += fmt::format(", {} times", fault.times);
+    return fmt::format("      {}, starting at {}: {}; {}\n", label,
                        brief(fault.first - sim::Instant{}), kinds_text(fault.outages),
                        counted(fault.partitions, "partition"));
 }
 
 std::string faults_text(AvailabilityResult const& availability, bool verbose)
 {
-    constexpr std::size_t told = 5;
+    constexpr std::size_t max_shown = 5;
     std::vector<AvailabilityResult::OfFault> faults = availability.faults;
     std::stable_sort(faults.begin(), faults.end(), [](auto const& a, auto const& b) {
         return a.outages.unwritable.longest > b.outages.unwritable.longest;
     });
     std::string text;
-    for (std::size_t i = 0; i < faults.size() && (verbose || i < told); ++i)
+    for (std::size_t i = 0; i < faults.size() && (verbose || i < max_shown); ++i)
         text += fault_line(faults[i]);
-    if (faults.size() > told && !verbose)
+    if (faults.size() > max_shown && !verbose)
         text += fmt::format("      {} more with shorter outages (-v lists them)\n",
-                            faults.size() - told);
+                            faults.size() - max_shown);
     return text;
 }
 
@@ -138,19 +138,19 @@ Json outages_json(AvailabilityResult const& availability)
     add_kinds(json, availability.outages);
     json["faults"] = Json::array();
     for (AvailabilityResult::OfFault const& fault : availability.faults) {
-        Json one{{"what", fault.what},
-                 {"chaos", fault.chaos},
-                 {"times", fault.times},
-                 {"firstNs", fault.first.ns},
-                 {"partitions", fault.partitions}};
-        add_kinds(one, fault.outages);
-        json["faults"].push_back(std::move(one));
+        Json entry{{"what", fault.what},
+                   {"chaos", fault.chaos},
+                   {"times", fault.times},
+                   {"firstNs", fault.first.ns},
+                   {"partitions", fault.partitions}};
+        add_kinds(entry, fault.outages);
+        json["faults"].push_back(std::move(entry));
     }
     json["partitions"] = Json::array();
     for (AvailabilityResult::OfPartition const& partition : availability.partitions) {
-        Json one{{"name", partition.name}};
-        add_kinds(one, partition.outages);
-        json["partitions"].push_back(std::move(one));
+        Json entry{{"name", partition.name}};
+        add_kinds(entry, partition.outages);
+        json["partitions"].push_back(std::move(entry));
     }
     return json;
 }

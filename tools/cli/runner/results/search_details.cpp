@@ -61,11 +61,11 @@ SearchDetails read_search_details(nlohmann::ordered_json const& json)
     details.counts = {json.at("runs"), json.at("failedRuns"), json.at("inconclusiveRuns"),
                       json.at("states")};
     details.cut_short = json.at("cutShort");
-    for (auto const& each : json.at("findings")) {
-        details.findings.push_back({each.at("name"), each.at("error"), each.at("run"),
-                                    each.at("steps"), each.at("digest"), each.at("scenario")});
-        if (each.contains("cause"))
-            details.findings.back().cause = read_cause(each["cause"]).cause;
+    for (auto const& entry : json.at("findings")) {
+        details.findings.push_back({entry.at("name"), entry.at("error"), entry.at("run"),
+                                    entry.at("steps"), entry.at("digest"), entry.at("scenario")});
+        if (entry.contains("cause"))
+            details.findings.back().cause = read_cause(entry["cause"]).cause;
     }
     if (json.contains("causes"))
         details.causes = read_cause_counts(json["causes"]);

@@ -16,17 +16,17 @@ namespace odradek::cli {
 
 namespace {
 
-bool is_of_a_name(char c)
+bool is_name_character(char c)
 {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '-' || c == '.';
 }
 
 // Whether `rest` continues a name. A final full stop does not; the index in "billing[0]" does.
-bool goes_on_as_name(std::string_view rest)
+bool continues_name(std::string_view rest)
 {
     if (rest.starts_with('.'))
-        return rest.size() > 1 && is_of_a_name(rest[1]);
-    return !rest.empty() && (is_of_a_name(rest.front()) || rest.front() == '[');
+        return rest.size() > 1 && is_name_character(rest[1]);
+    return !rest.empty() && (is_name_character(rest.front()) || rest.front() == '[');
 }
 
 // Simulates until the name appears. If it never does, `others` receives the known names, for
@@ -55,8 +55,8 @@ bool mentions(std::string_view text, std::string_view name)
 {
     for (std::size_t at = text.find(name); at != std::string_view::npos;
          at = text.find(name, at + 1))
-        if ((at == 0 || !is_of_a_name(text[at - 1])) &&
-            !goes_on_as_name(text.substr(at + name.size())))
+        if ((at == 0 || !is_name_character(text[at - 1])) &&
+            !continues_name(text.substr(at + name.size())))
             return true;
     return false;
 }
@@ -77,11 +77,11 @@ std::string StoryChoice::lines_of(sim::StoryEvent const& event) const
 }
 
 StoryChoice read_story_choice(std::string const& from, std::string const& to,
-                              std::string const& about, bool tells_story)
+                              std::string const& about, bool has_story_option)
 {
     for (auto const& [option, value] :
          {std::pair("--from", &from), std::pair("--to", &to), std::pair("--about", &about)})
-        if (!value->empty() && !tells_story)
+        if (!value->empty() && !has_story_option)
             throw usage_error(fmt::format("{} needs --story", option),
                               "this option filters the trace that --story prints");
     StoryChoice choice;
@@ -117,13 +117,13 @@ void check_choice(StoryChoice const& choice, std::vector<Variant> const& variant
             return;
     if (interrupted_flag())
         return;
-    std::string const meant =
+    std::string const suggestion =
         kafka::did_you_mean(kafka::nearest_names(choice.about, {others.begin(), others.end()}));
     throw usage_error(
         fmt::format("--about: nothing in this run is named \"{}\"", choice.about),
-        meant.empty()
+        suggestion.empty()
             ? "use a partition such as orders-0, or a process such as broker-1 or payments[0]"
-            : meant);
+            : suggestion);
 }
 
 std::vector<std::string> names_so_far(kafka::Cluster const& cluster)
@@ -132,10 +132,10 @@ std::vector<std::string> names_so_far(kafka::Cluster const& cluster)
     for (std::size_t i = 0; i < cluster.node_count(); ++i)
         names.push_back(cluster.name(kafka::NodeId{static_cast<std::uint16_t>(i)}));
     kafka::check::ClusterEnd const state = cluster.state();
-    for (kafka::check::PartitionEnd const& each : state.partitions)
-        names.push_back(cluster.names().partition(each.partition));
-    for (kafka::check::TransactionEnd const& each : state.transactions)
-        names.push_back(each.transactional_id);
+    for (kafka::check::PartitionEnd const& entry : state.partitions)
+        names.push_back(cluster.names().partition(entry.partition));
+    for (kafka::check::TransactionEnd const& entry : state.transactions)
+        names.push_back(entry.transactional_id);
     for (auto const& [name, group] : kafka::view::groups(cluster))
         names.push_back(name);
     return names;

@@ -24,7 +24,7 @@ struct StoryChoice {
 
 // Parses --from, --to and --about. Throws a UserError if they are invalid.
 StoryChoice read_story_choice(std::string const& from, std::string const& to,
-                              std::string const& about, bool tells_story);
+                              std::string const& about, bool has_story_option);
 
 // Throws a UserError if the runs end before `from`, or if no run has a subject named `about`.
 void check_choice(StoryChoice const& choice, std::vector<Variant> const& variants,

@@ -105,9 +105,9 @@ std::string violated_names(Report const& report, SummaryRuns const& runs)
         for (BrokenLaw const& total : totals)
             if (total.name == kind.name)
                 name += " (" + counted(total.count, total.unit) + ")";
-        for (kafka::ExpectationResult const& each : kind.first->result.expectations)
-            if (each.name == kind.name && !each.held &&
-                each.kind == kafka::ExpectationResult::Kind::require)
+        for (kafka::ExpectationResult const& entry : kind.first->result.expectations)
+            if (entry.name == kind.name && !entry.held &&
+                entry.kind == kafka::ExpectationResult::Kind::require)
                 name = "missing required " + kind.name;
         (kind.expected ? expected : failed).push_back(name);
     }
@@ -179,8 +179,8 @@ bool is_redundant(kafka::Notice const& notice, kafka::RunResult const& result)
     if (!result.delays || notice.untried)
         return false;
     auto const has_row = [&](kafka::WorkloadDelays::Role role) {
-        return std::ranges::any_of(result.delays->outcomes, [&](kafka::OutcomeReason const& one) {
-            return one.role == role && one.name == notice.about;
+        return std::ranges::any_of(result.delays->outcomes, [&](kafka::OutcomeReason const& entry) {
+            return entry.role == role && entry.name == notice.about;
         });
     };
     if (notice.name == "repeated-work")
@@ -213,15 +213,15 @@ void show_delays(ScreenSection& section, Report const& report)
         return;
     if (featured != nullptr &&
         std::ranges::any_of(featured->result.violations,
-                            [](auto const& one) { return one.name != "work-mostly-fails"; })) {
+                            [](auto const& entry) { return entry.name != "work-mostly-fails"; })) {
         if (auto const delays = notable_delays(featured->result);
             featured->result.faults == 0 && !delays.empty())
             section.entries.push_back({screen_lines(2, delay_sentence(delays.front())), false,
                                        "delay of " + delays.front().workload->name});
         return;
     }
-    RunRecord const& run = *std::ranges::max_element(report.runs, {}, [](RunRecord const& one) {
-        ChosenDelay const chosen = featured_delay(one.result);
+    RunRecord const& run = *std::ranges::max_element(report.runs, {}, [](RunRecord const& entry) {
+        ChosenDelay const chosen = featured_delay(entry.result);
         return chosen.delay != nullptr ? chosen.delay->total() : sim::Duration{};
     });
     std::ranges::copy(delay_entries(run.result, run_prefix(report, run.variant, run.seed)),
@@ -382,10 +382,10 @@ ScreenSection cause_section(Report const& report, bool in_detail, Paint const& p
         run != nullptr && section.entries.empty()) {
         show_violations(section, report, *run, in_detail);
         std::string const prefix = run_prefix(report, run->variant, run->seed);
-        for (kafka::ExpectationResult const& each : run->result.expectations)
-            if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes) {
-                add_unmet(prefix + each.name + unmet_text(each.kind) + ": " + each.detail);
-                if (auto const* const found = find_cause(*run, each))
+        for (kafka::ExpectationResult const& entry : run->result.expectations)
+            if (!entry.held && entry.kind != kafka::ExpectationResult::Kind::sometimes) {
+                add_unmet(prefix + entry.name + unmet_text(entry.kind) + ": " + entry.detail);
+                if (auto const* const found = find_cause(*run, entry))
                     for (kafka::explain::Cause const& cause : found->causes())
                         section.entries.back().text +=
                             screen_lines(4, "cause: " + cause_title(cause));

@@ -33,14 +33,14 @@ std::optional<std::array<sim::Duration, 2>> reading_delay(Report const& report,
     std::optional<std::array<sim::Duration, 2>> worst;
     for (RunRecord const& run : report.runs)
         if (run.result.delays)
-            for (kafka::WorkloadDelays const& one : run.result.delays->workloads)
-                if (one.role == kafka::WorkloadDelays::Role::consumer &&
-                    one.name == workload.name && one.longest) {
+            for (kafka::WorkloadDelays const& delays : run.result.delays->workloads)
+                if (delays.role == kafka::WorkloadDelays::Role::consumer &&
+                    delays.name == workload.name && delays.longest) {
                     auto& [p99, longest] = worst ? *worst : worst.emplace();
-                    p99 = std::max(p99, one.p99);
-                    longest = std::max(longest, one.longest->total());
-                    if (one.unfinished)
-                        longest = std::max(longest, one.unfinished->total());
+                    p99 = std::max(p99, delays.p99);
+                    longest = std::max(longest, delays.longest->total());
+                    if (delays.unfinished)
+                        longest = std::max(longest, delays.unfinished->total());
                 }
     return worst;
 }
@@ -72,16 +72,16 @@ std::vector<std::string> workload_lines(Report const& report)
     return rows.size() > 1 ? aligned_lines(rows, "lr") : std::vector<std::string>{};
 }
 
-std::string outcome_row(kafka::OutcomeReason const& one)
+std::string outcome_row(kafka::OutcomeReason const& outcome)
 {
     constexpr std::array outcomes{"done",          "repeated", "failed", "aborted",
                                   "dead-lettered", "skipped",  "lost",   "with an unknown result"};
     return screen_lines(
         2, fmt::format("{}{}: {} {}{}: {}",
-                       one.role == kafka::WorkloadDelays::Role::consumer ? "group " : "", one.name,
-                       counted(one.records, "record"),
-                       outcomes.at(static_cast<std::size_t>(one.outcome)),
-                       one.has_others ? ", most often" : "", reason_text(one.reason)));
+                       outcome.role == kafka::WorkloadDelays::Role::consumer ? "group " : "",
+                       outcome.name, counted(outcome.records, "record"),
+                       outcomes.at(static_cast<std::size_t>(outcome.outcome)),
+                       outcome.has_others ? ", most often" : "", reason_text(outcome.reason)));
 }
 
 // Why the group rebalanced, and why that took long, unless a delay above has that reason.
@@ -94,9 +94,9 @@ std::string rebalance_text(kafka::GroupResult const& group, kafka::RunResult con
     std::string text;
     bool const is_brief = group.longest_rebalance < kafka::notable_delay * 7;
     bool const held_records =
-        std::ranges::any_of(result.delays->workloads, [&](kafka::WorkloadDelays const& one) {
-            return one.group == group.name &&
-                   std::ranges::any_of(one.notable, [&](kafka::DelayPart const& part) {
+        std::ranges::any_of(result.delays->workloads, [&](kafka::WorkloadDelays const& delays) {
+            return delays.group == group.name &&
+                   std::ranges::any_of(delays.notable, [&](kafka::DelayPart const& part) {
                        return wait && part.reason.limit == wait->limit;
                    });
         });
@@ -124,7 +124,7 @@ std::string final_lag_text(kafka::GroupResult const& group, kafka::RunResult con
         group.lag.back().records);
 }
 
-// Groups with the same figures share a row.
+// Groups with the same metrics share a row.
 void add_group_rows(ScreenSection& section, kafka::RunResult const& result)
 {
     std::map<std::string, std::vector<std::string>> groups;
@@ -133,11 +133,11 @@ void add_group_rows(ScreenSection& section, kafka::RunResult const& result)
                            rounded_duration(group.longest_rebalance.ns),
                            rebalance_text(group, result) + final_lag_text(group, result))]
             .push_back(group.name);
-    for (auto const& [figures, names] : groups) {
+    for (auto const& [metrics, names] : groups) {
         std::string text = "  ";
         flow(text, 4, 4,
              sim::one_line(fmt::format("group{} {}: {}", names.size() > 1 ? "s" : "",
-                                       kafka::words::listed(names, 3), figures)),
+                                       kafka::words::listed(names, 3), metrics)),
              100);
         section.entries.push_back({text});
     }
@@ -148,8 +148,9 @@ void add_run_rows(ScreenSection& section, kafka::RunResult const& result,
                   kafka::Scenario const& scenario)
 {
     if (result.delays)
-        for (kafka::OutcomeReason const& one : result.delays->outcomes)
-            section.entries.push_back({outcome_row(one), &one == &result.delays->outcomes.front()});
+        for (kafka::OutcomeReason const& outcome : result.delays->outcomes)
+            section.entries.push_back(
+                {outcome_row(outcome), &outcome == &result.delays->outcomes.front()});
     add_group_rows(section, result);
     bool const is_benchmark = std::ranges::count(scenario.tags, "performance") != 0;
     for (kafka::ClientResult const& client : result.clients)
@@ -295,8 +296,8 @@ std::string outcome_rows_text(kafka::RunResult const& result)
 {
     std::string text;
     if (result.delays)
-        for (kafka::OutcomeReason const& one : result.delays->outcomes)
-            text += outcome_row(one);
+        for (kafka::OutcomeReason const& outcome : result.delays->outcomes)
+            text += outcome_row(outcome);
     return text.empty() ? text : text + "\n";
 }
 

@@ -37,78 +37,78 @@ struct VariantSums {
         kafka::OutageResult const& outages = run.result.availability.outages;
         leaderless = std::max(leaderless, outages.leaderless.longest);
         unwritable = std::max(unwritable, outages.unwritable.longest);
-        if (std::optional<GroupTotals> const all = group_totals(run)) {
+        if (std::optional<GroupTotals> const totals = group_totals(run)) {
             has_groups = true;
-            groups.has_pipelines |= all->has_pipelines;
-            groups.results_lost += all->results_lost;
-            groups.results_doubled += all->results_doubled;
-            groups.rebalances += all->rebalances;
-            groups.repeated += all->repeated;
-            groups.without_owner = std::max(groups.without_owner, all->without_owner);
+            groups.has_pipelines |= totals->has_pipelines;
+            groups.results_lost += totals->results_lost;
+            groups.results_doubled += totals->results_doubled;
+            groups.rebalances += totals->rebalances;
+            groups.repeated += totals->repeated;
+            groups.without_owner = std::max(groups.without_owner, totals->without_owner);
         }
     }
 };
 
-struct VariantFigures {
+struct VariantMetrics {
     std::size_t runs{0};
     VariantSums sums;
 };
 
 TableCell count_cell(std::uint64_t value) { return static_cast<std::int64_t>(value); }
 
-TableCell latency_cell(VariantFigures const& row, std::int64_t us)
+TableCell latency_cell(VariantMetrics const& row, std::int64_t us)
 {
     return row.sums.clients.acknowledged == 0 ? TableCell{} : TableCell{us * 1000};
 }
 
-TableCell account_cell(VariantFigures const& row, std::uint64_t value)
+TableCell account_cell(VariantMetrics const& row, std::uint64_t value)
 {
     return row.sums.has_account ? count_cell(value) : TableCell{};
 }
 
-TableCell group_cell(VariantFigures const& row, std::int64_t value)
+TableCell group_cell(VariantMetrics const& row, std::int64_t value)
 {
     return row.sums.has_groups ? TableCell{value} : TableCell{};
 }
 
 struct Criterion {
-    TableColumn is;
-    TableCell (*cell)(VariantFigures const&);
+    TableColumn column;
+    TableCell (*cell)(VariantMetrics const&);
 };
 
 std::array<Criterion, 13> const& criteria()
 {
     static std::array<Criterion, 13> const all{{
         {{"runs", "runs", Is::count, Better::neither},
-         [](VariantFigures const& row) { return count_cell(row.runs); }},
+         [](VariantMetrics const& row) { return count_cell(row.runs); }},
         {{"acked", "acknowledged", Is::count, Better::more},
-         [](VariantFigures const& row) { return count_cell(row.sums.clients.acknowledged); }},
+         [](VariantMetrics const& row) { return count_cell(row.sums.clients.acknowledged); }},
         {{"failed", "failed", Is::count, Better::less},
-         [](VariantFigures const& row) { return count_cell(row.sums.clients.failed); }},
+         [](VariantMetrics const& row) { return count_cell(row.sums.clients.failed); }},
         {{"lost", "lost", Is::count, Better::less},
-         [](VariantFigures const& row) { return account_cell(row, row.sums.records.lost); }},
+         [](VariantMetrics const& row) { return account_cell(row, row.sums.records.lost); }},
         {{"duplicated", "doubled", Is::count, Better::less},
-         [](VariantFigures const& row) { return account_cell(row, row.sums.records.duplicated); }},
+         [](VariantMetrics const& row) { return account_cell(row, row.sums.records.duplicated); }},
         {{"p50", "latencyP50", Is::time, Better::less},
-         [](VariantFigures const& row) { return latency_cell(row, row.sums.clients.p50_us); }},
+         [](VariantMetrics const& row) { return latency_cell(row, row.sums.clients.p50_us); }},
         {{"p99", "latencyP99", Is::time, Better::less},
-         [](VariantFigures const& row) { return latency_cell(row, row.sums.clients.p99_us); }},
+         [](VariantMetrics const& row) { return latency_cell(row, row.sums.clients.p99_us); }},
         {{"max", "latencyMax", Is::time, Better::less},
-         [](VariantFigures const& row) { return latency_cell(row, row.sums.clients.max_us); }},
+         [](VariantMetrics const& row) { return latency_cell(row, row.sums.clients.max_us); }},
         {{"no leader", "leaderless", Is::time, Better::less},
-         [](VariantFigures const& row) { return TableCell{row.sums.leaderless.ns}; }},
+         [](VariantMetrics const& row) { return TableCell{row.sums.leaderless.ns}; }},
         {{"not writable", "unwritable", Is::time, Better::less},
-         [](VariantFigures const& row) { return TableCell{row.sums.unwritable.ns}; }},
+         [](VariantMetrics const& row) { return TableCell{row.sums.unwritable.ns}; }},
         {{"rebalances", "rebalances", Is::count, Better::less},
-         [](VariantFigures const& row) {
+         [](VariantMetrics const& row) {
              return group_cell(row, static_cast<std::int64_t>(row.sums.groups.rebalances));
          }},
         {{"unassigned", "withoutOwner", Is::time, Better::less},
-         [](VariantFigures const& row) {
+         [](VariantMetrics const& row) {
              return group_cell(row, row.sums.groups.without_owner.ns);
          }},
         {{"processed twice", "repeated", Is::count, Better::less},
-         [](VariantFigures const& row) {
+         [](VariantMetrics const& row) {
              return group_cell(row, static_cast<std::int64_t>(row.sums.groups.repeated));
          }},
     }};
@@ -141,18 +141,18 @@ Table variants_table(std::vector<VariantRuns> const& variants)
 {
     Table table;
     table.columns.push_back({"", "variant", Is::text, Better::neither});
-    for (Criterion const& column : criteria())
-        table.columns.push_back(column.is);
-    std::size_t most = 0;
+    for (Criterion const& criterion : criteria())
+        table.columns.push_back(criterion.column);
+    std::size_t max_runs = 0;
     std::vector<VariantSums> sums;
     for (VariantRuns const& variant : variants) {
-        VariantFigures row;
+        VariantMetrics row;
         for (RunRecord const* run : variant.runs)
             if (run->outcome != Outcome::broken) {
                 ++row.runs;
                 row.sums.add(*run);
             }
-        most = std::max(most, row.runs);
+        max_runs = std::max(max_runs, row.runs);
         if (row.runs == 0)
             continue;
         sums.push_back(row.sums);
@@ -160,11 +160,11 @@ Table variants_table(std::vector<VariantRuns> const& variants)
         cells.group = variant.group;
         cells.run = variant.run;
         cells.cells.emplace_back(variant.name);
-        for (Criterion const& column : criteria())
-            cells.cells.push_back(column.cell(row));
+        for (Criterion const& criterion : criteria())
+            cells.cells.push_back(criterion.cell(row));
     }
     add_pipeline_columns(table, sums);
-    if (most > 1)
+    if (max_runs > 1)
         table.title = "Counts are totals and times are maximums over all runs of a variant.";
     return table;
 }

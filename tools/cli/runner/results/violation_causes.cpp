@@ -88,17 +88,17 @@ std::string other_causes_text(Attribution const& found)
 std::string failing_causes_text(RunRecord const& record)
 {
     std::string text;
-    for (CauseCount const& each : count_causes({&record}))
-        if (each.cause && !each.accepted)
-            text += (text.empty() ? "cause: " : "; cause: ") + cause_title(*each.cause);
+    for (CauseCount const& entry : count_causes({&record}))
+        if (entry.cause && !entry.accepted)
+            text += (text.empty() ? "cause: " : "; cause: ") + cause_title(*entry.cause);
     return text;
 }
 
 Attribution const* find_cause(Attributions const& all, std::string const& invariant,
                               std::string const& partition)
 {
-    auto const found = std::find_if(all.begin(), all.end(), [&](Attribution const& each) {
-        return each.invariant == invariant && each.partition == partition;
+    auto const found = std::find_if(all.begin(), all.end(), [&](Attribution const& entry) {
+        return entry.invariant == invariant && entry.partition == partition;
     });
     return found != all.end() ? &*found : nullptr;
 }

@@ -73,14 +73,14 @@ RunArguments run_arguments_of(std::vector<std::string> const& words)
     std::vector<char const*> pointers;
     for (std::string const& word : words)
         pointers.push_back(word.c_str());
-    RunArguments typed;
-    Verb only([&typed](Options& options) -> Verb::Deed {
-        run_options(options, typed);
+    RunArguments arguments;
+    Verb run_command([&arguments](Options& options) -> Verb::Deed {
+        run_options(options, arguments);
         return {};
     });
-    only.name = "run";
-    parse_command(static_cast<int>(pointers.size()), pointers.data(), {only});
-    return typed;
+    run_command.name = "run";
+    parse_command(static_cast<int>(pointers.size()), pointers.data(), {run_command});
+    return arguments;
 }
 
 }  // namespace odradek::cli

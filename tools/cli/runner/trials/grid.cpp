@@ -20,7 +20,7 @@ using kafka::Scope;
 // A shorthand for a setting that is not a Kafka key, with its JSON pointer.
 struct SettingShorthand {
     std::string_view name;
-    std::string_view place;  // "*" is each topic that is written to, or each producer.
+    std::string_view pointer;  // "*" is each topic that is written to, or each producer.
 };
 constexpr std::array setting_shorthands{
     SettingShorthand{"partitions", "/topics/*/partitions"},
@@ -75,93 +75,94 @@ bool is_written(kafka::Topic const& topic, kafka::Scenario const& scenario)
 template <class TopicPredicate>
 std::vector<std::string> topic_field_pointers(kafka::Scenario const& scenario,
                                               std::string_view field,
-                                              TopicPredicate const& is_meant)
+                                              TopicPredicate const& is_selected)
 {
-    std::vector<std::string> places;
+    std::vector<std::string> pointers;
     for (kafka::Topic const& topic : scenario.topics) {
-        if (!is_written(topic, scenario) || !is_meant(topic))
+        if (!is_written(topic, scenario) || !is_selected(topic))
             continue;
-        std::string const topic_place = topic.source.pointer.empty()
-                                            ? "/topics/" + pointer_step(topic.name)
-                                            : topic.source.pointer;
-        std::string place = fmt::format("{}{}", topic_place, field);
-        if (std::find(places.begin(), places.end(), place) == places.end())
-            places.push_back(std::move(place));
+        std::string const topic_pointer = topic.source.pointer.empty()
+                                              ? "/topics/" + pointer_step(topic.name)
+                                              : topic.source.pointer;
+        std::string pointer = fmt::format("{}{}", topic_pointer, field);
+        if (std::find(pointers.begin(), pointers.end(), pointer) == pointers.end())
+            pointers.push_back(std::move(pointer));
     }
-    return places;
+    return pointers;
 }
 
-std::vector<std::string> setting_pointers(SettingShorthand const& word,
+std::vector<std::string> setting_pointers(SettingShorthand const& shorthand,
                                           kafka::Scenario const& scenario)
 {
-    std::size_t const star = word.place.find('*');
+    std::size_t const star = shorthand.pointer.find('*');
     if (star == std::string_view::npos)
-        return {std::string{word.place}};
-    std::vector<std::string> places;
+        return {std::string{shorthand.pointer}};
+    std::vector<std::string> pointers;
     // An explicit assignment already fixes the numbers of partitions and replicas.
-    if (word.place.starts_with("/topics"))
-        return topic_field_pointers(scenario, word.place.substr(star + 1),
+    if (shorthand.pointer.starts_with("/topics"))
+        return topic_field_pointers(scenario, shorthand.pointer.substr(star + 1),
                                     [](auto const& topic) { return topic.assignment.empty(); });
     for (std::string const& name : producers_of(scenario))
-        places.push_back(fmt::format("{}{}{}", word.place.substr(0, star), pointer_step(name),
-                                     word.place.substr(star + 1)));
-    return places;
+        pointers.push_back(fmt::format("{}{}{}", shorthand.pointer.substr(0, star),
+                                       pointer_step(name), shorthand.pointer.substr(star + 1)));
+    return pointers;
 }
 
 // Clients take precedence, because most keys that brokers also have are tuned on the client.
 std::vector<std::string> config_key_pointers(std::string const& key,
                                              kafka::Scenario const& scenario)
 {
-    std::vector<std::string> places;
+    std::vector<std::string> pointers;
     auto const add = [&](kafka::Workload const& workload, char const* config) {
-        places.push_back(fmt::format("/workloads/{}/{}/{}", pointer_step(workload.name), config,
-                                     pointer_step(key)));
+        pointers.push_back(fmt::format("/workloads/{}/{}/{}", pointer_step(workload.name), config,
+                                       pointer_step(key)));
     };
     kafka::ConfigKey const* const producer_key = kafka::find_key(key, Scope::producer);
-    bool const of_consumers = kafka::find_key(key, Scope::consumer) != nullptr;
+    bool const is_consumer_key = kafka::find_key(key, Scope::consumer) != nullptr;
     // Such as client.rack, which is simulated only for consumers.
-    bool const of_producers =
+    bool const is_producer_key =
         producer_key != nullptr &&
-        (!of_consumers || producer_key->fidelity != kafka::Fidelity::not_simulated);
+        (!is_consumer_key || producer_key->fidelity != kafka::Fidelity::not_simulated);
     for (kafka::Workload const& workload : scenario.workloads) {
         bool const transforms = std::holds_alternative<kafka::TransformWorkload>(workload.is);
-        if (of_producers &&
+        if (is_producer_key &&
             (transforms || std::holds_alternative<kafka::ProducerWorkload>(workload.is)))
             add(workload, transforms ? "producerConfig" : "config");
-        if (of_consumers &&
+        if (is_consumer_key &&
             (transforms || std::holds_alternative<kafka::ReaderWorkload>(workload.is)))
             add(workload, transforms ? "consumerConfig" : "config");
     }
-    if (!places.empty())
-        return places;
-    bool const of_brokers = kafka::find_key(key, Scope::broker) != nullptr;
+    if (!pointers.empty())
+        return pointers;
+    bool const is_broker_key = kafka::find_key(key, Scope::broker) != nullptr;
     // A topic's own value overrides the broker default, so it must change too.
     if (kafka::find_key(key, Scope::topic) != nullptr)
-        places =
+        pointers =
             topic_field_pointers(scenario, "/config/" + pointer_step(key), [&](auto const& topic) {
-                return !of_brokers || topic.config.contains(key);
+                return !is_broker_key || topic.config.contains(key);
             });
-    if (of_brokers)
-        places.push_back("/cluster/config/" + pointer_step(key));
-    return places;
+    if (is_broker_key)
+        pointers.push_back("/cluster/config/" + pointer_step(key));
+    return pointers;
 }
 
 std::vector<std::string> setting_pointers(std::string const& key, kafka::Scenario const& scenario)
 {
     if (key.starts_with('/'))
         return {key};
-    auto const* const word =
+    auto const* const shorthand =
         std::find_if(setting_shorthands.begin(), setting_shorthands.end(),
-                     [&](SettingShorthand const& one) { return one.name == key; });
-    return word != setting_shorthands.end() ? setting_pointers(*word, scenario)
-                                            : config_key_pointers(key, scenario);
+                     [&](SettingShorthand const& entry) { return entry.name == key; });
+    return shorthand != setting_shorthands.end() ? setting_pointers(*shorthand, scenario)
+                                                 : config_key_pointers(key, scenario);
 }
 
 [[noreturn]] void refuse_knob(std::string const& key, kafka::Scenario const& scenario)
 {
-    bool const is_known = !kafka::find_key(key).empty() ||
-                          std::any_of(setting_shorthands.begin(), setting_shorthands.end(),
-                                      [&](SettingShorthand const& one) { return one.name == key; });
+    bool const is_known =
+        !kafka::find_key(key).empty() ||
+        std::any_of(setting_shorthands.begin(), setting_shorthands.end(),
+                    [&](SettingShorthand const& entry) { return entry.name == key; });
     if (is_known)
         throw usage_error(fmt::format("--try {}: this setting does not apply to anything in {}",
                                       key, scenario.name));
@@ -193,11 +194,11 @@ std::vector<std::string> values_in(std::string const& list)
 }
 
 void set_knob(Trial& trial, std::size_t knob, std::string const& value,
-              std::vector<std::string> const& places)
+              std::vector<std::string> const& pointers)
 {
     trial.values[knob] = value;
-    for (std::string const& place : places)
-        trial.sets.push_back(place + "=" + value);
+    for (std::string const& pointer : pointers)
+        trial.sets.push_back(pointer + "=" + value);
 }
 
 // The effective value in the first client, topic or broker with this setting; nullopt if unknown.
@@ -213,22 +214,22 @@ std::optional<std::string> present_value(std::string const& key, kafka::Scenario
         return std::to_string(key == "partitions" ? written->partitions
                                                   : written->replication_factor);
     }
-    bool const of_producers = kafka::find_key(key, Scope::producer) != nullptr;
-    if (has_topic && !of_producers && kafka::find_key(key, Scope::topic) != nullptr)
-        if (auto const said = written->config.find(key); said != written->config.end())
-            return said->second;
+    bool const is_producer_key = kafka::find_key(key, Scope::producer) != nullptr;
+    if (has_topic && !is_producer_key && kafka::find_key(key, Scope::topic) != nullptr)
+        if (auto const configured = written->config.find(key); configured != written->config.end())
+            return configured->second;
     kafka::ConfigKey const* const known =
-        kafka::find_key(key, of_producers ? Scope::producer : Scope::broker);
-    kafka::ConfigMap const* config = of_producers ? nullptr : &scenario.cluster.config;
+        kafka::find_key(key, is_producer_key ? Scope::producer : Scope::broker);
+    kafka::ConfigMap const* config = is_producer_key ? nullptr : &scenario.cluster.config;
     for (kafka::Workload const& workload : scenario.workloads)
         if (auto const* producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
-            of_producers && config == nullptr && producer != nullptr)
+            is_producer_key && config == nullptr && producer != nullptr)
             config = &producer->config;
     if (config == nullptr || known == nullptr)
         return {};
-    auto const said = config->find(key);
+    auto const configured = config->find(key);
     std::optional<std::string> value =
-        said != config->end() ? said->second : known->default_in(scenario.run.kafka);
+        configured != config->end() ? configured->second : known->default_in(scenario.run.kafka);
     return key == "acks" && value == "-1" ? "all" : value;
 }
 
@@ -244,25 +245,25 @@ Knob read_knob(std::string const& text, kafka::Scenario const& scenario)
     if (setting_pointers(knob.key, scenario).empty() ||
         (!knob.key.starts_with('/') && kafka::find_key(knob.key).empty() &&
          std::none_of(setting_shorthands.begin(), setting_shorthands.end(),
-                      [&](SettingShorthand const& one) { return one.name == knob.key; })))
+                      [&](SettingShorthand const& entry) { return entry.name == knob.key; })))
         refuse_knob(knob.key, scenario);
     return knob;
 }
 
 Grid every_combination(std::vector<Knob> const& knobs, kafka::Scenario const& scenario)
 {
-    constexpr std::size_t most = 1'000;
+    constexpr std::size_t limit = 1'000;
     Grid grid;
     grid.trials.push_back({std::vector<std::string>(knobs.size()), {}});
     for (Knob const& knob : knobs) {
-        if (grid.trials.size() * knob.values.size() > most)
-            throw usage_error(fmt::format("--try: the limit is {} combinations", most),
+        if (grid.trials.size() * knob.values.size() > limit)
+            throw usage_error(fmt::format("--try: the limit is {} combinations", limit),
                               "try fewer values");
-        std::vector<std::string> const places = setting_pointers(knob.key, scenario);
+        std::vector<std::string> const pointers = setting_pointers(knob.key, scenario);
         std::vector<Trial> longer;
         for (Trial const& head : grid.trials)
             for (std::string const& value : knob.values)
-                set_knob(longer.emplace_back(head), grid.keys.size(), value, places);
+                set_knob(longer.emplace_back(head), grid.keys.size(), value, pointers);
         grid.trials = std::move(longer);
         grid.keys.push_back(knob.key);
     }
@@ -291,11 +292,11 @@ Grid one_by_one(std::vector<Knob> const& knobs, kafka::Scenario const& scenario)
     Trial const unchanged{std::vector<std::string>(knobs.size()), {}};
     grid.trials.push_back(unchanged);
     for (std::size_t i = 0; i < knobs.size(); ++i) {
-        std::vector<std::string> const places = setting_pointers(knobs[i].key, scenario);
+        std::vector<std::string> const pointers = setting_pointers(knobs[i].key, scenario);
         std::optional<std::string> const present = present_value(knobs[i].key, scenario);
         for (std::string const& value : knobs[i].values)
-            if (value != present && !places.empty())
-                set_knob(grid.trials.emplace_back(unchanged), i, value, places);
+            if (value != present && !pointers.empty())
+                set_knob(grid.trials.emplace_back(unchanged), i, value, pointers);
     }
     return grid;
 }

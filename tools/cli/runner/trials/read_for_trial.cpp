@@ -7,7 +7,8 @@ namespace odradek::cli {
 
 std::optional<kafka::Scenario> read_for_trial(ScenarioText const& text,
                                               ScenarioArguments const& arguments,
-                                              std::vector<std::string> const& sets, Told told,
+                                              std::vector<std::string> const& sets,
+                                              DiagnosticLevel level,
                                               std::vector<kafka::Diagnostic>* printed)
 {
     kafka::ReadOptions options;
@@ -15,8 +16,8 @@ std::optional<kafka::Scenario> read_for_trial(ScenarioText const& text,
     options.set.insert(options.set.end(), sets.begin(), sets.end());
     options.lenient_config = arguments.lenient_config;
     kafka::ReadResult read = refuse_external_workloads(read_text(text, options), text.name);
-    bool const refuses = read.has_errors() && told != Told::nothing;
-    bool const warns = told == Told::warnings_too && !arguments.quiet;
+    bool const refuses = read.has_errors() && level != DiagnosticLevel::nothing;
+    bool const warns = level == DiagnosticLevel::errors_and_warnings && !arguments.quiet;
     if (warns && !refuses && printed != nullptr) {
         std::erase_if(read.diagnostics, [&](kafka::Diagnostic const& warning) {
             return std::ranges::find(*printed, warning) != printed->end();

@@ -11,13 +11,14 @@
 namespace odradek::cli {
 
 // The diagnostics to print. --quiet suppresses warnings, but never errors.
-enum class Told : std::uint8_t { nothing, errors, warnings_too };
+enum class DiagnosticLevel : std::uint8_t { nothing, errors, errors_and_warnings };
 
 // Applies `sets` after the --set arguments. Returns nullopt if the scenario has errors. `printed`
 // collects the warnings of several calls, so that each is printed once.
 std::optional<kafka::Scenario> read_for_trial(ScenarioText const& text,
                                               ScenarioArguments const& arguments,
-                                              std::vector<std::string> const& sets, Told told,
+                                              std::vector<std::string> const& sets,
+                                              DiagnosticLevel level,
                                               std::vector<kafka::Diagnostic>* printed = nullptr);
 
 }  // namespace odradek::cli

@@ -42,10 +42,10 @@ kafka::EventCondition* request_trigger(kafka::Step& step)
     return event != nullptr && kafka::is_request_event(event->event) ? event : nullptr;
 }
 
-std::int64_t requests_before(RequestTimes const& all, kafka::EventCondition const& trigger,
-                             sim::Instant time)
+std::int64_t requests_before(RequestTimes const& request_times,
+                             kafka::EventCondition const& trigger, sim::Instant time)
 {
-    std::vector<sim::Instant> const& times = all.at({trigger.event, trigger.where});
+    std::vector<sim::Instant> const& times = request_times.at({trigger.event, trigger.where});
     return std::lower_bound(times.begin(), times.end(), time) - times.begin();
 }
 
@@ -91,10 +91,10 @@ void record_request_times(kafka::Cluster& cluster, RequestTimes& times)
         triggers.emplace_back(
             kafka::Occurrence(kafka::EventCondition{trigger.first, trigger.second}), &list);
     }
-    cluster.listen_to_facts([&](kafka::check::Fact const& fact) {
+    cluster.listen_to_facts([&](kafka::check::Fact const& observed) {
         for (auto const& [trigger, list] : triggers)
-            if (trigger.is(fact.is, cluster.names()))
-                list->push_back(fact.time);
+            if (trigger.is(observed.is, cluster.names()))
+                list->push_back(observed.time);
     });
     cluster.run_until(cluster.heal_time());
     cluster.listen_to_facts({});
@@ -121,19 +121,19 @@ FaultSchedule::FaultSchedule(std::shared_ptr<kafka::Scenario const> const& recor
     for (kafka::Workload const& workload : base_.workloads)
         setup_end_ = std::max(setup_end_, sim::Instant{} + workload.start);
     std::set<std::string> ids;
-    for (kafka::Deed const& deed : effective_actions(cluster)) {
-        if (kafka::shrink::came_to_nothing(deed, declared_step(*recorded, deed.step).action))
+    for (kafka::Deed const& applied : effective_actions(cluster)) {
+        if (kafka::shrink::came_to_nothing(applied, declared_step(*recorded, applied.step).action))
             continue;
-        AppliedFault fault = applied_fault(deed, cluster);
+        AppliedFault fault = applied_fault(applied, cluster);
         if (!ids.insert(fault.step.id).second)
             fault.step.id.clear();
-        bool const is_setup = setup_steps ? deed.step < *setup_steps
-                                          : !deed.chaos && is_setup_action(deed.action.verb);
+        bool const is_setup = setup_steps ? applied.step < *setup_steps
+                                          : !applied.chaos && is_setup_action(applied.action.verb);
         if (!is_setup) {
             faults_.push_back(std::move(fault));
             continue;
         }
-        setup_end_ = std::max(setup_end_, deed.at);
+        setup_end_ = std::max(setup_end_, applied.at);
         if (!setup_steps)
             base_.timeline.push_back(std::move(fault.step));
     }
@@ -152,31 +152,31 @@ void FaultSchedule::add_pending_setup(kafka::Cluster const& cluster)
         if (is_setup_action(timeline[number].action.verb) &&
             !std::holds_alternative<kafka::After>(timeline[number].trigger) &&
             std::none_of(cluster.deeds().begin(), cluster.deeds().end(),
-                         [&](kafka::Deed const& deed) { return deed.step == number; }))
+                         [&](kafka::Deed const& applied) { return applied.step == number; }))
             base_.timeline.push_back(timeline[number]);
 }
 
-FaultSchedule::AppliedFault FaultSchedule::applied_fault(kafka::Deed const& deed,
+FaultSchedule::AppliedFault FaultSchedule::applied_fault(kafka::Deed const& applied,
                                                          kafka::Cluster const& cluster) const
 {
     AppliedFault fault{
-        {"", kafka::At{deed.at - sim::Instant{}}, deed.action, {}}, deed.at, deed.at};
+        {"", kafka::At{applied.at - sim::Instant{}}, applied.action, {}}, applied.at, applied.at};
     kafka::Action& action = fault.step.action;
     if (action.lasts) {
-        fault.end = deed.undone.value_or(cluster.heal_time());
+        fault.end = applied.undone.value_or(cluster.heal_time());
         // A fault that was active when the run failed must outlast that time.
         if (action.lasts->kind != kafka::DurationSpec::Kind::constant)
             action.lasts = kafka::DurationSpec::constant(
-                deed.undone ? std::max(fault.end - deed.at, sim::Duration{1})
-                            : fault.end - deed.at + time_after_faults);
+                applied.undone ? std::max(fault.end - applied.at, sim::Duration{1})
+                               : fault.end - applied.at + time_after_faults);
     }
-    kafka::Step declared = declared_step(cluster.scenario(), deed.step);
+    kafka::Step declared = declared_step(cluster.scenario(), applied.step);
     if (declared.action.verb != action.verb)
         return fault;  // The restart of a server that the fault halted.
     fault.step.id = declared.id;
     kafka::EventCondition* const trigger = request_trigger(declared);
     if (trigger != nullptr) {
-        trigger->count = requests_before(requests_, *trigger, deed.at + sim::Duration{1});
+        trigger->count = requests_before(requests_, *trigger, applied.at + sim::Duration{1});
         fault.step.trigger = kafka::When{{*trigger}};
     }
     if (is_repeatable_role(declared.action.target, trigger != nullptr))

@@ -54,7 +54,7 @@ private:
         sim::Instant end;
     };
 
-    AppliedFault applied_fault(kafka::Deed const& deed, kafka::Cluster const& cluster) const;
+    AppliedFault applied_fault(kafka::Deed const& applied, kafka::Cluster const& cluster) const;
     void add_pending_setup(kafka::Cluster const& cluster);
     sim::Instant last_needed_time(kafka::shrink::Subset const& kept) const;
 

@@ -17,22 +17,22 @@ namespace odradek::cli {
 namespace {
 
 // Compares the parts that do not depend on timing. Partitions, instances and IDs do.
-bool is_same_violation(Complaint const& found, Complaint const& wanted)
+bool is_same_violation(Complaint const& found, Complaint const& target)
 {
-    auto const topic_of = [](Complaint const& one) {
-        return one.partition.substr(0, one.partition.rfind('-'));
+    auto const topic_of = [](Complaint const& violation) {
+        return violation.partition.substr(0, violation.partition.rfind('-'));
     };
-    Breach unexpected{wanted};
+    Breach unexpected{target};
     unexpected.expected = false;
-    return Breach{found}.is_like(unexpected) && topic_of(found) == topic_of(wanted) &&
-           found.subject.has_owner_of(wanted.subject) && found.signature == wanted.signature;
+    return Breach{found}.is_like(unexpected) && topic_of(found) == topic_of(target) &&
+           found.subject.has_owner_of(target.subject) && found.signature == target.signature;
 }
 
 }  // namespace
 
-ProgramTrials::ProgramTrials(ProgramSettings settings, Complaint wanted,
+ProgramTrials::ProgramTrials(ProgramSettings settings, Complaint target,
                              Shrinking::Plan const& plan)
-    : settings_(std::move(settings)), wanted_(std::move(wanted)), plan_(plan)
+    : settings_(std::move(settings)), target_(std::move(target)), plan_(plan)
 {
 }
 
@@ -47,18 +47,18 @@ ProgramTrial ProgramTrials::attempt(kafka::Scenario const& scenario,
     // In real time, one failure may be a coincidence that the user could not repeat.
     for (int left = settings_.real_time ? 2 : 1; left > 0; --left) {
         Watch watch{cancelled};
-        ProgramRun const done = run_programs(request, settings_, "", watch);
+        ProgramRun const result = run_programs(request, settings_, "", watch);
         ++trial.runs;
         trial.violation.reset();
-        if (done.record.outcome == Outcome::broken || !done.recorded) {
+        if (result.record.outcome == Outcome::broken || !result.recorded) {
             if (!cancelled)
-                trial.error =
-                    done.record.error.empty() ? "the recording is incomplete" : done.record.error;
+                trial.error = result.record.error.empty() ? "the recording is incomplete"
+                                                          : result.record.error;
             break;
         }
-        trial.recorded = done.recorded;
-        for (Complaint& found : complaints_of(done.record))
-            if (!trial.violation && is_same_violation(found, wanted_))
+        trial.recorded = result.recorded;
+        for (Complaint& found : complaints_of(result.record))
+            if (!trial.violation && is_same_violation(found, target_))
                 trial.violation = std::move(found);
         if (!trial.violation)
             break;

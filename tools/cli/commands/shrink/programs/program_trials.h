@@ -23,7 +23,7 @@ struct ProgramTrial {
 
 class ProgramTrials {
 public:
-    ProgramTrials(ProgramSettings settings, Complaint wanted, Shrinking::Plan const& plan);
+    ProgramTrials(ProgramSettings settings, Complaint target, Shrinking::Plan const& plan);
 
     // Ignores the budget. Throws a UserError if the programs cannot run.
     ProgramTrial run(kafka::Scenario const& scenario);
@@ -44,7 +44,7 @@ private:
     bool must_stop();
 
     ProgramSettings settings_;
-    Complaint wanted_;
+    Complaint target_;
     Shrinking::Plan plan_;
     Stopwatch stopwatch_;
     std::set<std::string> tried_;

@@ -31,7 +31,7 @@ struct OriginalProgramRun {
 };
 
 OriginalProgramRun find_program_failure(NamedRun const& named, std::uint64_t seeds,
-                                        ProgramSettings const& settings, std::string const& wanted)
+                                        ProgramSettings const& settings, std::string const& target)
 {
     OriginalProgramRun original;
     Watch watch{interrupted_flag()};
@@ -54,9 +54,9 @@ OriginalProgramRun find_program_failure(NamedRun const& named, std::uint64_t see
                             "the run could not be recorded completely",
                             "shorten run.duration, or lower the load"};
         std::vector<Breach> all;
-        for (Complaint& complaint : complaints_of(original.run.record))
-            all.push_back({std::move(complaint), Breach::Kind::verdict});
-        original.violation = choose_breach(std::move(all), wanted, {});
+        for (Complaint& failure : complaints_of(original.run.record))
+            all.push_back({std::move(failure), Breach::Kind::verdict});
+        original.violation = choose_breach(std::move(all), target, {});
     }
     return original;
 }

@@ -27,12 +27,12 @@ std::string observed_dead_letter_id(ProbedStore const& topic, FieldValues const&
 {
     static importer::Pattern const counter("(?i)offset|partition|attempt|retr|count$");
     std::string best;
-    std::ptrdiff_t most = 0;
+    std::ptrdiff_t max_found = 0;
     for (auto const& [field, values] : values_by_field(topic.items))
         if (auto const found =
                 std::ranges::count_if(values, [&](auto const& id) { return ids.contains(id); });
-            found > most && !counter.occurs_in(field)) {
-            most = found;
+            found > max_found && !counter.occurs_in(field)) {
+            max_found = found;
             best = field;
         }
     return best;

@@ -124,7 +124,7 @@ std::vector<DraftJson> marked_bodies(std::string const& body, std::string const&
             others.push_back(pointer);
     }
     if (auto const text = std::ranges::find_if(
-            others, [](auto const& one) { return free_text.matches(plain_field_name(one)); });
+            others, [](auto const& entry) { return free_text.matches(plain_field_name(entry)); });
         ids.empty() && text != others.end()) {
         ids.push_back(*text);
         others.erase(text);

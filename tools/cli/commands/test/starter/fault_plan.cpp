@@ -40,8 +40,9 @@ void plan_starter_faults(ScenarioDraft& draft, Probe const& probe, std::int64_t 
     std::int64_t const kafka_outage = probe.has_java_client ? 130 : 65;
     DraftJson& timeline = draft.json["timeline"];
     std::int64_t time = start + inputs_before_faults;
-    bool const has_services = std::ranges::any_of(
-        draft.json["services"], [](auto const& one) { return one["type"] != "schema-registry"; });
+    bool const has_services = std::ranges::any_of(draft.json["services"], [](auto const& entry) {
+        return entry["type"] != "schema-registry";
+    });
     if (has_services) {
         timeline.push_back(database_outage_trigger(probe, start));
         timeline.back().update(
@@ -52,8 +53,8 @@ void plan_starter_faults(ScenarioDraft& draft, Probe const& probe, std::int64_t 
                            {"from", plan_seconds(time)},
                            {"until", plan_seconds(time + random_faults)}};
     // A consumer gets nothing to forward while Kafka is down, so its sends must fail separately.
-    if (std::ranges::any_of(probe.programs, [](auto const& one) {
-            return one.second.fetches && one.second.produces;
+    if (std::ranges::any_of(probe.programs, [](auto const& entry) {
+            return entry.second.fetches && entry.second.produces;
         }))
         draft.json["chaos"]["faults"].push_back(
             {{"every", {{"dist", "exponential"}, {"mean", "90s"}}},

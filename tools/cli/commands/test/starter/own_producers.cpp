@@ -12,8 +12,9 @@ bool only_generates_records(std::string const& name, Probe const& probe)
 {
     ProbedProgram const& program = probe.programs.at(name);
     return !program.fetches && !program.is_replica && program.written_topics.size() == 1 &&
-           std::ranges::none_of(probe.programs,
-                                [&](auto const& one) { return one.second.servers.contains(name); });
+           std::ranges::none_of(probe.programs, [&](auto const& entry) {
+               return entry.second.servers.contains(name);
+           });
 }
 
 void take_generated_example(std::string const& topic, ScenarioDraft& draft, Probe const& probe,
@@ -35,7 +36,8 @@ std::vector<std::string> replace_own_producers(ScenarioDraft& draft, Probe const
 {
     std::vector<std::string> removed;
     if (!example.requests.empty() || probe.has_failed_program() ||
-        std::ranges::none_of(probe.programs, [](auto const& one) { return one.second.fetches; }))
+        std::ranges::none_of(probe.programs,
+                             [](auto const& entry) { return entry.second.fetches; }))
         return removed;
     DraftJson& programs = draft.json["workloads"];
     for (auto const& [name, program] : probe.programs) {

@@ -168,7 +168,7 @@ void end_starter_if_interrupted()
 bool Probe::has_failed_program() const
 {
     return std::ranges::any_of(programs,
-                               [](auto const& one) { return !one.second.failure.empty(); });
+                               [](auto const& entry) { return !entry.second.failure.empty(); });
 }
 
 ValuesByField values_by_field(std::vector<ItemFields> const& items)

@@ -151,10 +151,10 @@ private:
     // Programs with the same command and groups share their work, so one stands for all.
     std::string first_replica(std::string const& name) const
     {
-        auto const identity = [&](std::string const& one) {
+        auto const identity = [&](std::string const& workload_name) {
             auto const& process = std::get<kafka::ExternalWorkload>(
-                std::ranges::find(workloads_, one, &kafka::Workload::name)->is);
-            return std::tie(groups_.at(one), process.command, process.directory);
+                std::ranges::find(workloads_, workload_name, &kafka::Workload::name)->is);
+            return std::tie(groups_.at(workload_name), process.command, process.directory);
         };
         for (auto const& [other, groups] : groups_)
             if (groups_.contains(name) && identity(other) == identity(name))

@@ -84,9 +84,10 @@ declare_fitting_message(std::string const& topic,
             return true;
         }
     });
-    auto const best = std::ranges::min_element(messages, {}, [&](RepositoryMessage const& one) {
-        return message_name_distance(topic, one.name);
-    });
+    auto const best =
+        std::ranges::min_element(messages, {}, [&](RepositoryMessage const& candidate) {
+            return message_name_distance(topic, candidate.name);
+        });
     if (best == messages.end())
         return std::nullopt;
     draft.json["schemas"][topic + "-value"] = {{"file", best->spec.file},
@@ -122,7 +123,9 @@ void decode_protobuf_topics(Probe& probe, ScenarioDraft& draft)
 bool declare_protobuf_example(std::string const& topic, std::string const& example,
                               ScenarioDraft& draft)
 {
-    auto const fits = [&](RepositoryMessage const& one) { return !one.encode(example).empty(); };
+    auto const fits = [&](RepositoryMessage const& candidate) {
+        return !candidate.encode(example).empty();
+    };
     return declare_fitting_message(topic, fits, draft).has_value();
 }
 

@@ -154,18 +154,18 @@ std::optional<RowCondition> changed_row_value(ProbedStore const& table, ProbedSt
                                               std::size_t count)
 {
     static importer::Pattern const early("(?i)updated|modified|start|attempt|retr|version|lock");
-    std::size_t const most = count - count / 5;
+    std::size_t const majority = count - count / 5;
     std::optional<RowCondition> found;
     for (auto const& [column, query] : table.queries) {
         if (found && early.occurs_in(column))
             continue;
-        if (filled_row_count(table, column) >= filled_row_count(before, column) + most)
+        if (filled_row_count(table, column) >= filled_row_count(before, column) + majority)
             found = RowCondition{fmt::format("its {} gets a value", column),
                                  sql_column(table, column) + " IS NOT NULL",
                                  {{column, {{"$ne", nullptr}}}}};
         auto counts = column_value_counts(table, column);
         for (auto const& [value, rows] : column_value_counts(before, column))
-            if (rows >= counts[value] + most && is_plain_row_value(value)) {
+            if (rows >= counts[value] + majority && is_plain_row_value(value)) {
                 found = other_value_condition(table, column, value);
                 if (is_state_column(column))
                     return found;

@@ -140,20 +140,20 @@ void print_starter_list(std::string const& label, Values const& values)
 // Also copies the remarks into the scenario.
 void print_draft(ScenarioDraft& draft, ProgramArguments const& programs)
 {
-    for (auto const& one : draft.json["workloads"].items())
-        if (DraftJson const& program = one.value();
-            program.value("type", "") == "program" && !draft.missing.contains(one.key()))
+    for (auto const& entry : draft.json["workloads"].items())
+        if (DraftJson const& program = entry.value();
+            program.value("type", "") == "program" && !draft.missing.contains(entry.key()))
             print_starter_row(
                 "program",
-                fmt::format("{}:{}{}", one.key(),
+                fmt::format("{}:{}{}", entry.key(),
                             shell_arguments(program.value("command", programs.command)),
                             program.contains("cwd") ? " (in " + program.value("cwd", "") + ")"
                                                     : ""));
-    for (auto const& one : draft.json["services"].items())
-        print_starter_row("service", one.key() + ": " + one.value().value("type", ""));
+    for (auto const& entry : draft.json["services"].items())
+        print_starter_row("service", entry.key() + ": " + entry.value().value("type", ""));
     std::vector<std::string> topics;
-    for (auto const& one : draft.json["topics"].items())
-        topics.push_back(one.key());
+    for (auto const& entry : draft.json["topics"].items())
+        topics.push_back(entry.key());
     print_starter_list("topics", topics);
     for (auto const& [reason, names] : draft.left_out)
         draft.remark(fmt::format("Left out ({}): {}.", reason, fmt::join(names, ", ")));

@@ -111,7 +111,7 @@ private:
         for (std::string const& name : unchecked_consumers(found_.flows, found_.probe))
             names.push_back(name);
         if (std::ranges::none_of(found_.probe.programs,
-                                 [](auto const& one) { return one.second.fetches; })) {
+                                 [](auto const& entry) { return entry.second.fetches; })) {
             names.emplace_back("consumers");
             if (!found_.flows.empty())
                 draft_.remark("No program consumed a record. Add a consumer with --program.");
@@ -219,7 +219,7 @@ private:
                               ? title + " got no response."
                               : fmt::format("{} got HTTP {}: {}", title, failed->status,
                                             kafka::serving::printable_line(failed->response, 300));
-        std::erase_if(calls, [](ProbedCall const& one) { return !one.has_succeeded(); });
+        std::erase_if(calls, [](ProbedCall const& probed) { return !probed.has_succeeded(); });
         return calls;
     }
 
@@ -247,10 +247,10 @@ private:
             [&](DraftJson const& marked) {
                 FlowInput input{noun, {{"http", sender_}}, {}};
                 call(request, {{body ? "body" : "path", marked}}, 60);
-                for (ProbedCall one : found_.probe.calls) {
+                for (ProbedCall probed : found_.probe.calls) {
                     if (!needs_key)
-                        one.fields.erase("key");
-                    (one.has_succeeded() ? input.items : input.others).push_back(one.fields);
+                        probed.fields.erase("key");
+                    (probed.has_succeeded() ? input.items : input.others).push_back(probed.fields);
                 }
                 return input;
             });
@@ -351,8 +351,8 @@ private:
     void find_dead_letters()
     try {
         if (std::ranges::none_of(found_.probe.programs,
-                                 [](auto const& one) {
-                                     return one.second.fetches && !one.second.servers.empty();
+                                 [](auto const& entry) {
+                                     return entry.second.fetches && !entry.second.servers.empty();
                                  }) ||
             draft_.json["services"].empty())
             return add_dead_letters(found_.flows, found_.probe, draft_);

@@ -17,7 +17,7 @@ template <class T>
 T& find_or_add_named(std::vector<T>& list, T const& item)
 {
     auto const found = std::find_if(list.begin(), list.end(),
-                                    [&](T const& each) { return each.name == item.name; });
+                                    [&](T const& entry) { return entry.name == item.name; });
     return found != list.end() ? *found : list.emplace_back(item);
 }
 
@@ -95,9 +95,9 @@ void SearchTotals::add_coverage(kafka::RunResult const& result)
         sim::Property& total = find_or_add_named(record_.result.properties, property);
         total.exercised = std::max(total.exercised, property.exercised);
     }
-    for (kafka::ExpectationResult const& each : result.expectations)
-        if (each.kind == kafka::ExpectationResult::Kind::sometimes)
-            find_or_add_named(record_.result.expectations, each).held |= each.held;
+    for (kafka::ExpectationResult const& entry : result.expectations)
+        if (entry.kind == kafka::ExpectationResult::Kind::sometimes)
+            find_or_add_named(record_.result.expectations, entry).held |= entry.held;
 }
 
 // Keeps one example of each allowed violation.

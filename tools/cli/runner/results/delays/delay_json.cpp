@@ -72,13 +72,13 @@ nlohmann::ordered_json delays_json(kafka::DelayAccount const& account)
 nlohmann::ordered_json outcome_reasons_json(kafka::DelayAccount const& account)
 {
     auto list = nlohmann::ordered_json::array();
-    for (kafka::OutcomeReason const& one : account.outcomes)
-        list.push_back(with_reason({{"name", one.name},
-                                    {"role", role_key(one.role)},
+    for (kafka::OutcomeReason const& outcome : account.outcomes)
+        list.push_back(with_reason({{"name", outcome.name},
+                                    {"role", role_key(outcome.role)},
                                     {"outcome", kafka::check::input_outcome_keys.at(
-                                                    static_cast<std::size_t>(one.outcome))},
-                                    {"records", one.records}},
-                                   one.reason));
+                                                    static_cast<std::size_t>(outcome.outcome))},
+                                    {"records", outcome.records}},
+                                   outcome.reason));
     return list;
 }
 

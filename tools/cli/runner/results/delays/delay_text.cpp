@@ -39,9 +39,9 @@ std::vector<DelayPart> main_parts(RecordDelay const& delay, std::size_t max_part
 
 bool shows_reason(std::vector<ChosenDelay> const& shown, kafka::delays::Reason const& reason)
 {
-    return std::ranges::any_of(shown, [&](ChosenDelay const& one) {
+    return std::ranges::any_of(shown, [&](ChosenDelay const& entry) {
         return std::ranges::any_of(
-            main_parts(*one.delay, summary_parts), [&](DelayPart const& part) {
+            main_parts(*entry.delay, summary_parts), [&](DelayPart const& part) {
                 return part.reason.limit == reason.limit &&
                        (part.reason.kind == reason.kind || !reason.limit.key.empty());
             });
@@ -133,7 +133,7 @@ std::vector<ChosenDelay> notable_delays(kafka::RunResult const& result)
                 candidates.push_back({&workload, &**delay});
     }
     std::ranges::stable_sort(candidates, std::greater{},
-                             [](ChosenDelay const& one) { return one.delay->total(); });
+                             [](ChosenDelay const& entry) { return entry.delay->total(); });
     std::vector<ChosenDelay> chosen;
     for (ChosenDelay const& candidate : candidates)
         if (!shows_reason(chosen, largest_part(*candidate.delay).reason))
@@ -218,9 +218,9 @@ std::vector<ScreenEntry> delay_entries(kafka::RunResult const& result, std::stri
     shown.resize(std::min(shown.size(), max_entries));
     std::vector<ScreenEntry> entries;
     entries.reserve(max_entries);
-    for (ChosenDelay const& one : shown)
-        entries.push_back({delay_lines(one, prefix, summary_parts) + other_topics_line(one),
-                           entries.empty(), "delay of " + one.workload->name});
+    for (ChosenDelay const& entry : shown)
+        entries.push_back({delay_lines(entry, prefix, summary_parts) + other_topics_line(entry),
+                           entries.empty(), "delay of " + entry.workload->name});
     if (!result.delays)
         return entries;
     std::vector<WaitKind> kinds;
