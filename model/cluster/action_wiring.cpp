@@ -42,7 +42,7 @@ void Cluster::Actions::process_changed(WorldEvent::Kind kind, NodeId node)
 void Cluster::Actions::pause_changed()
 {
     cluster_.parts_->availability.has_controller(
-        cluster_.now(), context_.cluster.controllers().any_has_taken_over());
+        cluster_.now(), context_.cluster.controllers().has_working_controller());
 }
 
 }  // namespace odradek::kafka

@@ -67,7 +67,7 @@ std::optional<NodeId> Controllers::active() const
     return active;
 }
 
-bool Controllers::any_has_taken_over() const
+bool Controllers::has_working_controller() const
 {
     std::optional<NodeId> const node = active();
     if (!node || engine_.state(*node) != sim::ProcessState::running)

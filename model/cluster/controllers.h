@@ -26,7 +26,7 @@ public:
     std::optional<NodeId> active() const;
     // Whether an active controller is running and not paused. In ZooKeeper mode, it must also have
     // loaded the metadata and be connected to the ensemble.
-    bool any_has_taken_over() const;
+    bool has_working_controller() const;
     // The committed metadata of the active controller, or else the most recent available image.
     MetadataImage const& image() const;
     // Whether the metadata has been copied from ZooKeeper to the metadata log (KIP-866).

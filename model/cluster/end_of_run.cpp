@@ -204,8 +204,8 @@ void Cluster::finish(check::ClusterEnd const& end)
         return final_reading(bound, cluster, parts_->figures, result_.clients);
     };
     parts_->measures.end(now(), read);
-    judge_expectations(parts_->steps.watches, parts_->measures.judge(read), end, cluster, judges(),
-                       result_);
+    check_run_expectations(parts_->steps.watches, parts_->measures.judge(read), end, cluster,
+                           judges(), result_);
 }
 
 }  // namespace odradek::kafka

@@ -117,7 +117,7 @@ std::vector<sim::RequestId> MachineUpdater::reconfigure_controller(Engine& engin
     KafkaVersion const version = controller->version();
     ConfigMap next =
         with_dynamic(version, scenario.cluster.config_of_controller(index), defaults, {});
-    if (!defaults.empty() && !objection_to_change(version, server.effective, next).empty())
+    if (!defaults.empty() && !reconfiguration_error(version, server.effective, next).empty())
         return {};
     server.effective = std::move(next);
     engine.network().set_accept_rules(

@@ -106,7 +106,8 @@ bool Cluster::may_change_metadata(NodeId node)
     if (is_active != was_active)
         parts_->active_controller = situation().controllers().active();
     if (is_active != was_active || (is_active && scenario_->cluster.zookeeper))
-        parts_->availability.has_controller(now(), situation().controllers().any_has_taken_over());
+        parts_->availability.has_controller(now(),
+                                            situation().controllers().has_working_controller());
     return is_active || was_active || (in_quorum && !scenario_->cluster.zookeeper);
 }
 
@@ -280,7 +281,8 @@ void Cluster::happened(WorldEvent const& event)
     parts_->figures.outages().disturbed(now());
     if (event.kind != WorldEvent::Kind::process_started) {
         parts_->active_controller = situation().controllers().active();
-        parts_->availability.has_controller(now(), situation().controllers().any_has_taken_over());
+        parts_->availability.has_controller(now(),
+                                            situation().controllers().has_working_controller());
     }
     parts_->steps.watches.see(event);
     parts_->ambushes.see(event, now());

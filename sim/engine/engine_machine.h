@@ -36,13 +36,13 @@ void Engine<Model>::share_cores(std::vector<NodeId> const& nodes)
 template <class Model>
 void Engine<Model>::look_beside(Work<Machine, Input>& work)
 {
-    if constexpr (requires { work.machine.runs_beside(work.machine.busy(now())); }) {
+    if constexpr (requires { work.machine.set_competing_threads(work.machine.busy(now())); }) {
         if (work.beside.empty())
             return;
         std::size_t threads = 0;
         for (std::uint32_t const other : work.beside)
             threads += works_[other].machine.busy(now());
-        work.machine.runs_beside(threads);
+        work.machine.set_competing_threads(threads);
     }
 }
 

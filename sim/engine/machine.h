@@ -21,9 +21,9 @@
 //   void paused(Instant from, Instant to)
 //       A fault paused the process. The engine delays the inputs in progress, and the machine
 //       must delay its own schedule.
-//   std::size_t busy(Instant now), void runs_beside(std::size_t threads)
-//       For machines that share_cores(): busy() counts a machine's busy threads, and runs_beside()
-//       receives the other machines' total before each takes() and sends().
+//   std::size_t busy(Instant now), void set_competing_threads(std::size_t threads)
+//       For machines that share_cores(): busy() counts a machine's busy threads, and
+//       set_competing_threads() receives the other machines' total before each takes() and sends().
 // Each input and message is passed once, in event order, so a machine may keep counters.
 //
 // Regardless of the returned times, the engine preserves the order of the inputs from each

@@ -19,8 +19,8 @@ struct Transit {
     };
 
     Stage stage{Stage::none};
-    bool is_servers{false};  // The buffer or card belongs to the server.
-    std::uint64_t limit{0};  // Bytes, or bytes per second.
+    bool belongs_to_server{false};  // The buffer or card belongs to the server.
+    std::uint64_t limit{0};         // Bytes, or bytes per second.
 };
 
 }  // namespace odradek::sim

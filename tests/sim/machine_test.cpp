@@ -42,7 +42,10 @@ struct Machine {
         return sender_free;
     }
     std::size_t busy(Instant now) const { return free > now ? 1 : 0; }
-    void runs_beside(std::size_t threads) { told.push_back(fmt::format("{} beside", threads)); }
+    void set_competing_threads(std::size_t threads)
+    {
+        told.push_back(fmt::format("{} beside", threads));
+    }
     void begin_life(Instant now)
     {
         free = sender_free = now;

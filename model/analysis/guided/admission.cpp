@@ -39,7 +39,7 @@ bool fits_budget(Move const& move, std::vector<Move> const& earlier, Cluster con
     for (auto const& [time, impact] : ends)
         budget.ended(*impact, time, now.roster);
     Situation const limited{searched, now.engine, now.roster, now.names, now.processes};
-    return !meets_timeline_data_loss(move.impact, move.end(), limited) &&
+    return !overlaps_timeline_data_loss(move.impact, move.end(), limited) &&
            budget.allows(move.action.verb, move.impact, cluster.timeline().active_faults, limited);
 }
 

@@ -73,7 +73,7 @@ bool needs_exclusive_loss(Situation const& cluster, bool timeline_stops_brokers)
 
 // One session to fence a broker, and one for a failover of the controller.
 DataLossLimit::DataLossLimit(Cluster const& baseline)
-    : recovery_time_(session_of_brokers(baseline.scenario()) * 2)
+    : recovery_time_(broker_session_timeout_of(baseline.scenario()) * 2)
 {
     Situation const cluster = baseline.situation();
     sim::Chance unused(0);

@@ -22,7 +22,7 @@ public:
           roster_(cluster.roster),
           random_(random),
           targets_{cluster, focus_, random},
-          session_(session_of_brokers(cluster.scenario))
+          session_(broker_session_timeout_of(cluster.scenario))
     {
         focus_.partition = targets_.partition();
         leader_ = targets_.leader_of(focus_.partition);

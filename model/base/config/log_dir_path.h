@@ -16,7 +16,7 @@ inline std::string log_dir_of_path(BrokerId broker, std::string_view path)
     std::string const root = "/sim/broker-" + std::to_string(broker.value);
     if (path == root || path.starts_with(root + '/'))
         path.remove_prefix(root.size());
-    return on_own_disk(path);
+    return normalized_log_dir(path);
 }
 
 }  // namespace odradek::kafka

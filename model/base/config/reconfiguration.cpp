@@ -75,8 +75,8 @@ ConfigMap with_dynamic(KafkaVersion version, ConfigMap server, ConfigMap const& 
     return server;
 }
 
-std::string objection_to_change(KafkaVersion version, ConfigMap const& current,
-                                ConfigMap const& proposed)
+std::string reconfiguration_error(KafkaVersion version, ConfigMap const& current,
+                                  ConfigMap const& proposed)
 {
     auto const rejection = [](std::string_view reason) {
         return fmt::format("Invalid value org.apache.kafka.common.config.ConfigException: {} for "

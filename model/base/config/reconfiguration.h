@@ -25,7 +25,7 @@ ConfigMap with_dynamic(KafkaVersion version, ConfigMap server, ConfigMap const& 
 
 // Kafka's error message for a rejected change, or an empty string. `current` and `proposed` are the
 // broker's full configurations before and after the change, including dynamic values.
-std::string objection_to_change(KafkaVersion version, ConfigMap const& current,
-                                ConfigMap const& proposed);
+std::string reconfiguration_error(KafkaVersion version, ConfigMap const& current,
+                                  ConfigMap const& proposed);
 
 }  // namespace odradek::kafka

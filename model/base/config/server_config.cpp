@@ -7,7 +7,7 @@
 
 namespace odradek::kafka {
 
-std::string on_own_disk(std::string_view path)
+std::string normalized_log_dir(std::string_view path)
 {
     while (path.starts_with(' ') || path.starts_with('/'))
         path.remove_prefix(1);
@@ -24,7 +24,7 @@ std::vector<std::string> configured_log_dirs(ConfigValues const& values)
     std::string const list = values.is_set("log.dirs") ? values.text("log.dirs").value_or("") : "";
     for (std::size_t at = 0; at < list.size();) {
         std::size_t const comma = std::min(list.find(',', at), list.size());
-        directories.push_back(on_own_disk(std::string_view(list).substr(at, comma - at)));
+        directories.push_back(normalized_log_dir(std::string_view(list).substr(at, comma - at)));
         at = comma + 1;
     }
     if (directories.empty())
@@ -35,7 +35,7 @@ std::vector<std::string> configured_log_dirs(ConfigValues const& values)
 std::string metadata_directory(ConfigValues const& values)
 {
     return values.is_set("metadata.log.dir")
-               ? on_own_disk(values.text("metadata.log.dir").value_or(""))
+               ? normalized_log_dir(values.text("metadata.log.dir").value_or(""))
                : configured_log_dirs(values).front();
 }
 
@@ -143,7 +143,7 @@ void fill_log_directories(BrokerConfig& config, ConfigValues const& values)
         config.cordoned_log_dirs = config.log_dirs;
     else
         for (std::string const& path : cordoned.words())
-            config.cordoned_log_dirs.push_back(on_own_disk(path));
+            config.cordoned_log_dirs.push_back(normalized_log_dir(path));
 }
 
 }  // namespace
@@ -201,7 +201,7 @@ BrokerConfig resolve_broker_config(KafkaVersion version, ConfigMap const& overri
     config.group_consumer_regex_refresh =
         version >= KafkaVersion{4, 1} ? values.time("group.consumer.regex.refresh.interval.ms")
                                       : sim::Duration::forever();
-    config.group_consumer_sees_racks = version != KafkaVersion{4, 0};
+    config.group_consumer_tracks_racks = version != KafkaVersion{4, 0};
     // -1 lingers until the event queue is empty, which is immediate here (KIP-1224). Before 4.0,
     // only the KIP-848 coordinator batches writes; kafka.coordinator.group.GroupMetadataManager
     // does not.

@@ -241,7 +241,7 @@ struct BrokerConfig : sim::Shared,
     sim::Duration group_consumer_regex_refresh;
     // A change in the replicas' racks triggers a new assignment of a KIP-848 group: in 3.9, and
     // again since 4.1 (KIP-1101).
-    bool group_consumer_sees_racks;
+    bool group_consumer_tracks_racks;
     sim::Duration group_append_linger;  // group.coordinator.append.linger.ms
 };
 
@@ -340,6 +340,6 @@ ShareGroupConfig resolve_share_group_config(ConfigMap const& overrides, BrokerCo
 ConfigMap share_state_topic_config(ShareKeys const& broker);
 
 // Converts an entry of log.dirs to its form in BrokerConfig: " /data/a/" becomes "data/a".
-std::string on_own_disk(std::string_view path);
+std::string normalized_log_dir(std::string_view path);
 
 }  // namespace odradek::kafka

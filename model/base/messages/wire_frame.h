@@ -14,7 +14,7 @@ struct WireFrame {
 DESCRIBE(WireFrame, payload)
 
 // The message that determines the processing cost of `message`.
-inline Message const& costed_as(Message const& message)
+inline Message const& cost_equivalent_of(Message const& message)
 {
     auto const* const frame = get_if<WireFrame>(&message);
     return frame != nullptr && frame->payload->equivalent ? *frame->payload->equivalent : message;

@@ -24,7 +24,7 @@ sim::Note explained_broker_note(std::string line, std::string plain)
 sim::Note words_of(BrokerStep step, sim::Who const& /*node_names*/)
 {
     auto const step_note = [step](std::string line, std::string plain) {
-        return in_sense(step, words::explained_broker_note(std::move(line), std::move(plain)));
+        return with_variant(step, words::explained_broker_note(std::move(line), std::move(plain)));
     };
     switch (step) {
     case BrokerStep::registers:

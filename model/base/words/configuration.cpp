@@ -36,7 +36,7 @@ sim::Note words_of(ConfigDecided const& event, sim::Who const& node_names)
     note.plain = event.value
                      ? fmt::format("{} of {} is set to {}", event.key, resource, *event.value)
                      : fmt::format("{} of {} reverts to its default", event.key, resource);
-    return in_sense(event.value.has_value(), note);
+    return with_variant(event.value.has_value(), note);
 }
 
 sim::Note words_of(ConfigRefused const& event, sim::Who const& node_names)
@@ -81,7 +81,7 @@ sim::Note words_of(FeatureDecided const& event, sim::Who const& /*node_names*/)
                          : fmt::format("finalizes {} at {}", event.feature, level);
     if (!event.is_new_cluster)
         note.plain = fmt::format("{} is set to {} for the whole cluster", event.feature, level);
-    return in_sense(event.is_new_cluster, note);
+    return with_variant(event.is_new_cluster, note);
 }
 
 sim::Note words_of(FeaturesRefused const& event, sim::Who const& /*node_names*/)

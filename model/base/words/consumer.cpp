@@ -116,7 +116,7 @@ static sim::Note consumer_partition_note(Partition const& partition, std::string
 static sim::Note note_of(ConsumerRemark remark)
 {
     switch (remark) {
-    case ConsumerRemark::asks_for_topics_of_others:
+    case ConsumerRemark::requests_group_metadata:
         return {"requests metadata for the topics that other members subscribe to"};
     case ConsumerRemark::unexpected_sync_error:
         return {"poll() throws a KafkaException: unexpected error from SyncGroup"};
@@ -133,7 +133,7 @@ static sim::Note note_of(ConsumerRemark remark)
 }
 sim::Note words_of(ConsumerRemark remark, sim::Who const& /*node_names*/)
 {
-    return in_sense(remark, note_of(remark));
+    return with_variant(remark, note_of(remark));
 }
 
 static sim::Note note_of(CoordinatorNews const& event, sim::Who const& node_names)
@@ -172,7 +172,7 @@ static sim::Note note_of(CoordinatorNews const& event, sim::Who const& node_name
 }
 sim::Note words_of(CoordinatorNews const& event, sim::Who const& node_names)
 {
-    return in_sense(event.kind, note_of(event, node_names));
+    return with_variant(event.kind, note_of(event, node_names));
 }
 
 // The step changes the member's assignment at the application's next poll.
@@ -199,7 +199,7 @@ static sim::Note note_of(MembershipStep const& event)
 }
 sim::Note words_of(MembershipStep const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(event.kind, note_of(event));
+    return with_variant(event.kind, note_of(event));
 }
 
 static sim::Note note_of(MembershipError const& event)
@@ -228,7 +228,7 @@ static sim::Note note_of(MembershipError const& event)
                         error),
             fmt::format("{} receives no assignment in generation {} ({}) and rejoins", event.client,
                         event.generation, reason));
-    case MembershipError::Kind::of_the_past:
+    case MembershipError::Kind::stale_generation_response:
         return consumer_group_note(event.group,
                                    fmt::format("receives a stale response for generation {}: {}",
                                                event.generation, error));
@@ -243,7 +243,7 @@ static sim::Note note_of(MembershipError const& event)
 }
 sim::Note words_of(MembershipError const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(event.kind, note_of(event));
+    return with_variant(event.kind, note_of(event));
 }
 
 sim::Note words_of(InGeneration const& event, sim::Who const& /*node_names*/)
@@ -403,7 +403,7 @@ static sim::Note note_of(PartitionError const& event)
 }
 sim::Note words_of(PartitionError const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(event.kind, note_of(event));
+    return with_variant(event.kind, note_of(event));
 }
 
 sim::Note words_of(LogParts const& event, sim::Who const& node_names)
@@ -470,7 +470,7 @@ static sim::Note note_of(ReadReplica const& event, sim::Who const& node_names)
 }
 sim::Note words_of(ReadReplica const& event, sim::Who const& node_names)
 {
-    return in_sense(event.kind, note_of(event, node_names));
+    return with_variant(event.kind, note_of(event, node_names));
 }
 
 // -- Application calls --------------------------------------------------------------------------

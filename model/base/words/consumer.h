@@ -17,7 +17,7 @@ namespace odradek::kafka::words {
 
 // Events without parameters.
 enum class ConsumerRemark : std::uint8_t {
-    asks_for_topics_of_others,  // As the group leader.
+    requests_group_metadata,  // As the group leader.
     unexpected_sync_error,
     commit_timed_out,
     uncommitted_is_skipped,
@@ -80,10 +80,10 @@ sim::Note words_of(MembershipStep const& event, sim::Who const& node_names);
 
 struct MembershipError {
     enum class Kind : std::uint8_t {
-        refused,      // The consumer cannot join.
-        over,         // The coordinator has fenced the member.
-        unassigned,   // SyncGroup returned no assignment.
-        of_the_past,  // The error refers to an earlier generation.
+        refused,                    // The consumer cannot join.
+        over,                       // The coordinator has fenced the member.
+        unassigned,                 // SyncGroup returned no assignment.
+        stale_generation_response,  // The error refers to an earlier generation.
         instance_taken,
     };
     Kind kind{};

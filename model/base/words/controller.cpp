@@ -81,7 +81,7 @@ sim::Note words_of(BrokerAccepted const& event, sim::Who const& node_names)
         fmt::format("its last shutdown was {}; fenced until it has caught up",
                     event.was_clean ? "clean" : "unclean");
     enum class PreviousShutdown : std::uint8_t { none, clean, unclean };
-    return in_sense(
+    return with_variant(
         event.was_clean ? PreviousShutdown::clean : PreviousShutdown::unclean,
         registration_decision(
             broker,
@@ -92,17 +92,17 @@ sim::Note words_of(BrokerAccepted const& event, sim::Who const& node_names)
 
 sim::Note words_of(BrokerAcceptedAgain const& event, sim::Who const& node_names)
 {
-    return in_sense(event.before == event.epoch,
-                    fmt::format("{} registers again with the same incarnation; its epoch {} {}",
-                                name(event.broker, node_names),
-                                event.before == event.epoch ? "stays" : "becomes",
-                                event.epoch.value));
+    return with_variant(event.before == event.epoch,
+                        fmt::format("{} registers again with the same incarnation; its epoch {} {}",
+                                    name(event.broker, node_names),
+                                    event.before == event.epoch ? "stays" : "becomes",
+                                    event.epoch.value));
 }
 
 sim::Note words_of(BrokerRefused const& event, sim::Who const& node_names)
 {
     std::string const broker = name(event.broker, node_names);
-    return in_sense(
+    return with_variant(
         event.error,
         with_plain(fmt::format("rejects the registration of {}: {} ({})", broker,
                                to_string(event.error), event.message),
@@ -128,7 +128,7 @@ sim::Note words_of(HeartbeatStale const& event, sim::Who const& node_names)
         event.registered_epoch == no_broker_epoch
             ? "not registered"
             : fmt::format("registered in epoch {}", event.registered_epoch.value);
-    return in_sense(
+    return with_variant(
         event.registered_epoch == no_broker_epoch,
         with_plain(
             fmt::format("rejects the heartbeat of {} in epoch {}: it is {}, STALE_BROKER_EPOCH",
@@ -145,9 +145,9 @@ sim::Note words_of(SessionOver const& event, sim::Who const& node_names)
     if (event.was_fenced)
         return with_plain(fmt::format("expires the session of fenced {}: {}", broker, reason),
                           fmt::format("{} stays fenced: {}", broker, reason));
-    return in_sense(!event.was_fenced,
-                    registration_decision(broker, fmt::format("fences {}: {}", broker, reason),
-                                          fmt::format("{} is fenced: {}", broker, reason)));
+    return with_variant(!event.was_fenced,
+                        registration_decision(broker, fmt::format("fences {}: {}", broker, reason),
+                                              fmt::format("{} is fenced: {}", broker, reason)));
 }
 
 sim::Note words_of(FencingGranted const& event, sim::Who const& node_names)
@@ -184,7 +184,7 @@ sim::Note words_of(ShutdownGranted const& event, sim::Who const& node_names)
             ? "it leads no partitions"
             : "its leaderships have moved and all brokers have seen the change";
     std::string const line = fmt::format("{} may shut down now: {}", broker, reason);
-    return in_sense(event.reason, registration_decision(broker, line, line));
+    return with_variant(event.reason, registration_decision(broker, line, line));
 }
 
 sim::Note words_of(BrokerForgotten const& event, sim::Who const& node_names)
@@ -193,7 +193,7 @@ sim::Note words_of(BrokerForgotten const& event, sim::Who const& node_names)
     if (event.epoch == no_broker_epoch)
         return with_plain(fmt::format("cannot unregister {}: it is not registered", broker),
                           fmt::format("{} cannot be unregistered: it is not registered", broker));
-    return in_sense(
+    return with_variant(
         event.epoch != no_broker_epoch,
         registration_decision(
             broker,
@@ -221,9 +221,10 @@ sim::Note words_of(DirectoriesLost const& event, sim::Who const& node_names)
 
 sim::Note words_of(ReplicaPlaced const& event, sim::Who const& node_names)
 {
-    return in_sense(event.error, fmt::format("assigns {} on {} to directory {}: {}",
-                                             name(event.partition), name(event.broker, node_names),
-                                             to_string(event.directory), to_string(event.error)));
+    return with_variant(event.error,
+                        fmt::format("assigns {} on {} to directory {}: {}", name(event.partition),
+                                    name(event.broker, node_names), to_string(event.directory),
+                                    to_string(event.error)));
 }
 
 sim::Note words_of(ReplicasOffline const& event, sim::Who const& node_names)

@@ -168,7 +168,7 @@ std::string group_reason_text(std::string_view reason)
 
 sim::Note words_of(GroupStateIs const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(
+    return with_variant(
         event.to,
         note_on_group(event.group,
                       fmt::format("{} -> {}, {} {}, {}: {}{}", name_of(event.from),
@@ -217,7 +217,7 @@ sim::Note words_of(AssignmentWaits const& event, sim::Who const& /*node_names*/)
 
 sim::Note words_of(ProtocolChanges const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(
+    return with_variant(
         event.to_consumer,
         note_on_group(
             event.group,
@@ -269,7 +269,7 @@ sim::Note words_of(SessionTimeoutRefused const& event, sim::Who const& /*node_na
 
 sim::Note words_of(MemberSteps const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(event.step, member_step_note(event));
+    return with_variant(event.step, member_step_note(event));
 }
 
 sim::Note words_of(MembersGone const& event, sim::Who const& /*node_names*/)
@@ -299,8 +299,8 @@ sim::Note words_of(MemberReconciled const& event, sim::Who const& /*node_names*/
         text += fmt::format(", must revoke {}", event.revoking);
     if (event.waits)
         text += ", waits for other members to revoke partitions";
-    return in_sense(event.revoking != 0 ? 2 : event.waits,
-                    note_on_group(event.group, text, group_state_explanation(event)));
+    return with_variant(event.revoking != 0 ? 2 : event.waits,
+                        note_on_group(event.group, text, group_state_explanation(event)));
 }
 
 // -- Offsets ------------------------------------------------------------------------------------
@@ -332,7 +332,7 @@ sim::Note words_of(OffsetCounts const& event, sim::Who const& /*node_names*/)
                      ? ", but a later commit supersedes this one"
                      : "; the offset takes effect when that transaction commits";
     }
-    return in_sense(event.how, note_on_group(event.group, text, plain));
+    return with_variant(event.how, note_on_group(event.group, text, plain));
 }
 
 sim::Note words_of(OffsetsForgotten const& event, sim::Who const& /*node_names*/)

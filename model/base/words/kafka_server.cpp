@@ -15,21 +15,21 @@ sim::Note words_of(ServerStep step, sim::Who const& /*node_names*/)
     auto const step_note = [step](std::string line, std::string plain) {
         sim::Note note = std::move(line);
         note.plain = std::move(plain);
-        return in_sense(step, std::move(note));
+        return with_variant(step, std::move(note));
     };
     switch (step) {
     case ServerStep::connects:
         return step_note("STARTING: connects to ZooKeeper", "starts and connects to ZooKeeper");
     case ServerStep::recovers:
         return step_note("STARTING -> RECOVERY", "recovers its logs before it registers");
-    case ServerStep::registers_anew:
+    case ServerStep::registers_after_expiry:
         return step_note("session expired: registers again with a new broker epoch",
                          "learns that its ZooKeeper session has expired, and registers again");
     case ServerStep::former_session:
         return step_note(
             "the broker znode belongs to the previous session: deletes and recreates it",
             "replaces a registration left by its previous session");
-    case ServerStep::asks_controller:
+    case ServerStep::requests_controlled_shutdown:
         return step_note("requests a controlled shutdown",
                          "requests a controlled shutdown, so that the controller first moves its "
                          "partition leaderships");

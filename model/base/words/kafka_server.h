@@ -17,9 +17,9 @@ namespace odradek::kafka::words {
 enum class ServerStep : std::uint8_t {
     connects,
     recovers,
-    registers_anew,   // Its session has expired.
-    former_session,   // An earlier session left a registration, which is removed.
-    asks_controller,  // Requests a controlled shutdown.
+    registers_after_expiry,        // Its session has expired.
+    former_session,                // An earlier session left a registration, which is removed.
+    requests_controlled_shutdown,  // Requests a controlled shutdown.
     knows_no_controller,
     may_stop,
     stops_anyway,

@@ -75,13 +75,14 @@ sim::Note words_of(NotAppended const& event, sim::Who const& /*node_names*/)
     std::string const producer = producer_epoch_text(event.producer);
     std::string const error = to_string(event.error);
     if (event.is_marker && event.error == Error::none)
-        return in_sense(Variant::duplicate_marker,
-                        leader_note(event.partition,
-                                    fmt::format("producer {} has no open transaction in epoch {}: "
-                                                "the marker is already written",
-                                                event.producer.id.value, event.producer.epoch)));
+        return with_variant(
+            Variant::duplicate_marker,
+            leader_note(event.partition,
+                        fmt::format("producer {} has no open transaction in epoch {}: "
+                                    "the marker is already written",
+                                    event.producer.id.value, event.producer.epoch)));
     if (event.error == Error::none)
-        return in_sense(
+        return with_variant(
             Variant::duplicate,
             leader_note(
                 event.partition,
@@ -89,13 +90,13 @@ sim::Note words_of(NotAppended const& event, sim::Who const& /*node_names*/)
                     "producer {} sent a duplicate of sequence {}, which is already at offset {}",
                     event.producer.id.value, event.sequence, event.is_at.value)));
     if (event.is_marker)
-        return in_sense(
+        return with_variant(
             Variant::marker_refused,
             leader_note(event.partition,
                         fmt::format("rejects the transaction marker for {}: {}", producer, error),
                         fmt::format("rejects the transaction marker for {}: {}", producer, error)));
     bool const has_gap = event.error == Error::out_of_order_sequence_number;
-    return in_sense(
+    return with_variant(
         Variant::refused,
         leader_note(
             event.partition,
@@ -209,7 +210,8 @@ sim::Note words_of(FetchOfOldLife const& event, sim::Who const& node_names)
     return leader_note(
         event.partition,
         fmt::format("rejects a fetch from {} in broker epoch {}: it is registered in epoch {}",
-                    name(event.reader, node_names), event.its_epoch.value, event.registered.value),
+                    name(event.reader, node_names), event.request_broker_epoch.value,
+                    event.registered.value),
         fmt::format("rejects a fetch from {}: its broker epoch does not match its registration",
                     name(event.reader, node_names)));
 }

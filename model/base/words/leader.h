@@ -102,7 +102,7 @@ struct FetchRefused {
 struct FetchOfOldLife {
     std::string const& partition;
     BrokerId reader;
-    BrokerEpoch its_epoch;
+    BrokerEpoch request_broker_epoch;
     BrokerEpoch registered;
 };
 struct FetchDiverges {

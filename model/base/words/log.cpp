@@ -216,7 +216,7 @@ sim::Note words_of(LogFinding const& event, sim::Who const& /*node_names*/)
     sim::Note note = log_note(event.partition, log_finding_text(event));
     if (event.kind == LogFinding::What::append_refused)
         note.decides = decided(Matter::Kind::log, event.partition);
-    return in_sense(event.kind, note);
+    return with_variant(event.kind, note);
 }
 
 sim::Note words_of(SegmentRolled const& event, sim::Who const& /*node_names*/)

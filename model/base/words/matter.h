@@ -67,7 +67,7 @@ inline sim::Note note_on(Matter::Kind kind, std::string name, std::string_view t
 
 // Tags a note with its variant (sim::Gist::sense), for events that have several meanings.
 template <class Variant>
-sim::Note in_sense(Variant variant, sim::Note note)
+sim::Note with_variant(Variant variant, sim::Note note)
 {
     note.gist.sense = static_cast<std::uint8_t>(variant);
     return note;

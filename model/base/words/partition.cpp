@@ -197,13 +197,14 @@ sim::Note words_of(LeaderChosen const& event, sim::Who const& node_names)
     std::string const reason = told(event.contest, event.after.leader, node_names);
     std::string const elr = elr_change(event.before, event.after);
     if (event.before.leader == event.after.leader)
-        return in_sense(Variant::stays_offline,
-                        partition_remark(
-                            event.partition, fmt::format("{} stays offline: {}", partition, reason),
-                            fmt::format("{} still has no leader; {}", partition,
-                                        successors_text("it", event.after, node_names))));
+        return with_variant(
+            Variant::stays_offline,
+            partition_remark(event.partition,
+                             fmt::format("{} stays offline: {}", partition, reason),
+                             fmt::format("{} still has no leader; {}", partition,
+                                         successors_text("it", event.after, node_names))));
     if (event.after.leader == no_broker)
-        return in_sense(
+        return with_variant(
             Variant::goes_offline,
             partition_decision(event.partition,
                                fmt::format("{} goes offline: {}, ISR {} -> {}{}", partition, reason,
@@ -213,7 +214,7 @@ sim::Note words_of(LeaderChosen const& event, sim::Who const& node_names)
     std::string const leader = name(event.after.leader, node_names);
     std::string const before = leader_name(event.before.leader, node_names);
     bool const had_none = event.before.leader == no_broker;
-    return in_sense(
+    return with_variant(
         event.is_unclean ? Variant::unclean : Variant::clean,
         partition_decision(
             event.partition,
@@ -231,11 +232,11 @@ sim::Note words_of(LeaderChosen const& event, sim::Who const& node_names)
 
 sim::Note words_of(ElectionRefused const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(event.error,
-                    partition_remark(event.partition,
-                                     fmt::format("no {} election for {}: {}",
-                                                 event.is_unclean ? "unclean" : "preferred",
-                                                 name(event.partition), to_string(event.error))));
+    return with_variant(
+        event.error, partition_remark(event.partition,
+                                      fmt::format("no {} election for {}: {}",
+                                                  event.is_unclean ? "unclean" : "preferred",
+                                                  name(event.partition), to_string(event.error))));
 }
 
 sim::Note words_of(InSyncChanged const& event, sim::Who const& node_names)
@@ -244,7 +245,7 @@ sim::Note words_of(InSyncChanged const& event, sim::Who const& node_names)
     std::string const leader = event.after.leader == no_broker
                                    ? "has no leader"
                                    : "keeps leader " + name(event.after.leader, node_names);
-    return in_sense(
+    return with_variant(
         isr_change_direction(event.before, event.after),
         partition_decision(
             event.partition,
@@ -259,7 +260,7 @@ sim::Note words_of(InSyncChanged const& event, sim::Who const& node_names)
 sim::Note words_of(IsrAccepted const& event, sim::Who const& node_names)
 {
     std::string const leader = name(event.before.leader, node_names);
-    return in_sense(
+    return with_variant(
         isr_change_direction(event.before, event.after),
         partition_decision(
             event.partition,
@@ -279,7 +280,7 @@ sim::Note words_of(IsrRefused const& event, sim::Who const& node_names)
     std::string const partition = name(event.partition);
     std::string const leader = name(event.leader, node_names);
     std::string const reason = text_of(event.objection, node_names);
-    return in_sense(
+    return with_variant(
         event.objection.because,
         partition_remark(
             event.partition,

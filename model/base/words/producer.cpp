@@ -27,7 +27,7 @@ static sim::Note note_of(ProducerStep const& event)
 }
 sim::Note words_of(ProducerStep const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(event.kind, note_of(event));
+    return with_variant(event.kind, note_of(event));
 }
 
 sim::Note words_of(AllSettled const& event, sim::Who const& /*node_names*/)
@@ -175,7 +175,7 @@ static sim::Note note_of(ProducerIdNews const& event)
 }
 sim::Note words_of(ProducerIdNews const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(event.kind, note_of(event));
+    return with_variant(event.kind, note_of(event));
 }
 
 // -- Transactions -------------------------------------------------------------------------------
@@ -209,7 +209,7 @@ static sim::Note note_of(TransactionStep const& event)
 }
 sim::Note words_of(TransactionStep const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(event.kind, note_of(event));
+    return with_variant(event.kind, note_of(event));
 }
 
 sim::Note words_of(TransactionCallTimedOut const& event, sim::Who const& /*node_names*/)

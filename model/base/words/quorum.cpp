@@ -114,8 +114,9 @@ sim::Note words_of(QuorumRoleChanged const& event, sim::Who const& node_names)
             event.to.kind == QuorumRole::Kind::follower
                 ? "is no longer the leader and " + line
                 : fmt::format("is no longer the leader: epoch {} has begun", event.to.epoch.value);
-    return in_sense(event.to.kind, quorum_note(line + (event.is_observer ? ", as observer" : ""),
-                                               quorum_role_explanation(event, node_names)));
+    return with_variant(event.to.kind,
+                        quorum_note(line + (event.is_observer ? ", as observer" : ""),
+                                    quorum_role_explanation(event, node_names)));
 }
 
 sim::Note words_of(QuorumLeaderChosen const& event, sim::Who const& node_names)
@@ -215,7 +216,7 @@ sim::Note words_of(VoteAnswered const& event, sim::Who const& node_names)
     char const* const decision = event.pre_vote ? votes ? "would vote" : "would not vote"
                                  : votes        ? "votes"
                                                 : "does not vote";
-    return in_sense(
+    return with_variant(
         event.reason,
         quorum_note(fmt::format("{} for {} {} epoch {}{}", decision, candidate,
                                 event.pre_vote ? "after" : "in", event.epoch.value, reason),
@@ -264,7 +265,7 @@ sim::Note words_of(NotElected const& event, sim::Who const& /*node_names*/)
         line += fmt::format("; backs off for {}", brief(*event.backoff));
         plain += fmt::format("; it retries in {}", brief(*event.backoff));
     }
-    return in_sense(event.reason, quorum_note(std::move(line), std::move(plain)));
+    return with_variant(event.reason, quorum_note(std::move(line), std::move(plain)));
 }
 
 sim::Note words_of(NoPreVotes const& /*event*/, sim::Who const& /*node_names*/)
@@ -339,7 +340,7 @@ sim::Note words_of(FollowerParts const& event, sim::Who const& node_names)
     std::string const follower = name(event.follower, node_names);
     std::string const log = log_end_text(event.log);
     if (event.common)
-        return in_sense(
+        return with_variant(
             Variant::diverges,
             quorum_note(
                 fmt::format("the log of {} ends at {} and diverges from the local log at the end "
@@ -349,7 +350,7 @@ sim::Note words_of(FollowerParts const& event, sim::Who const& node_names)
                 fmt::format("tells {} to truncate its metadata log to offset {}, where it diverges",
                             follower, event.common->end_offset.value)));
     if (event.snapshot)
-        return in_sense(
+        return with_variant(
             Variant::needs_snapshot,
             quorum_note(
                 fmt::format("the log of {} ends at {}: it needs {}", follower, log,
@@ -357,7 +358,7 @@ sim::Note words_of(FollowerParts const& event, sim::Who const& node_names)
                 fmt::format(
                     "tells {} to fetch a snapshot: offset {} is no longer in the leader's log",
                     follower, event.log.end_offset.value)));
-    return in_sense(
+    return with_variant(
         Variant::offset_regressed,
         quorum_note(
             fmt::format("rejects the fetch from {}: offset {} is below its previous fetch offset",
@@ -444,7 +445,7 @@ sim::Note words_of(SnapshotStep const& event, sim::Who const& /*node_names*/)
     std::string const snapshot = snapshot_name(event.snapshot);
     std::int64_t const end = event.snapshot.end_offset.value;
     auto const step_note = [&](std::string line, std::string plain) {
-        return in_sense(event.step, quorum_note(std::move(line), std::move(plain)));
+        return with_variant(event.step, quorum_note(std::move(line), std::move(plain)));
     };
     switch (event.step) {
     case Step::written:

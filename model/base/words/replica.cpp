@@ -69,7 +69,7 @@ sim::Note words_of(Follows const& event, sim::Who const& node_names)
                                  event.epoch.value, has_leader ? "" : ", so writes fail",
                                  event.log_end.value, event.high_watermark.value));
     note.decides = decided(Matter::Kind::role, event.partition);
-    return in_sense(has_leader, note);
+    return with_variant(has_leader, note);
 }
 
 sim::Note words_of(StopsFollowing const& event, sim::Who const& node_names)
@@ -108,12 +108,12 @@ sim::Note words_of(ProposesIsr const& event, sim::Who const& node_names)
 {
     std::string const change = fmt::format("proposes ISR {} -> {}", ids(event.from), ids(event.to));
     if (event.joins == no_broker)
-        return in_sense(false,
-                        replica_note(event.partition, change,
-                                     fmt::format("asks the controller to shrink the ISR to {}",
-                                                 names(event.to, node_names))));
+        return with_variant(false,
+                            replica_note(event.partition, change,
+                                         fmt::format("asks the controller to shrink the ISR to {}",
+                                                     names(event.to, node_names))));
     std::string const added_replica = name(event.joins, node_names);
-    return in_sense(
+    return with_variant(
         true,
         replica_note(event.partition,
                      fmt::format("{}: {} is at offset {}, high watermark {}, epoch start offset {}",

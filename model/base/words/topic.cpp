@@ -61,7 +61,7 @@ sim::Note words_of(TopicRefused const& event, sim::Who const& /*node_names*/)
     char const* const outcome = event.operation == Wish::create ? "cannot be created"
                                 : event.operation == Wish::grow ? "cannot be expanded"
                                                                 : "cannot be deleted";
-    return in_sense(
+    return with_variant(
         event.operation,
         explained_topic_note(fmt::format("{} topic {}: {} ({})", failure, event.topic,
                                          to_string(event.error), event.message),

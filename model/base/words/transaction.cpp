@@ -93,7 +93,7 @@ sim::Note words_of(TransactionStateIs const& event, sim::Who const& /*node_names
                     to_string(event.to), event.producer.value, event.epoch, event.partitions,
                     event.partitions == 1 ? "" : "s"));
     note.plain = transaction_state_explanation(event);
-    return in_sense(event.to, std::move(note));
+    return with_variant(event.to, std::move(note));
 }
 
 sim::Note words_of(ProducerIdRefused const& event, sim::Who const& /*node_names*/)
@@ -107,7 +107,7 @@ sim::Note words_of(ProducerIdRefused const& event, sim::Who const& /*node_names*
 sim::Note words_of(TransactionStepRefused const& event, sim::Who const& /*node_names*/)
 {
     using Step = TransactionStepRefused::Step;
-    return in_sense(
+    return with_variant(
         event.step,
         note_on_transaction(
             event.transactional_id,
@@ -173,8 +173,8 @@ sim::Note words_of(TransactionStepWritten const& event, sim::Who const& /*node_n
             to_string(event.state));
         break;
     }
-    return in_sense(event.how, note_on_transaction(event.transactional_id, text,
-                                                   transaction_state_explanation(event)));
+    return with_variant(event.how, note_on_transaction(event.transactional_id, text,
+                                                       transaction_state_explanation(event)));
 }
 
 sim::Note words_of(TransactionalIdForgotten const& event, sim::Who const& /*node_names*/)

@@ -53,10 +53,10 @@ sim::Note words_of(ControllerDeposed const& event, sim::Who const& node_names)
         : event.reason == Because::shutting_down ? "it is shutting down"
         : event.successor == no_broker           ? "/controller was deleted"
                                        : name(event.successor, node_names) + " owns /controller";
-    return in_sense(event.reason, explained_controller_note(
-                                      fmt::format("resigns as controller of epoch {}: {}",
-                                                  event.epoch.value, reason),
-                                      fmt::format("is no longer the controller: {}", reason)));
+    return with_variant(event.reason, explained_controller_note(
+                                          fmt::format("resigns as controller of epoch {}: {}",
+                                                      event.epoch.value, reason),
+                                          fmt::format("is no longer the controller: {}", reason)));
 }
 
 sim::Note words_of(ControllerIs const& event, sim::Who const& node_names)
@@ -80,19 +80,20 @@ sim::Note words_of(BrokerSeen const& event, sim::Who const& node_names)
     using As = BrokerSeen::As;
     switch (event.change) {
     case As::came:
-        return in_sense(event.change, explained_controller_note(
-                                          fmt::format("{} has registered, broker epoch {}: {}",
-                                                      broker, event.epoch.value, hosted),
-                                          fmt::format("{} is online; {}", broker, hosted)));
+        return with_variant(event.change, explained_controller_note(
+                                              fmt::format("{} has registered, broker epoch {}: {}",
+                                                          broker, event.epoch.value, hosted),
+                                              fmt::format("{} is online; {}", broker, hosted)));
     case As::went:
-        return in_sense(event.change,
-                        explained_controller_note(
-                            fmt::format("{} has disappeared from /brokers/ids: {}", broker, hosted),
-                            fmt::format("{} is offline; {}", broker, hosted)));
+        return with_variant(
+            event.change,
+            explained_controller_note(
+                fmt::format("{} has disappeared from /brokers/ids: {}", broker, hosted),
+                fmt::format("{} is offline; {}", broker, hosted)));
     case As::bounced:
         break;
     }
-    return in_sense(
+    return with_variant(
         event.change,
         explained_controller_note(
             fmt::format("{} has registered again with broker epoch {} before its failure was "
@@ -125,19 +126,19 @@ sim::Note words_of(TopicDeletion const& event, sim::Who const& /*node_names*/)
     using Step = TopicDeletion::Step;
     switch (event.step) {
     case Step::begins:
-        return in_sense(event.step,
-                        fmt::format("deletes {}, starting with its replicas", event.topic));
+        return with_variant(event.step,
+                            fmt::format("deletes {}, starting with its replicas", event.topic));
     case Step::waits_for_replica:
-        return in_sense(event.step,
-                        fmt::format("deletion of {} waits for an offline replica", event.topic));
+        return with_variant(
+            event.step, fmt::format("deletion of {} waits for an offline replica", event.topic));
     case Step::waits_for_reassignment:
-        return in_sense(event.step,
-                        fmt::format("deletion of {} waits for its reassignment", event.topic));
+        return with_variant(event.step,
+                            fmt::format("deletion of {} waits for its reassignment", event.topic));
     case Step::done:
         break;
     }
-    return in_sense(event.step,
-                    fmt::format("{} is deleted, and its name can be reused", event.topic));
+    return with_variant(event.step,
+                        fmt::format("{} is deleted, and its name can be reused", event.topic));
 }
 
 }  // namespace odradek::kafka::words

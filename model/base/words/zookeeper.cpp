@@ -30,7 +30,7 @@ sim::Note words_of(EnsembleLeaderSought const& event, sim::Who const& node_names
         break;
     case Why::lost_leader: {
         std::string const leader = name(event.leader, node_names);
-        return in_sense(
+        return with_variant(
             event.reason,
             ensemble_note(
                 fmt::format("lost leader {}: enters LOOKING and disconnects all clients", leader),
@@ -39,13 +39,15 @@ sim::Note words_of(EnsembleLeaderSought const& event, sim::Who const& node_names
                             leader)));
     }
     case Why::lost_majority:
-        return in_sense(event.reason,
-                        ensemble_note("lost the quorum: enters LOOKING and disconnects all clients",
-                                      "is no longer the ZooKeeper leader because it has lost the "
-                                      "quorum; its clients have to wait"));
+        return with_variant(
+            event.reason,
+            ensemble_note("lost the quorum: enters LOOKING and disconnects all clients",
+                          "is no longer the ZooKeeper leader because it has lost the "
+                          "quorum; its clients have to wait"));
     }
-    return in_sense(event.reason, ensemble_note("LOOKING for a leader",
-                                                "looks for a leader of the ZooKeeper ensemble"));
+    return with_variant(
+        event.reason,
+        ensemble_note("LOOKING for a leader", "looks for a leader of the ZooKeeper ensemble"));
 }
 
 sim::Note words_of(EnsembleLed const& event, sim::Who const& node_names)
@@ -117,7 +119,7 @@ sim::Note words_of(ZooKeeperSession const& event, sim::Who const& node_names)
     auto const session_note = [&](std::string line, std::string plain) {
         sim::Note note{std::move(line)};
         note.plain = std::move(plain);
-        return in_sense(event.state, std::move(note));
+        return with_variant(event.state, std::move(note));
     };
     switch (event.state) {
     case Now::begun:

@@ -157,9 +157,9 @@ void AbstractCoordinator::on_heartbeat(GroupTurn const& context, MemberIdentity 
     case Error::fenced_instance_id:
         // KAFKA-9823: ignore an error that concerns an earlier generation.
         if (sent != identity_)
-            return context.out.detail(MembershipError{MembershipError::Kind::of_the_past,
-                                                      context.plan.client_id, context.plan.group,
-                                                      sent.generation, error});
+            return context.out.detail(MembershipError{
+                MembershipError::Kind::stale_generation_response, context.plan.client_id,
+                context.plan.group, sent.generation, error});
         if (error == Error::fenced_instance_id) {
             trace(context, MembershipError::Kind::instance_taken, error);
             return fail(error);

@@ -54,7 +54,7 @@ bool GroupLeader::ensure_topic_metadata(GroupTurn const& context,
     if (has_all_topics)
         return true;
     context.metadata.add_topics(topics_);
-    context.out.detail(words::ConsumerRemark::asks_for_topics_of_others);
+    context.out.detail(words::ConsumerRemark::requests_group_metadata);
     deferred_join_ = response;
     deferred_at_update_ = context.metadata.updates();
     return false;

@@ -64,11 +64,12 @@ sim::Note words_of(EventNote const& note, sim::Who const& /*who*/)
     ShareConsumerEvent const& event = note.event;
     TopicPartition const id = event.partition;
     if (id.topic == metadata_topic)
-        return in_sense(event.kind, note_on(Matter::Kind::group, event.group, event_text(event)));
-    return in_sense(event.kind,
-                    note_on(Matter::Kind::partition,
-                            fmt::format("{}-{}", note.view.topic_name(id.topic), id.partition),
-                            event_text(event)));
+        return with_variant(event.kind,
+                            note_on(Matter::Kind::group, event.group, event_text(event)));
+    return with_variant(event.kind,
+                        note_on(Matter::Kind::partition,
+                                fmt::format("{}-{}", note.view.topic_name(id.topic), id.partition),
+                                event_text(event)));
 }
 
 }  // namespace

@@ -148,7 +148,7 @@ void Sequencer::apply_to_process(ResolvedStep& step, NodeId node)
     case Verb::kill_client:
         processes_.crash(node);
         if (lasts) {
-            step.fault.undo.emplace_back(StartAgain{node});
+            step.fault.undo.emplace_back(RestartStoppedProcess{node});
             break;
         }
         // A server waits for a `restart` step or the supervisor. A client may restart by itself.
@@ -166,7 +166,7 @@ void Sequencer::apply_to_process(ResolvedStep& step, NodeId node)
         processes_.shut_down(node);
         if (lasts) {
             processes_.keep_down(node);
-            step.fault.undo.emplace_back(StartAgain{node});
+            step.fault.undo.emplace_back(RestartStoppedProcess{node});
         }
         break;
     case Verb::pause:
@@ -186,7 +186,7 @@ void Sequencer::apply_to_process(ResolvedStep& step, NodeId node)
         if (auto const* reader = std::get_if<ReaderWorkload>(&workload); reader && reader->share)
             return drivers_.steps.rejected({step.number(), agenda_.now()},
                                            "share consumer " + layout_.name(node) + " cannot seek");
-        ConsumerOrder command;
+        ConsumerCommand command;
         command.seek = std::get<SeekDetails>(step.action.with);
         return drivers_.clients.send(node, std::move(command));
     }
@@ -298,7 +298,7 @@ void Sequencer::expire(sim::Timeline::Due due)
 void Sequencer::revert(ActiveFault const& fault)
 {
     for (Undo const& change : fault.undo)
-        if (auto const* down = std::get_if<StartAgain>(&change)) {
+        if (auto const* down = std::get_if<RestartStoppedProcess>(&change)) {
             processes_.release(down->node);
             processes_.start(down->node);
         } else if (auto const* paused = std::get_if<Resume>(&change))

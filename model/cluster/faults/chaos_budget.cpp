@@ -127,7 +127,7 @@ bool ServerHealth::is_registered(NodeId broker) const
     return registration != nullptr && registration->epoch >= process->epoch();
 }
 
-sim::Duration session_of_brokers(Scenario const& scenario)
+sim::Duration broker_session_timeout_of(Scenario const& scenario)
 {
     ClusterSpec const& cluster = scenario.cluster;
     return cluster.zookeeper
@@ -137,7 +137,7 @@ sim::Duration session_of_brokers(Scenario const& scenario)
 }
 
 // The other limits cannot foresee a step, and Kafka does not survive it beside any other fault.
-bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, ServerHealth const& health)
+bool overlaps_timeline_data_loss(Impact const& impact, sim::Instant end, ServerHealth const& health)
 {
     Situation const& cluster = health.layout;
     if (!cluster.scenario.chaos->budget.avoid_timeline_data_loss ||
@@ -150,7 +150,7 @@ bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, ServerHeal
             (step.action.verb != Verb::power_loss && step.action.verb != Verb::disk_wipe))
             return false;
         // After this time, the victim has left the ISRs and counts as down until it returns.
-        sim::Duration const margin = session_of_brokers(cluster.scenario) * 2;
+        sim::Duration const margin = broker_session_timeout_of(cluster.scenario) * 2;
         return end - sim::Instant{} > fixed->at - margin &&
                health.now() < sim::Instant{} + fixed->at + margin;
     });
@@ -181,7 +181,7 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
         return true;
     for (ActiveFault const& fault : active)
         impaired.insert(impaired.end(), fault.impact.touched.begin(), fault.impact.touched.end());
-    sim::Duration const session = session_of_brokers(cluster.scenario);
+    sim::Duration const session = broker_session_timeout_of(cluster.scenario);
     // A recently disconnected broker can still be fenced for up to one session timeout.
     for (NodeId const node : cluster.present_brokers()) {
         BrokerRegistration const* const registration =

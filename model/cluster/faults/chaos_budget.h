@@ -11,7 +11,7 @@
 namespace odradek::kafka {
 
 // The session timeout of a broker, with KRaft or ZooKeeper.
-sim::Duration session_of_brokers(Scenario const& scenario);
+sim::Duration broker_session_timeout_of(Scenario const& scenario);
 
 // The state on which the budget depends. By default it is that of the simulated cluster; a real
 // cluster takes only the scenario and the roster from `layout`.
@@ -32,7 +32,8 @@ public:
 };
 
 // Whether budget.avoidTimelineDataLoss rules out a fault that lasts from now until `end`.
-bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, ServerHealth const& health);
+bool overlaps_timeline_data_loss(Impact const& impact, sim::Instant end,
+                                 ServerHealth const& health);
 
 class ChaosBudget {
 public:

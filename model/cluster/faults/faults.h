@@ -25,7 +25,7 @@ Impact impact_of(Action const& action, std::vector<NodeId> const& targets, Sides
                  Roster const& roster);
 
 // Undo actions, which run when the fault ends.
-struct StartAgain {
+struct RestartStoppedProcess {
     NodeId node;
 };
 struct Resume {
@@ -43,9 +43,9 @@ struct ProxyFault {
 struct RemoteStoreFault {
     std::uint32_t number{0};
 };
-using Undo =
-    std::variant<StartAgain, Resume, PowerOn, RemoveOverride, LinkFaults::Fault, DiskFault,
-                 ClockFault, ProxyFault, DisarmRequestFault, RemoteStoreFault, UndoSecurityStep>;
+using Undo = std::variant<RestartStoppedProcess, Resume, PowerOn, RemoveOverride, LinkFaults::Fault,
+                          DiskFault, ClockFault, ProxyFault, DisarmRequestFault, RemoteStoreFault,
+                          UndoSecurityStep>;
 
 struct ActiveFault {
     sim::Timeline::Due due;

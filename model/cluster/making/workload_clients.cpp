@@ -218,7 +218,7 @@ bool has_quotas(Scenario const& scenario)
 {
     // External clients can set quotas, except in a migration, which does not simulate them.
     if (scenario.has_external_workload())
-        return controllers_to_come(scenario) == 0;
+        return migration_controller_count(scenario) == 0;
     return !scenario.quotas.empty() ||
            std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [](Step const& step) {
                auto const* const config = std::get_if<ConfigDetails>(&step.action.with);

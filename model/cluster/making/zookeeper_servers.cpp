@@ -105,7 +105,7 @@ void add_zookeeper_servers(Engine& engine, Scenario const& scenario, std::uint64
                                make_broker(scenario, seed, BrokerId{id}, ensemble, configs)),
             {Roster::Role::broker});
     }
-    std::int32_t const controllers = controllers_to_come(scenario);
+    std::int32_t const controllers = migration_controller_count(scenario);
     if (controllers == 0)
         return;
     zookeeper::Client::Config const client = ensemble_client(
@@ -121,7 +121,7 @@ void add_zookeeper_servers(Engine& engine, Scenario const& scenario, std::uint64
     }
 }
 
-std::int32_t controllers_to_come(Scenario const& scenario)
+std::int32_t migration_controller_count(Scenario const& scenario)
 {
     for (Step const& step : scenario.timeline)
         if (auto const* const details = std::get_if<MigrateDetails>(&step.action.with))

@@ -66,7 +66,7 @@ sim::Duration consumer_recovery_timeout(ConsumerConfig const& config, sim::Durat
            std::max(config.session_timeout, session);
 }
 
-FinalState::Lack unstable_member(Reader const& reader, bool has_died)
+FinalState::UnmetState unstable_member(Reader const& reader, bool has_died)
 {
     ConsumerCoordinator const& member = *reader.group();
     std::string message =
@@ -102,7 +102,7 @@ private:
     ConsumerStatus status_;
     std::map<TopicPartition, int> owners_;
     std::set<TopicPartition> subscribed_;
-    std::optional<FinalState::Lack> death_;
+    std::optional<FinalState::UnmetState> death_;
 };
 
 void ConsumerInspection::add(Roster::Client const& client)

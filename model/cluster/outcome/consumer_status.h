@@ -19,11 +19,12 @@ struct ConsumerStatus {
     bool stopped_as_planned{true};  // All consumers have reached the `stop` of their workload.
     bool is_rebalancing{false};     // According to the coordinator.
     bool lacks_position{false};
-    std::optional<FinalState::Lack> instability;
-    std::optional<FinalState::Lack> backlog;  // The first partition with readable records left.
-    std::vector<TopicPartition> lagging;      // Assigned, and not read to the high watermark.
-    std::int64_t positions{0};                // Their sum, as a measure of progress.
-    sim::Duration timeout;                    // The longest that Kafka may keep it waiting.
+    std::optional<FinalState::UnmetState> instability;
+    std::optional<FinalState::UnmetState>
+        backlog;                          // The first partition with readable records left.
+    std::vector<TopicPartition> lagging;  // Assigned, and not read to the high watermark.
+    std::int64_t positions{0};            // Their sum, as a measure of progress.
+    sim::Duration timeout;                // The longest that Kafka may keep it waiting.
 };
 
 // By the name in ReceiptResult. For share groups, only the membership is inspected.

@@ -48,21 +48,21 @@ bool has_group(Scenario const& scenario)
         [](Workload const& workload) { return topics_of_group(workload) != nullptr; });
 }
 
-void judge_expectations(Watches const& watches, std::vector<ExpectationResult> metrics,
-                        check::ClusterEnd const& end, Situation const& cluster,
-                        check::Judges& checkers, RunResult& result)
+void check_run_expectations(Watches const& watches, std::vector<ExpectationResult> metrics,
+                            check::ClusterEnd const& end, Situation const& cluster,
+                            check::Judges& checkers, RunResult& result)
 {
     std::vector<std::uint64_t> occurrences;
     for (std::size_t i = 0; i < cluster.scenario.expect.sometimes.size(); ++i)
         occurrences.push_back(watches.seen(i));
-    judge_expectations(cluster.scenario, cluster.names, occurrences, std::move(metrics), end,
-                       *simulated_final_state(cluster, result), checkers, result);
+    check_run_expectations(cluster.scenario, cluster.names, occurrences, std::move(metrics), end,
+                           *simulated_final_state(cluster, result), checkers, result);
 }
 
-void judge_expectations(Scenario const& scenario, Names const& names,
-                        std::vector<std::uint64_t> const& occurrences,
-                        std::vector<ExpectationResult> metrics, check::ClusterEnd const& end,
-                        FinalState const& cluster, check::Judges& checkers, RunResult& result)
+void check_run_expectations(Scenario const& scenario, Names const& names,
+                            std::vector<std::uint64_t> const& occurrences,
+                            std::vector<ExpectationResult> metrics, check::ClusterEnd const& end,
+                            FinalState const& cluster, check::Judges& checkers, RunResult& result)
 {
     using Kind = ExpectationResult::Kind;
     Expect const& expect = scenario.expect;

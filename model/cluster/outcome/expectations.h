@@ -15,15 +15,15 @@ namespace odradek::kafka {
 
 // `occurrences` counts the occurrences of each `sometimes` condition, and `metrics` has the result
 // of each bound. `result` must be otherwise complete, and receives the verdict.
-void judge_expectations(Scenario const& scenario, Names const& names,
-                        std::vector<std::uint64_t> const& occurrences,
-                        std::vector<ExpectationResult> metrics, check::ClusterEnd const& end,
-                        FinalState const& cluster, check::Judges& checkers, RunResult& result);
+void check_run_expectations(Scenario const& scenario, Names const& names,
+                            std::vector<std::uint64_t> const& occurrences,
+                            std::vector<ExpectationResult> metrics, check::ClusterEnd const& end,
+                            FinalState const& cluster, check::Judges& checkers, RunResult& result);
 
 // The overload for a simulated cluster. `watches` has the `sometimes` counts.
-void judge_expectations(Watches const& watches, std::vector<ExpectationResult> metrics,
-                        check::ClusterEnd const& end, Situation const& cluster,
-                        check::Judges& checkers, RunResult& result);
+void check_run_expectations(Watches const& watches, std::vector<ExpectationResult> metrics,
+                            check::ClusterEnd const& end, Situation const& cluster,
+                            check::Judges& checkers, RunResult& result);
 
 // Derives the verdict from the violations, expectations and notices. It can be called repeatedly.
 void decide_verdict(RunResult& result);

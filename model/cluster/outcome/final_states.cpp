@@ -80,7 +80,7 @@ bool has_unread_records(ReceiptResult const& receipt)
            receipt.missed.contains(ReceiptResult::Why::not_yet);
 }
 
-std::optional<FinalState::Lack> remaining_lag(FinishedRun const& run)
+std::optional<FinalState::UnmetState> remaining_lag(FinishedRun const& run)
 {
     for (ReceiptResult const& receipt : run.result.receipts) {
         if (receipt.unfinished.value_or(0) != 0)
@@ -91,7 +91,7 @@ std::optional<FinalState::Lack> remaining_lag(FinishedRun const& run)
                                  receipt.name, receipt.acknowledged)}};
     }
     if (run.cluster.lag().value_or(0) != 0)
-        return run.cluster.furthest_behind();
+        return run.cluster.describe_largest_lag();
     return std::nullopt;
 }
 
@@ -109,15 +109,16 @@ std::vector<ExpectationResult::Shortfall> places_with_lag(FinishedRun const& run
 }
 
 // Returns the first reason that the state is not reached, and lists all the places.
-std::optional<FinalState::Lack> find_shortfalls(std::string const& state, FinishedRun const& run,
-                                                std::vector<ExpectationResult::Shortfall>& places)
+std::optional<FinalState::UnmetState>
+find_shortfalls(std::string const& state, FinishedRun const& run,
+                std::vector<ExpectationResult::Shortfall>& places)
 {
     for (Topic const& topic : run.scenario.topics)
         if (!run.cluster.has_topic(topic.name)) {
             places.emplace_back();
             return {{fmt::format("topic {} does not exist", topic.name)}};
         }
-    std::optional<FinalState::Lack> first;
+    std::optional<FinalState::UnmetState> first;
     if (state == "lag-zero") {
         first = remaining_lag(run);
         if (first)

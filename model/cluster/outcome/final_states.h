@@ -17,7 +17,7 @@ namespace odradek::kafka {
 class FinalState {
 public:
     // The reason that a final state is not reached.
-    struct Lack {
+    struct UnmetState {
         std::string what;
         std::string partition{};
     };
@@ -29,9 +29,9 @@ public:
     virtual bool has_controller() const = 0;
     // In records; nullopt if no consumer has a position.
     virtual std::optional<std::int64_t> lag() const = 0;
-    virtual Lack furthest_behind() const = 0;
+    virtual UnmetState describe_largest_lag() const = 0;
     // The first member that is not stable, or partition without exactly one owner.
-    virtual std::optional<Lack> unstable_group() const = 0;
+    virtual std::optional<UnmetState> unstable_group() const = 0;
     virtual std::vector<std::string> unstable_group_names() const { return {}; }
     // Empty if the group or reader lags as a whole, or not at all.
     virtual std::vector<TopicPartition> lagging_partitions(std::string const& /*consumer*/) const

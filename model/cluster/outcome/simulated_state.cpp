@@ -12,7 +12,7 @@ namespace odradek::kafka {
 
 namespace {
 
-FinalState::Lack largest_lag(Situation const& cluster)
+FinalState::UnmetState largest_lag(Situation const& cluster)
 {
     auto const lag_of = [&](Labels const& labels) {
         return consumer_lag(labels, cluster).value_or(0);
@@ -95,11 +95,11 @@ public:
     {
         return stalled_ ? std::optional(stalled_->unread) : consumer_lag({}, cluster_);
     }
-    Lack furthest_behind() const override
+    UnmetState describe_largest_lag() const override
     {
         return stalled_ ? stalled_->lack : largest_lag(cluster_);
     }
-    std::optional<Lack> unstable_group() const override
+    std::optional<UnmetState> unstable_group() const override
     {
         std::vector<std::string> const names = unstable_group_names();
         return names.empty() ? std::nullopt : consumers_.at(names.front()).instability;
@@ -130,7 +130,7 @@ private:
     // Unread records in partitions without a consumer position, which consumer_lag() omits.
     struct Stalled {
         std::int64_t unread;
-        Lack lack;
+        UnmetState lack;
     };
 
     Situation const& cluster_;

@@ -134,7 +134,7 @@ std::string config_change_error(ConfigDetails const& details, Situation const& c
         for (std::string const& key : details.remove)
             altered.erase(key);
         KafkaVersion const version = broker.config().version;
-        return objection_to_change(
+        return reconfiguration_error(
             version, broker.told(),
             with_dynamic(version, broker.config().server, cluster_defaults, broker_overrides));
     }
@@ -236,7 +236,8 @@ void reassign(ReassignDetails const& details, Situation const& cluster, sim::Cha
         for (std::size_t i = 0; i < std::min(entry.log_dirs.size(), replicas.size()); ++i)
             if (entry.log_dirs[i] != "any")
                 directories.replicas.push_back(
-                    {replicas[i], {entry.topic, entry.partition, on_own_disk(entry.log_dirs[i])}});
+                    {replicas[i],
+                     {entry.topic, entry.partition, normalized_log_dir(entry.log_dirs[i])}});
         request.partitions.push_back({{topic->id(), entry.partition}, std::move(replicas)});
     }
     auto const add_partition = [&](TopicPartition id, PartitionRegistration const& partition) {

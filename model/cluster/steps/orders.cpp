@@ -12,7 +12,7 @@ bool deliver_command(Engine& engine, NodeId node, Order const& order,
         return engine.call(node, "admin", [&](Process& process, Env const& env, Out& out) {
             request = process.as<Admin>()->ask(env, *admin_request, out);
         });
-    auto const* const consumer = std::get_if<ConsumerOrder>(&order);
+    auto const* const consumer = std::get_if<ConsumerCommand>(&order);
     bool const seeks = consumer != nullptr && consumer->seek;
     return engine.call(
         node, seeks ? "seek" : "set-workload", [&](Process& process, Env const& env, Out& out) {

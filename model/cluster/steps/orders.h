@@ -17,14 +17,14 @@
 namespace odradek::kafka {
 
 // A command to a consumer application. `processing` and `paused` persist; `seek` applies once.
-struct ConsumerOrder {
+struct ConsumerCommand {
     std::optional<DurationSpec> processing;
     bool per_record{false};
     bool paused{false};
     std::optional<SeekDetails> seek;
 };
 // A command to the built-in admin client, a producer or a consumer, respectively.
-using Order = std::variant<AdminRequest, std::optional<Rate>, ConsumerOrder>;
+using Order = std::variant<AdminRequest, std::optional<Rate>, ConsumerCommand>;
 
 // The timeline step that issued a request, and the time of issue.
 struct Asked {

@@ -36,10 +36,10 @@ std::int32_t Settings::members(std::uint32_t workload, std::int32_t count) const
     return count;
 }
 
-ConsumerOrder Settings::work(std::uint32_t workload, std::int32_t member,
-                             ReaderWorkload const& declared) const
+ConsumerCommand Settings::work(std::uint32_t workload, std::int32_t member,
+                               ReaderWorkload const& declared) const
 {
-    ConsumerOrder order;
+    ConsumerCommand order;
     order.processing = declared.processing;
     order.per_record = declared.per_record;
     for (Setting const& entry : settings_) {

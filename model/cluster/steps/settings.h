@@ -20,8 +20,8 @@ public:
     // The effective values.
     std::optional<Rate> rate(std::uint32_t workload, ProducerWorkload const& declared) const;
     std::int32_t members(std::uint32_t workload, std::int32_t count) const;
-    ConsumerOrder work(std::uint32_t workload, std::int32_t member,
-                       ReaderWorkload const& declared) const;
+    ConsumerCommand work(std::uint32_t workload, std::int32_t member,
+                         ReaderWorkload const& declared) const;
 
 private:
     struct Setting {

@@ -238,7 +238,7 @@ public:
         // A change is validated when it is requested. A restarted broker validates it again,
         // against its static configuration, and may then apply none of it (KAFKA-20890). ZooKeeper
         // mode has no such validation at startup.
-        if (std::string const objection = objection_to_change(version, broker.server_, merged);
+        if (std::string const objection = reconfiguration_error(version, broker.server_, merged);
             !objection.empty() && !broker.config_.zookeeper) {
             out.note(words::NotReconfigured{objection});
             return;

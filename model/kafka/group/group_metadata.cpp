@@ -63,8 +63,8 @@ std::optional<SubscribedTopic> subscribed_topic(CoordinatorContext const& at,
     if (!topic)
         return std::nullopt;
     return SubscribedTopic{topic->id(), topic->partition_count(),
-                           at.config.group_consumer_sees_racks ? hash_of_racks(at.image, *topic)
-                                                               : 0};
+                           at.config.group_consumer_tracks_racks ? hash_of_racks(at.image, *topic)
+                                                                 : 0};
 }
 
 }  // namespace odradek::kafka

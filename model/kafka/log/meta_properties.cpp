@@ -12,7 +12,7 @@ std::string MetaPropertiesFile::text() const
                        to_string(id), cluster);
 }
 
-DirectoryId made_uuid(std::uint64_t seed, std::string_view label, std::uint64_t number)
+DirectoryId derive_uuid(std::uint64_t seed, std::string_view label, std::uint64_t number)
 {
     sim::Digest digest;
     digest.add(label);
@@ -29,13 +29,13 @@ DirectoryId made_uuid(std::uint64_t seed, std::string_view label, std::uint64_t 
 
 std::string cluster_id_text(std::uint64_t seed)
 {
-    return to_string(made_uuid(seed, "cluster id", 0));
+    return to_string(derive_uuid(seed, "cluster id", 0));
 }
 
 DirectoryId new_directory_id(std::string_view cluster, sim::NodeId node, std::uint32_t incarnation,
                              std::uint32_t place)
 {
-    return made_uuid(node.value, cluster, std::uint64_t{incarnation} << 32 | place);
+    return derive_uuid(node.value, cluster, std::uint64_t{incarnation} << 32 | place);
 }
 
 }  // namespace odradek::kafka

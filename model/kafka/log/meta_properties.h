@@ -30,7 +30,7 @@ public:
 
 // A UUID in the format of Uuid.randomUuid (version 4, no leading dash in its text), derived
 // deterministically from the arguments.
-DirectoryId made_uuid(std::uint64_t seed, std::string_view label, std::uint64_t number);
+DirectoryId derive_uuid(std::uint64_t seed, std::string_view label, std::uint64_t number);
 // The run's cluster ID, as `kafka-storage random-uuid` would print it.
 std::string cluster_id_text(std::uint64_t seed);
 // The ID of a directory that is formatted when this incarnation of the node starts. `place` is the

@@ -46,7 +46,7 @@ public:
     void paused(Instant from, Instant to);
     Duration worked(RequestId const& request);
     std::size_t busy(Instant now) const;
-    void runs_beside(std::size_t threads) { processor_.runs_beside(threads); }
+    void set_competing_threads(std::size_t threads) { processor_.set_competing_threads(threads); }
 
     // Resizes the thread pools at run time. Returns the connections of the removed network threads,
     // which Kafka closes.

@@ -37,7 +37,7 @@ public:
         return application_.busy_at(now) + sender_.busy_at(now) + poll_.busy_at(now) +
                processor_.compiler_threads(now);
     }
-    void runs_beside(std::size_t threads) { processor_.runs_beside(threads); }
+    void set_competing_threads(std::size_t threads) { processor_.set_competing_threads(threads); }
 
     MachineUse use(Instant now) const;
 

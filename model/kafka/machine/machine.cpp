@@ -39,14 +39,14 @@ Instant Machine::takes(Instant now, Arriving const& input)
 {
     Arriving costed = input;
     if (input.message != nullptr)
-        costed.message = &costed_as(*input.message);
+        costed.message = &cost_equivalent_of(*input.message);
     return std::visit([&](auto& model) { return model.takes(now, costed); }, parts_->model);
 }
 
 Instant Machine::sends(Instant now, Sending const& message)
 {
     Sending const costed{message.is_answer, message.peer, message.request,
-                         costed_as(message.message), message.bytes};
+                         cost_equivalent_of(message.message), message.bytes};
     return std::visit([&](auto& model) { return model.sends(now, costed); }, parts_->model);
 }
 
@@ -83,9 +83,9 @@ std::size_t Machine::busy(Instant now) const
     return std::visit([&](auto const& model) { return model.busy(now); }, parts_->model);
 }
 
-void Machine::runs_beside(std::size_t threads)
+void Machine::set_competing_threads(std::size_t threads)
 {
-    std::visit([&](auto& model) { model.runs_beside(threads); }, parts_->model);
+    std::visit([&](auto& model) { model.set_competing_threads(threads); }, parts_->model);
 }
 
 std::vector<sim::RequestId> Machine::set_threads(Instant now, ThreadConfig const& threads)

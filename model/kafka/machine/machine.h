@@ -50,7 +50,7 @@ public:
     // The number of running threads.
     std::size_t busy(sim::Instant now) const;
     // Sets the number of threads of other processes that compete for the same cores.
-    void runs_beside(std::size_t threads);
+    void set_competing_threads(std::size_t threads);
 
     // For servers only; see BrokerMachine.
     std::vector<sim::RequestId> set_threads(sim::Instant now, ThreadConfig const& threads);

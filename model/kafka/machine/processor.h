@@ -22,7 +22,7 @@ public:
     Instant begin(Threads const& threads, std::size_t thread, Instant arrival,
                   std::size_t others) const;
     // Sets the number of threads of other processes that compete for the same cores.
-    void runs_beside(std::size_t threads)
+    void set_competing_threads(std::size_t threads)
     {
         competing_threads_ = static_cast<std::int64_t>(threads);
     }

@@ -32,7 +32,7 @@ void ControlledShutdown::begin(ControlledShutdownRequest request, Out& out)
     request_ = request;
     attempts_left_ = config_.max_retries;
     state_ = State::waiting;
-    out.note(words::ServerStep::asks_controller);
+    out.note(words::ServerStep::requests_controlled_shutdown);
 }
 
 void ControlledShutdown::attempt(Env const& env, Controller controller, Out& out)

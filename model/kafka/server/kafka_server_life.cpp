@@ -104,9 +104,9 @@ void KafkaServer::read_cluster(Env const& env, zookeeper::ResumableTask& task, O
     // The first ID is the run's. An ensemble that has lost its data gets a new one.
     std::string const& first_id = broker_.config().cluster;
     cluster_id_ = get_or_create_cluster_id(
-        task, env.incarnation == 1
-                  ? first_id
-                  : to_string(made_uuid(env.self.value, first_id + " replaced", env.incarnation)));
+        task, env.incarnation == 1 ? first_id
+                                   : to_string(derive_uuid(env.self.value, first_id + " replaced",
+                                                           env.incarnation)));
     std::vector<std::string> resources{"broker ", "broker " + std::to_string(broker_.id().value)};
     for (std::string const& topic :
          zk::call(task, zk::get_children(TopicZNode::parent())).results.front().children)
@@ -127,7 +127,7 @@ void KafkaServer::read_cluster(Env const& env, zookeeper::ResumableTask& task, O
 void KafkaServer::register_broker(Env const& env, Out& out)
 {
     if (phase_ == Phase::running)
-        out.note(words::ServerStep::registers_anew);
+        out.note(words::ServerStep::registers_after_expiry);
     BrokerIdZNode node;
     node.broker = broker_.id();
     node.node = env.self;

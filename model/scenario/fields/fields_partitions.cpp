@@ -268,7 +268,7 @@ constexpr std::array moved_partition_fields{
 void check_log_directory(Decoder& decoder, Node const& path, std::int32_t broker)
 {
     auto const config = decoder.broker_config(decoder.scenario().cluster.config_of_broker(broker));
-    std::string const directory = on_own_disk(path.text);
+    std::string const directory = normalized_log_dir(path.text);
     if (directory.empty() ||
         std::count(config->log_dirs.begin(), config->log_dirs.end(), directory) == 0)
         decoder.error(path, fmt::format("broker {} has no log directory \"{}\"", broker, path.text),

@@ -16,7 +16,7 @@ constexpr KafkaVersion v41{4, 1};
 // Returns the error message, or an empty string if the change is accepted.
 std::string says(ConfigMap const& now, ConfigMap const& then)
 {
-    std::string const text = objection_to_change(v41, now, then);
+    std::string const text = reconfiguration_error(v41, now, then);
     std::string const before = "Invalid value org.apache.kafka.common.config.ConfigException: ";
     std::string const after = " for configuration Invalid dynamic configuration";
     if (text.empty())

@@ -35,7 +35,7 @@ static std::string segment_step_text(RemoteSegmentStep const& event)
 
 sim::Note words_of(RemoteSegmentStep const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(event.kind, tiered_log_note(event.partition, segment_step_text(event)));
+    return with_variant(event.kind, tiered_log_note(event.partition, segment_step_text(event)));
 }
 
 sim::Note words_of(TieredStartRaised const& event, sim::Who const& /*node_names*/)
@@ -74,7 +74,7 @@ sim::Note words_of(RebuildFinished const& event, sim::Who const& /*node_names*/)
 
 sim::Note words_of(RebuildFailed const& event, sim::Who const& /*node_names*/)
 {
-    return in_sense(
+    return with_variant(
         event.log_emptied,
         tiered_log_note(
             event.partition,
@@ -90,7 +90,7 @@ sim::Note words_of(RemoteReadEnded const& event, sim::Who const& /*node_names*/)
                           event.offset.value, to_string(event.duration))
             : fmt::format("cannot read offset {} from the remote store: {}", event.offset.value,
                           event.problem);
-    return in_sense(event.problem.empty(), tiered_log_note(event.partition, text));
+    return with_variant(event.problem.empty(), tiered_log_note(event.partition, text));
 }
 
 sim::Note words_of(RemoteMetadataLoaded const& event, sim::Who const& /*node_names*/)
@@ -123,7 +123,7 @@ static std::string remote_problem_text(RemoteLogProblem problem)
 
 sim::Note words_of(RemoteLogProblem problem, sim::Who const& /*node_names*/)
 {
-    return in_sense(problem, remote_problem_text(problem));
+    return with_variant(problem, remote_problem_text(problem));
 }
 
 }  // namespace odradek::kafka::words

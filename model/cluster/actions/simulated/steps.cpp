@@ -45,7 +45,7 @@ bool SimulatedSteps::admits(ResolvedStep const& step)
 {
     if (!admission_.swarm.has(step.number() - admission_.timeline.script.first_fault()))
         return false;
-    if (!meets_timeline_data_loss(step.fault.impact, step.planned_end, context_.cluster) &&
+    if (!overlaps_timeline_data_loss(step.fault.impact, step.planned_end, context_.cluster) &&
         admission_.budget.allows(step.action.verb, step.fault.impact,
                                  admission_.timeline.active_faults, context_.cluster))
         return true;
@@ -181,7 +181,7 @@ void SimulatedSteps::fault_expired(ActiveFault const& fault, Deed const& record)
     words::StepEffectEnded ended{record.action.verb, fault.impact.touched};
     std::vector<sim::Note> notes;
     for (Undo const& change : fault.undo)
-        if (auto const* const down = std::get_if<StartAgain>(&change);
+        if (auto const* const down = std::get_if<RestartStoppedProcess>(&change);
             down != nullptr && admission_.timeline.processes[down->node].down_faults > 1) {
             std::erase(ended.processes, down->node);
             notes.emplace_back(

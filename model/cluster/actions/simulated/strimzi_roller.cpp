@@ -53,7 +53,7 @@ std::string quorum_obstacle(NodeId node, std::int32_t index, Situation const& cl
     Controllers const controllers = cluster.controllers();
     std::optional<NodeId> const leader = controllers.active();
     if (!leader || !cluster.roster.number_of(Roster::Role::controller, *leader) ||
-        !controllers.any_has_taken_over())
+        !controllers.has_working_controller())
         return "the quorum has no leader";
     DescribeQuorumResponse const quorum = controllers.describe_quorum();
     sim::Duration const timeout =

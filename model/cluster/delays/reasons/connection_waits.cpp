@@ -63,13 +63,13 @@ Obstacle Inspector::congestion(NodeId client, NodeId broker) const
     using Stage = sim::Transit::Stage;
     sim::Transit const transit = cluster_.engine.network().transit(now_, client, broker);
     auto const limit = static_cast<std::int64_t>(transit.limit);
-    NodeId const owner = transit.is_servers ? broker : client;
+    NodeId const owner = transit.belongs_to_server ? broker : client;
     if (transit.stage == Stage::send_buffer || transit.stage == Stage::receive_buffer)
         return Reason{
             WaitKind::network,
             fmt::format("the TCP window allowed only {} per round trip", byte_text(limit)),
             {fmt::format("{}{}.buffer.bytes",
-                         transit.is_servers                  ? "socket."
+                         transit.belongs_to_server           ? "socket."
                          : cluster_.roster.is_broker(client) ? "replica.socket."
                                                              : "",
                          transit.stage == Stage::send_buffer ? "send" : "receive"),
@@ -169,7 +169,7 @@ Reason Inspector::response_wait(Connections const& from, NodeId broker) const
 Reason Inspector::abandoned_peer_wait(Connections const& from, NodeId broker) const
 {
     char const* outage = connected(from.client, broker) ? outage_of(broker) : "unreachable";
-    if (outage == nullptr && cluster_.controllers().any_has_taken_over() &&
+    if (outage == nullptr && cluster_.controllers().has_working_controller() &&
         !reaches_controller(broker))
         outage = "cut off from the cluster's metadata";
     std::string const peer =

@@ -113,7 +113,7 @@ Obstacle Inspector::producer_id_obstacle(std::uint32_t client) const
     if (producer_of(client)->sender().may_send())
         return std::nullopt;
     return lookup_obstacle(producer_connections(client))
-        .value_or(cluster_.controllers().any_has_taken_over()
+        .value_or(cluster_.controllers().has_working_controller()
                       ? Reason{WaitKind::startup, "the producer waited for its producer ID"}
                       : Reason{WaitKind::leader,
                                "no controller could allocate a producer ID",

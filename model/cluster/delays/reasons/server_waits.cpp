@@ -116,7 +116,7 @@ Obstacle Inspector::controller_obstacle() const
     auto const running = std::ranges::count_if(voters, [&](NodeId node) {
         return cluster_.engine.state(node) == sim::ProcessState::running;
     });
-    if (cluster_.controllers().any_has_taken_over())
+    if (cluster_.controllers().has_working_controller())
         return std::nullopt;
     bool const zookeeper = any_broker().config().zookeeper;
     if (running * 2 <= std::ssize(voters))

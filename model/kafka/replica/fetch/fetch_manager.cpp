@@ -220,7 +220,7 @@ void FetchManager::update_follower_position(ReplicaContext const& at, Partition&
     if (followed.error != Error::none) {
         at.out.note(words::FetchOfOldLife{.partition = partition.name(),
                                           .reader = fetch.replica,
-                                          .its_epoch = fetch.replica_epoch,
+                                          .request_broker_epoch = fetch.replica_epoch,
                                           .registered = reading.registered->broker_epoch});
         response = {};
         response.partition = wanted.partition;

@@ -106,7 +106,7 @@ sim::Note words_of(PartitionStory const& story, sim::Who const& /*who*/)
         note_on(Matter::Kind::partition, story.partition,
                 fmt::format("share group {}: {}{}", event.group, text, story_ranges(event.ranges)));
     note.about.push_back(subject(Matter::Kind::group, event.group));
-    return in_sense(event.change, std::move(note));
+    return with_variant(event.change, std::move(note));
 }
 
 sim::Note words_of(ShareRequestRefused const& refused, sim::Who const& /*who*/)

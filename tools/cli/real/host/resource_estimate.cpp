@@ -42,7 +42,7 @@ ResourceEstimate estimate_resources(kafka::Scenario const& scenario)
 {
     kafka::ClusterSpec const& cluster = scenario.cluster;
     std::int32_t const non_brokers =
-        cluster.zookeeper ? cluster.zookeeper->count + kafka::controllers_to_come(scenario)
+        cluster.zookeeper ? cluster.zookeeper->count + kafka::migration_controller_count(scenario)
         : cluster.controllers.combined ? 0
                                        : cluster.controllers.count;
     ResourceEstimate estimate;

@@ -69,7 +69,7 @@ static SimulatedRun simulate(std::shared_ptr<kafka::Scenario const> const& scena
     run.record.result.seed = seed;
     keep_failure(run.record, [&] {
         kafka::Cluster cluster(scenario, seed);
-        if (scenario->cluster.zookeeper && kafka::controllers_to_come(*scenario) > 0)
+        if (scenario->cluster.zookeeper && kafka::migration_controller_count(*scenario) > 0)
             cluster.listen([&](sim::StoryEvent const& event) {
                 track_migration(run.migration, cluster, event);
             });

@@ -153,8 +153,8 @@ kafka::FeatureLevels first_features(kafka::Scenario const& scenario)
 
 kafka::DirectoryId metadata_directory_id(NewCluster const& cluster, PlannedServer const& server)
 {
-    return kafka::made_uuid(static_cast<std::uint64_t>(server.node_id), cluster.id,
-                            server.disk_number << 32);
+    return kafka::derive_uuid(static_cast<std::uint64_t>(server.node_id), cluster.id,
+                              server.disk_number << 32);
 }
 
 void format_storage(NewCluster const& cluster, PlannedServer const& server)
@@ -169,7 +169,8 @@ void format_storage(NewCluster const& cluster, PlannedServer const& server)
         kafka::DirectoryId const id =
             directory == server.metadata_log_dir
                 ? metadata_directory_id(cluster, server)
-                : kafka::made_uuid(static_cast<std::uint64_t>(server.node_id), cluster.id, index++);
+                : kafka::derive_uuid(static_cast<std::uint64_t>(server.node_id), cluster.id,
+                                     index++);
         write_file(
             directory + "/meta.properties",
             kafka::MetaPropertiesFile(cluster.id, kafka::BrokerId{server.node_id}, id).text());

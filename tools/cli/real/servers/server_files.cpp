@@ -98,7 +98,7 @@ std::string real_directories(std::string const& server_folder, std::string const
     std::istringstream entries(list);
     for (std::string entry; std::getline(entries, entry, ',');)
         paths.push_back(entry == "*" ? entry
-                                     : server_folder + "/data/" + kafka::on_own_disk(entry));
+                                     : server_folder + "/data/" + kafka::normalized_log_dir(entry));
     return fmt::format("{}", fmt::join(paths, ","));
 }
 
@@ -116,7 +116,7 @@ std::vector<PlannedServer> planned_servers(kafka::Scenario const& scenario,
 {
     kafka::ClusterSpec const& cluster = scenario.cluster;
     std::int32_t const controllers =
-        cluster.zookeeper ? kafka::controllers_to_come(scenario) : cluster.controllers.count;
+        cluster.zookeeper ? kafka::migration_controller_count(scenario) : cluster.controllers.count;
     std::int32_t const voters = cluster.controllers.initial_voters.value_or(controllers);
     std::vector<PlannedServer> servers;
     for (std::int32_t i = 0; cluster.zookeeper && i < cluster.zookeeper->count; ++i) {

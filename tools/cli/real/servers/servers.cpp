@@ -60,7 +60,7 @@ NewCluster new_cluster(kafka::Scenario const& scenario, std::vector<PlannedServe
                        std::vector<ServerPorts> const& server_ports, std::uint64_t number)
 {
     NewCluster cluster;
-    cluster.id = kafka::to_string(kafka::made_uuid(number, "real cluster", 0));
+    cluster.id = kafka::to_string(kafka::derive_uuid(number, "real cluster", 0));
     cluster.version = scenario.run.kafka;
     cluster.features = first_features(scenario);
     if (!voters_can_change(scenario.cluster))

@@ -71,7 +71,7 @@ bool RealChaos::admits(kafka::ResolvedStep const& step, kafka::Situation const& 
 {
     Health const health(layout, *this);
     return swarm_.has(step.number() - state_.script.first_fault()) &&
-           !meets_timeline_data_loss(step.fault.impact, step.planned_end, health) &&
+           !overlaps_timeline_data_loss(step.fault.impact, step.planned_end, health) &&
            budget.allows(step.action.verb, step.fault.impact, state_.active_faults, health);
 }
 

@@ -82,7 +82,7 @@ void RealProcessDriver::pause_ended(kafka::NodeId node)
 void RealProcessDriver::send(kafka::NodeId client, kafka::Order command)
 {
     std::string const& name = process_roster_.name(client);
-    if (auto const* work = std::get_if<kafka::ConsumerOrder>(&command))
+    if (auto const* work = std::get_if<kafka::ConsumerCommand>(&command))
         actors_.send_command(
             work->seek ? seek_command(name, *work->seek) : set_command(name, *work), {});
     else

@@ -375,7 +375,7 @@ void Stage::lose_power(kafka::ResolvedStep& step, kafka::NodeId node)
                  : actors_.lose_unflushed(name, model, scenario.run.seed.value_or(1)))
             trace_(line);
     if (step.action.lasts || step.action.verb == kafka::Verb::disk_wipe)
-        step.fault.undo.emplace_back(kafka::StartAgain{node});
+        step.fault.undo.emplace_back(kafka::RestartStoppedProcess{node});
 }
 
 void Stage::apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node)

@@ -354,8 +354,8 @@ Evaluation RunEvaluator::evaluate()
     std::vector<std::uint64_t> sometimes_counts = ending_.sometimes;
     sometimes_counts.resize(scenario_.expect.sometimes.size());
     RealState const state(scenario_, names_, disks_, consumers_, end_, active_group_receipts());
-    kafka::judge_expectations(scenario_, names_, sometimes_counts, metrics_.evaluate(ending_.at),
-                              end_, state, checkers_, result_);
+    kafka::check_run_expectations(scenario_, names_, sometimes_counts,
+                                  metrics_.evaluate(ending_.at), end_, state, checkers_, result_);
     // Drop unobservable `sometimes` conditions, because they may have held.
     std::erase_if(result_.expectations, [&](kafka::ExpectationResult const& entry) {
         return entry.kind == kafka::ExpectationResult::Kind::sometimes &&

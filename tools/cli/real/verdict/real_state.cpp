@@ -76,7 +76,7 @@ RealState::RealState(kafka::Scenario const& scenario, kafka::Names const& names,
         auto const unread = group.missed.find(kafka::ReceiptResult::Why::not_yet);
         if (unread == group.missed.end())
             continue;
-        if (std::optional<Lack> lack = ownership_problem(group.name)) {
+        if (std::optional<UnmetState> lack = ownership_problem(group.name)) {
             lack->what = fmt::format("group {} has not read {} of {} records; {}", group.name,
                                      unread->second, group.acknowledged, lack->what);
             stalled_ = Stalled{static_cast<std::int64_t>(unread->second), *std::move(lack)};
@@ -99,7 +99,7 @@ std::optional<std::int64_t> RealState::lag() const
     return sum;
 }
 
-RealState::Lack RealState::furthest_behind() const
+RealState::UnmetState RealState::describe_largest_lag() const
 {
     if (stalled_)
         return stalled_->lack;
@@ -114,7 +114,7 @@ RealState::Lack RealState::furthest_behind() const
             partition};
 }
 
-std::optional<kafka::FinalState::Lack>
+std::optional<kafka::FinalState::UnmetState>
 RealState::ownership_problem(std::string const& only_group) const
 {
     std::map<std::string, std::vector<std::string>> topics;
@@ -139,7 +139,7 @@ RealState::ownership_problem(std::string const& only_group) const
                     auto const owners =
                         std::count(owned.begin(), owned.end(), TopicPartition{topic->id(), p});
                     if (owners != 1)
-                        return Lack{
+                        return UnmetState{
                             fmt::format("{}-{} has {} owners in group {}", name, p, owners, group),
                             fmt::format("{}-{}", name, p)};
                 }

@@ -50,19 +50,19 @@ public:
     bool has_topic(std::string const& name) const override;
     bool has_controller() const override { return !end_.controller.empty(); }
     std::optional<std::int64_t> lag() const override;
-    Lack furthest_behind() const override;
-    std::optional<Lack> unstable_group() const override { return ownership_problem({}); }
+    UnmetState describe_largest_lag() const override;
+    std::optional<UnmetState> unstable_group() const override { return ownership_problem({}); }
 
 private:
     // An unstable group with unread records. Its unowned partitions have no consumer position.
     struct Stalled {
         std::int64_t unread;
-        Lack lack;
+        UnmetState lack;
     };
 
     // A partition without exactly one owner in the group `only_group`, or in any group if that is
     // empty.
-    std::optional<Lack> ownership_problem(std::string const& only_group) const;
+    std::optional<UnmetState> ownership_problem(std::string const& only_group) const;
 
     kafka::Scenario const& scenario_;
     kafka::Names const& names_;

@@ -348,7 +348,7 @@ json set_command(std::string const& client, std::optional<kafka::Rate> const& ra
     return command;
 }
 
-json set_command(std::string const& client, kafka::ConsumerOrder const& work)
+json set_command(std::string const& client, kafka::ConsumerCommand const& work)
 {
     json command = client_command(client, "set");
     add_processing(command, work.processing, work.per_record);

@@ -31,7 +31,7 @@ nlohmann::json stop_command(std::string const& client);
 nlohmann::json kill_command(std::string const& client);
 // Changes the settings of a producer or a consumer (see kafka::Settings).
 nlohmann::json set_command(std::string const& client, std::optional<kafka::Rate> const& rate);
-nlohmann::json set_command(std::string const& client, kafka::ConsumerOrder const& work);
+nlohmann::json set_command(std::string const& client, kafka::ConsumerCommand const& work);
 nlohmann::json seek_command(std::string const& client, kafka::SeekDetails const& details);
 
 // -- Admin commands

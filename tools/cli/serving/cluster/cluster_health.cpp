@@ -77,7 +77,7 @@ std::string health_problem(kafka::Cluster const& cluster)
         if (std::string_view const state = server_state(cluster, node);
             state != "running" && !cluster.timeline().processes[node].excluded)
             return fmt::format("{} is {}", layout.name(node), state);
-    if (!layout.controllers().any_has_taken_over())
+    if (!layout.controllers().has_working_controller())
         return "there is no active controller";
     kafka::MetadataImage const& image = cluster.image();
     std::vector<sim::NodeId> const brokers = layout.present_brokers();

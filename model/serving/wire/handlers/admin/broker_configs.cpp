@@ -94,7 +94,7 @@ std::string check_effective_broker_configs(Call const& call, ConfigMap const& co
         if (problem.severity == Severity::error)
             return problem.message;
     }
-    return objection_to_change(call.release(), call.broker().told(), configs);
+    return reconfiguration_error(call.release(), call.broker().told(), configs);
 }
 
 }  // namespace
