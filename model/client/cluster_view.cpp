@@ -124,7 +124,14 @@ std::vector<ClusterView::ReplicaRack> ClusterView::rack_of_each(Partition const&
     return racks;
 }
 
-void ClusterView::rebootstrap(std::vector<NodeId> const& bootstrap) { nodes_ = bootstrap; }
+void ClusterView::rebootstrap(std::vector<NodeId> const& bootstrap)
+{
+    nodes_ = bootstrap;
+    for (Topic& topic : topics_)
+        for (Partition& partition : topic.partitions)
+            partition.leader = no_broker;
+    ++changes_;
+}
 
 NodeId const* ClusterView::node_of(BrokerId broker) const
 {

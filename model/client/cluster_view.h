@@ -65,7 +65,7 @@ public:
     // Something else than metadata tells of a leader epoch. Who leads in a newer one is not known
     // until metadata name it: true (Metadata.updateLastSeenEpochIfNewer).
     bool see_epoch(TopicPartition partition, Epoch epoch);
-    // Back to the addresses of the configuration (KIP-1102); leaders and epochs stay known.
+    // Back to the addresses of the configuration (KIP-1102). Forgets leaders, but not epochs.
     void rebootstrap(std::vector<NodeId> const& bootstrap);
 
     // Who can be asked for metadata: the brokers of the last answer, at first the bootstrap

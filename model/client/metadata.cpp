@@ -92,10 +92,11 @@ void Metadata::maybe_update(Env const& env, NetworkClient& network, Out& out)
         bool any_open = false;
         for (NodeId const known : view_.nodes())
             any_open = any_open || network.open(known);
-        has_rebootstrapped_ = has_rebootstrapped_ || !any_open;
-        if (!any_open && view_.nodes() != bootstrap_) {
-            out.note(words::StartsOver{});
+        if (!any_open && !has_rebootstrapped_) {
+            if (updates_ != 0)
+                out.note(words::StartsOver{});
             view_.rebootstrap(bootstrap_);
+            has_rebootstrapped_ = true;
             asks_since_ = env.now;
             node = least_loaded(env, network);
         }
@@ -185,26 +186,33 @@ void Metadata::on_disconnected(Env const& env, bool asked)
         ++failures_;
         refreshed(env);
     } else if (update_due(env.now)) {
-        ++failures_;
-        refreshed(env);
+        // Kafka draws the backoff at every check. After a longer draw, this failure does not count,
+        // and the next node is tried soon. So all nodes can be in backoff, causing a rebootstrap.
+        not_before_ = last_attempt_ + backoff(env);
+        if (update_due(env.now)) {
+            ++failures_;
+            refreshed(env);
+        }
     }
     wanted_ = true;  // What is known may be why the connection broke.
     knows_features_ = false;
 }
 
-// Sets how long to wait after an answer or a failure. Without failures and with progress that is
-// one plain backoff; a refresh because of age does not wait longer than that (KIP-580).
 void Metadata::refreshed(Env const& env)
 {
-    Duration const failed =
-        exponential_backoff(env, metadata_backoff_site, config_.retry_backoff,
-                            config_.retry_backoff_max, std::max(failures_ - 1, 0));
-    not_before_ = env.now + failed;
-    if (without_progress_ > 1) {
-        Duration const idle = exponential_backoff(env, metadata_backoff_site, config_.retry_backoff,
-                                                  config_.retry_backoff_max, without_progress_ - 1);
-        not_before_ = std::max(not_before_, env.now + idle);
-    }
+    if (failures_ != 0)  // Metadata.failedUpdate
+        without_progress_ = 0;
+    last_attempt_ = env.now;
+    not_before_ = env.now + backoff(env);
+}
+
+// How long to wait after a response or a failure. Without failures and with progress that is one
+// plain backoff; a refresh because of age does not wait longer than that (KIP-580).
+Duration Metadata::backoff(Env const& env) const
+{
+    return exponential_backoff(env, metadata_backoff_site, config_.retry_backoff,
+                               config_.retry_backoff_max,
+                               std::max({failures_, without_progress_, 1}) - 1);
 }
 
 }  // namespace odradek::kafka

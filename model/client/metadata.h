@@ -91,6 +91,7 @@ private:
     Instant next_update() const;
     bool must_start_over(Env const& env) const;
     void refreshed(Env const& env);
+    Duration backoff(Env const& env) const;
     std::vector<std::string> creates() const;
 
     Config config_;
@@ -106,6 +107,7 @@ private:
     int failures_{0};          // Of requests, in a row.
     int without_progress_{0};  // Answers in a row that said nothing new.
     Instant last_success_;
+    Instant last_attempt_;                  // The last response or failure.
     Instant asks_since_{Instant::never()};  // The first attempt since the last answer.
     Instant not_before_;                    // Backoff of the last answer or failure.
     Instant armed_{Instant::never()};

@@ -39,6 +39,16 @@ TEST_CASE("the same epoch may bring news of the leader, but is no progress")
     CHECK_FALSE(view.leader_node(orders_0));
 }
 
+TEST_CASE("a rebootstrap forgets the leaders until the next update")
+{
+    ClusterView view;
+    view.update(test::metadata_of(3, 1, Epoch{5}));
+    view.rebootstrap(view.nodes());
+    CHECK_FALSE(view.leader_node(orders_0));
+    view.update(test::metadata_of(3, 1, Epoch{5}));
+    CHECK(view.leader_node(orders_0));
+}
+
 TEST_CASE("a topic deleted and created again starts its epochs anew")
 {
     ClusterView view;
