@@ -112,12 +112,11 @@ TransactionManager::Changed TransactionManager::on_init(Request request,
         changed.epoch = response.producer_epoch;
         changed.initialized = true;
         changed.ended = request.kind == Kind::epoch_bump;
-        if (state_ == State::aborting && last_error_ == Error::invalid_producer_id_mapping) {
-            // Before KAFKA-18019, this abort sends no EndTxn, whose response would have reset the
-            // transaction. The next one therefore does not add its partitions again.
+        if (state_ == State::aborting) {
+            // EndTxn has failed, and only its success resets the transaction. The next one
+            // therefore does not add its partitions again.
             state_ = State::ready;
             last_error_ = Error::none;
-            pending_partitions_.clear();  // Unlike Kafka, which keeps these too.
             offsets_.clear();
             return changed;
         }
@@ -217,6 +216,9 @@ TransactionManager::Changed TransactionManager::on_end(Request request,
         else
             complete_transaction();
     } else if (again(request, error)) {
+    } else if (error == Error::invalid_producer_id_mapping && !config_.unmapped_id_is_fatal &&
+               state_ == State::aborting && asks_for_epoch()) {
+        // Before KAFKA-18019, the abort waits only for the InitProducerId request that follows.
     } else if (!ended_by(error) || state_ == State::aborting) {
         fatal(last_error_ == Error::producer_fenced ? last_error_
                                                     : error);  // No other way to abort.

@@ -68,24 +68,19 @@ void TransactionManager::end(bool commit, TransactionVersion version)
 {
     ENSURE(state_ == State::in_transaction || (!commit && state_ == State::abortable_error),
            "only an open transaction can end");
-    Error const why = last_error_;
     state_ = commit ? State::committing : State::aborting;
     if (!commit)
         new_partitions_.clear();
     enqueue_new_partitions();
     TransactionVersion const of_this = std::exchange(version_, version);
     bump_required_ |= bumps_epoch(version) && !bumps_epoch(of_this);
-    // Before KAFKA-18019: a coordinator that does not know the id has nothing to end.
-    if (why != Error::invalid_producer_id_mapping) {
-        Request request;
-        request.kind = Kind::end_txn;
-        request.commit = commit;
-        request.version = of_this;
-        enqueue(std::move(request));
-        if (!bump_required_)
-            return;
-    }
-    enqueue(Kind::epoch_bump);
+    Request request;
+    request.kind = Kind::end_txn;
+    request.commit = commit;
+    request.version = of_this;
+    enqueue(std::move(request));
+    if (bump_required_)
+        enqueue(Kind::epoch_bump);
 }
 
 void TransactionManager::maybe_add_partition(TopicPartition partition)
@@ -232,9 +227,9 @@ void TransactionManager::enqueue_new_partitions()
         return;
     Request request;
     request.kind = Kind::add_partitions;
-    request.partitions = std::exchange(new_partitions_, {});
-    for (TopicPartition const partition : request.partitions)
+    for (TopicPartition const partition : std::exchange(new_partitions_, {}))
         insert(pending_partitions_, partition);
+    request.partitions = pending_partitions_;
     enqueue(std::move(request));
 }
 
@@ -251,7 +246,7 @@ bool TransactionManager::idle(bool has_incomplete)
         // The coordinator does not know of the transaction: it has ended without being asked.
         pending_.erase(pending_.begin());
         complete_transaction();
-        ended_locally_ = true;
+        ended_locally_ = !asks_for_epoch();
     }
     return true;
 }

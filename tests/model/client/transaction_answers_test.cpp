@@ -147,21 +147,40 @@ struct Row {
 
 }  // namespace
 
-TEST_CASE("on 3.9, the transaction after an unmapped producer ID does not add its partition again")
+TEST_CASE("on 3.9, an abort after an unmapped producer ID resets only an unstarted transaction")
 {
     Clerk clerk;
     clerk.manager =
         TransactionManager{{.transactional_id = "clerk", .unmapped_id_is_fatal = false}};
+    auto const begin_next = [&] {
+        CHECK(holds_alternative<InitProducerIdRequest>(clerk.asks()));
+        clerk.is_told(Asked::init);
+        clerk.manager.begin();
+        clerk.manager.maybe_add_partition(bills);
+        clerk.manager.end(true, TransactionVersion::tv1);
+    };
     clerk.go_to(Asked::partitions);
-    clerk.is_told(Asked::partitions);
-    clerk.manager.on_batch_failed(Error::invalid_producer_id_mapping, false);
-    clerk.manager.end(false, TransactionVersion::tv1);
-    CHECK(holds_alternative<InitProducerIdRequest>(clerk.asks()));
-    clerk.is_told(Asked::init);
-    clerk.manager.begin();
-    clerk.manager.maybe_add_partition(bills);
-    clerk.manager.end(true, TransactionVersion::tv1);
-    CHECK(holds_alternative<EndTxnRequest>(clerk.asks()));
+    SUBCASE("the next transaction does not add a partition that was added")
+    {
+        clerk.is_told(Asked::partitions);
+        clerk.manager.on_batch_failed(Error::invalid_producer_id_mapping, false);
+        clerk.manager.end(false, TransactionVersion::tv1);
+        CHECK(holds_alternative<EndTxnRequest>(clerk.asks()));
+        clerk.is_told(Asked::abort, Error::invalid_producer_id_mapping);
+        begin_next();
+        CHECK(holds_alternative<EndTxnRequest>(clerk.asks()));
+    }
+    SUBCASE("it adds a partition that was rejected, and commits without another epoch")
+    {
+        clerk.is_told(Asked::partitions, Error::invalid_producer_id_mapping);
+        clerk.manager.end(false, TransactionVersion::tv1);
+        begin_next();
+        CHECK(holds_alternative<AddPartitionsToTxnRequest>(clerk.asks()));
+        clerk.is_told(Asked::partitions);
+        CHECK(holds_alternative<EndTxnRequest>(clerk.asks()));
+        clerk.is_told(Asked::end);
+        CHECK(clerk.manager.state() == TransactionManager::State::ready);
+    }
 }
 
 TEST_CASE("after each error of a coordinator a producer does what Kafka's does")
