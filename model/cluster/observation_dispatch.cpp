@@ -224,6 +224,7 @@ void Cluster::give_observations(NodeId node)
     sim::Instant const time = engine_->now();
     parts.speaker = node;
     bool is_repeated = false;
+    bool changes_gauges = false;
     for (Observation const& observation : observations) {
         if (auto const* committed = get_if<MetadataCommitted>(&observation)) {
             is_repeated = committed->to <= parts.metadata_reported_until;
@@ -238,6 +239,9 @@ void Cluster::give_observations(NodeId node)
         }
         if (auto const* deleted = get_if<TopicDeleted>(&observation))
             allow_recreation(*engine_, roster_, deleted->name);
+        changes_gauges = changes_gauges || holds_alternative<PartitionChanged>(observation) ||
+                         holds_alternative<BrokerFenced>(observation) ||
+                         holds_alternative<BrokerUnfenced>(observation);
         if (holds_alternative<BrokerUnfenced>(observation))
             start_admin_when_ready();
         if (auto const* failed = get_if<LogDirectoryFailed>(&observation);
@@ -269,6 +273,9 @@ void Cluster::give_observations(NodeId node)
         if (parts.ambushes.any())
             parts.ambushes.see(observation, names_, time);
     }
+    if (changes_gauges)
+        parts.measures.follow_metadata(
+            [&](MetricBound const& bound) { return reading(bound, situation(), parts.figures); });
     check_conditions();
 }
 

@@ -19,6 +19,12 @@ void Measure::look(sim::Instant now, Reading reading)
         next_ = counts_ ? until_ : std::min(now + interval, until_);
 }
 
+void Measure::include_in_range(std::int64_t value)
+{
+    lowest_ = std::min(lowest_, value);
+    highest_ = std::max(highest_, value);
+}
+
 std::optional<std::int64_t> Measure::increase() const
 {
     return last_.value ? std::optional{*last_.value - first_.value.value_or(0)} : std::nullopt;
@@ -42,9 +48,9 @@ std::optional<std::int64_t> Measure::value(Statistic statistic) const
     case Statistic::avg:
         return sum / count;
     case Statistic::min:
-        return sorted.front();
+        return std::min(sorted.front(), lowest_);
     case Statistic::max:
-        return sorted.back();
+        return std::max(sorted.back(), highest_);
     case Statistic::p50:
         return percentile(500);
     case Statistic::p95:

@@ -38,6 +38,9 @@ public:
     // When it wants to be shown a reading; nothing: it has seen all.
     std::optional<sim::Instant> next() const { return next_; }
     void look(sim::Instant now, Reading reading);
+    bool is_open() const { return begun_ && next_; }
+    // A value between two samples, which counts only for the minimum and the maximum.
+    void include_in_range(std::int64_t value);
 
     // Latencies that were measured inside the window.
     LatencyHistogram latency() const { return last_.latency.since(first_.latency); }
@@ -55,6 +58,8 @@ private:
     Reading first_;
     Reading last_;
     std::vector<std::int64_t> samples_;  // Of what goes up and down.
+    std::int64_t lowest_{INT64_MAX};     // Between the samples.
+    std::int64_t highest_{INT64_MIN};
 };
 
 }  // namespace odradek::kafka

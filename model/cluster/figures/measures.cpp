@@ -34,17 +34,21 @@ bool is_count(MetricBound const& bound)
 bool needs_samples(MetricBound const& bound, Statistic statistic)
 {
     bool const is_gauge =
-        bound.metric == "brokers.alive" || bound.metric == "consumer.lag" ||
+        is_metadata_gauge(bound.metric) || bound.metric == "consumer.lag" ||
         bound.metric == "share.lag" || bound.metric == "share.start-offset" ||
         bound.metric.starts_with("tiered.local.") || bound.metric.starts_with("tiered.remote.") ||
         bound.metric.starts_with("tiered.copy-lag.") || bound.metric == "directory.replicas" ||
-        bound.metric == "directory.log.bytes" || bound.metric == "directory.disk.bytes" ||
-        bound.metric == "partition.isr" || bound.metric == "partition.leader";
+        bound.metric == "directory.log.bytes" || bound.metric == "directory.disk.bytes";
     return bound.window ||
            (is_gauge && statistic != Statistic::last && statistic != Statistic::total);
 }
 
 }  // namespace
+
+bool is_metadata_gauge(std::string const& metric)
+{
+    return metric == "brokers.alive" || metric == "partition.isr" || metric == "partition.leader";
+}
 
 bool is_sampled(MetricBound const& bound)
 {
@@ -77,6 +81,14 @@ void Measures::look(sim::Instant time, Read const& read)
         if (next && (!next_sample_ || *next < *next_sample_))
             next_sample_ = next;
     }
+}
+
+void Measures::follow_metadata(Read const& read)
+{
+    for (std::size_t i = 0; i < measures_.size(); ++i)
+        if (measures_[i].is_open() && is_metadata_gauge(bounds_[i].metric))
+            if (std::optional<std::int64_t> const value = read(bounds_[i]).value)
+                measures_[i].include_in_range(*value);
 }
 
 // The end of the run truncates any open window.

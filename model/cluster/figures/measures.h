@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "model/cluster/figures/measure.h"
@@ -21,6 +22,8 @@ public:
     // The time of the next sample. Call look() before processing any later event.
     std::optional<sim::Instant> next_look() const { return next_sample_; }
     void look(sim::Instant time, Read const& read);
+    // Call it when the metadata has changed, because the new state may end before the next sample.
+    void follow_metadata(Read const& read);
     // Closes all windows at the end of the run.
     void end(sim::Instant time, Read const& read);
     std::vector<ExpectationResult> judge(Read const& read) const;
@@ -34,5 +37,7 @@ private:
 
 // Whether the bound needs more than the metric's final value.
 bool is_sampled(MetricBound const& bound);
+// Whether only the controller's metadata determines the metric.
+bool is_metadata_gauge(std::string const& metric);
 
 }  // namespace odradek::kafka

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/base/observations/wire.h"
+#include "model/cluster/figures/measures.h"
 
 namespace odradek::kafka {
 
@@ -26,12 +27,6 @@ bool compare(std::int64_t value, Comparison op, std::int64_t bound)
         return value > bound;
     }
     return false;
-}
-
-bool depends_on_metadata(MetricCondition const& condition)
-{
-    return condition.metric == "brokers.alive" || condition.metric == "partition.isr" ||
-           condition.metric == "partition.leader";
 }
 
 // Is something in it that has to be not so?
@@ -61,7 +56,7 @@ void ConditionState::collect(Condition const& condition, std::vector<Event>& eve
         events.push_back({Occurrence(*event), leaves_.size()});
         leaves_.emplace_back();
     } else if (auto const* metric = std::get_if<MetricCondition>(&condition.is)) {
-        leaves_.push_back({metric, 0, std::nullopt, depends_on_metadata(*metric)});
+        leaves_.push_back({metric, 0, std::nullopt, is_metadata_gauge(metric->metric)});
     } else if (auto const* all = std::get_if<AllOf>(&condition.is))
         for (Condition const& inner : all->of)
             collect(inner, events);
