@@ -29,7 +29,7 @@ public:
         : run_(run),
           interrupted_(interrupted),
           suspects_(suspects_of(*run.scenario)),
-          replay_(detect_incidents(run, interrupted))
+          replay_(run.detection ? *run.detection : detect_incidents(run, interrupted))
     {
     }
 

@@ -14,10 +14,13 @@
 
 namespace odradek::kafka::explain {
 
+struct Detection;
+
 struct FailedRun {
     std::shared_ptr<Scenario const> scenario;
     std::uint64_t seed{0};
     std::optional<sim::Instant> until{};
+    std::shared_ptr<Detection const> detection{};  // If an IncidentWatch has observed the run.
 };
 
 // "orders-0", or empty if the violation concerns no topic.
@@ -27,7 +30,7 @@ std::string partition_name(check::Violation const& violation, Names const& names
 bool is_repeatable(Scenario const& scenario);
 
 // `invariants` can include final states, which an incident of a group can prevent.
-// Costs one replay, and one rerun for each suspect that is tried.
+// Costs one replay unless the run has a detection, and one rerun for each suspect that is tried.
 std::vector<Attribution> attribute_violations(FailedRun const& run,
                                               std::vector<std::string> const& invariants,
                                               std::function<bool()> const& interrupted);

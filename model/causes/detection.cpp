@@ -60,28 +60,39 @@ bool is_unreached(ExpectationResult const& state)
     return !state.held && (state.bound || !state.shortfalls.empty());
 }
 
-void finish_detection(Cluster& cluster, FailedRun const& run,
-                      std::function<bool()> const& interrupted, Detection& detection,
-                      std::function<void()> const& after_event)
+RunResult repeat_run(Cluster& cluster, FailedRun const& run,
+                     std::function<bool()> const& interrupted,
+                     std::function<void()> const& after_event)
 {
     while (!interrupted() && (!run.until || cluster.next_event_time() <= *run.until) &&
            cluster.step())
         after_event();
-    RunResult const result = cluster.over() ? cluster.run() : cluster.stop("--until");
-    after_event();  // The final metrics can have hits too.
-    detection.cut_short = interrupted() || (!run.until && !result.inconclusive_because.empty());
+    return cluster.over() ? cluster.run() : cluster.stop("--until");
+}
+
+Detection violations_in(RunResult const& result, Cluster& cluster)
+{
+    Detection detection{.cut_short = !result.inconclusive_because.empty()};
     for (check::Violation const& violation : result.violations)
         detection.violations.push_back({violation, partition_name(violation, cluster.names()),
                                         cluster.verdicts().cases_of(violation)});
     for (ExpectationResult const& state : result.expectations)
         if (is_unreached(state))
             add_unreached(state.name,
-                          state.bound ? run.scenario->expect.metrics[*state.bound].metric
+                          state.bound ? cluster.scenario().expect.metrics[*state.bound].metric
                                       : state.name,
                           state.shortfalls, result, detection);
     for (Notice const& notice : result.notices)
         if (!notice.expected && !notice.shortfalls.empty())
             add_unreached(notice.name, notice.name, notice.shortfalls, result, detection);
+    return detection;
+}
+
+// A run that ends at `until` is as complete as the original one.
+Detection with_completeness(Detection detection, FailedRun const& run, bool is_interrupted)
+{
+    detection.cut_short = is_interrupted || (detection.cut_short && !run.until);
+    return detection;
 }
 
 LocatedHit locate(Hit hit, Cluster const& cluster)
@@ -197,76 +208,114 @@ std::vector<ExplainedCases> Detection::explain(LocatedViolation const& found) co
     return parts;
 }
 
+struct IncidentWatch::Detectors {
+    Detectors(Names const& names, Scenario const& scenario)
+        : logs(names, scenario, evidence),
+          divergence(names, evidence),
+          clients(names, evidence),
+          groups(names, evidence),
+          servers(names, evidence),
+          deletions(names, evidence),
+          coordinators(evidence)
+    {
+        if (uses_share_groups(scenario) || scenario.external)
+            shares.emplace(names, scenario, evidence);
+        if (uses_tiered_storage(scenario))
+            tiers.emplace(names, scenario.protocol, evidence);
+    }
+
+    Evidence evidence;
+    LogIncidents logs;
+    DivergenceIncidents divergence;
+    ClientIncidents clients;
+    GroupIncidents groups;
+    ServerStateIncidents servers;
+    DeletionIncidents deletions;
+    StaleCoordinatorIncidents coordinators;
+    std::optional<ShareDetector> shares;
+    std::optional<TierDetector> tiers;
+    std::string last_candidacy;
+    HitCollector hits;
+};
+
+IncidentWatch::IncidentWatch(Cluster& cluster)
+    : cluster_(cluster),
+      detectors_(std::make_unique<Detectors>(cluster.names(), cluster.scenario()))
+{
+    cluster.verdicts().itemize();
+}
+
+IncidentWatch::~IncidentWatch() = default;
+
+void IncidentWatch::see(check::Fact const& fact)
+{
+    Detectors& all = *detectors_;
+    all.evidence.hits.see(fact);
+    all.coordinators.see(fact);
+    all.logs.see(fact);
+    all.divergence.see(fact);
+    all.clients.see(fact);
+    all.deletions.see(fact);
+    all.groups.see(fact);
+    all.servers.see(fact);
+    if (all.shares)
+        all.shares->see(fact);
+    if (all.tiers)
+        all.tiers->see(fact);
+    if (cluster_.scenario().run.kafka < KafkaVersion{4, 0})
+        see_election(fact, all.last_candidacy, all.evidence);
+}
+
+void IncidentWatch::after_event()
+{
+    Detectors& all = *detectors_;
+    for (Hit& each : all.hits.take()) {
+        LocatedHit const hit = locate(std::move(each), cluster_);
+        if (!hit.subject.is_provisional)
+            all.evidence.hits.add(hit);
+        all.logs.see(hit);
+        all.clients.see(hit);
+        all.coordinators.see(hit);
+    }
+}
+
+Detection IncidentWatch::finish(RunResult const& result)
+{
+    after_event();  // The final metrics can have hits too.
+    Detectors& all = *detectors_;
+    Detection detection = violations_in(result, cluster_);
+    check::ClusterEnd const end = cluster_.state();
+    all.logs.finish(end);
+    all.servers.finish(end, cluster_.violations());
+    all.groups.finish();
+    if (all.shares)
+        all.shares->finish();
+    for (LocatedViolation const& found : detection.violations)
+        if (all.tiers)
+            all.tiers->attribute(found.violation);
+    all.clients.finish(end, cluster_.scenario());
+    // An incident in the violation's own partition is the closer explanation.
+    std::stable_partition(
+        all.evidence.incidents.begin(), all.evidence.incidents.end(),
+        [](Incident const& incident) { return incident.partition || incident.reason; });
+    detection.evidence = std::move(all.evidence);
+    return detection;
+}
+
 Detection detect_violations(FailedRun const& run, std::function<bool()> const& interrupted)
 {
     Cluster cluster(run.scenario, run.seed);
-    Detection detection;
-    finish_detection(cluster, run, interrupted, detection, [] {});
-    return detection;
+    RunResult const result = repeat_run(cluster, run, interrupted, [] {});
+    return with_completeness(violations_in(result, cluster), run, interrupted());
 }
 
 Detection detect_incidents(FailedRun const& run, std::function<bool()> const& interrupted)
 {
     Cluster cluster(run.scenario, run.seed);
-    cluster.verdicts().itemize();
-    Detection detection;
-    Evidence& evidence = detection.evidence;
-    LogIncidents logs(cluster.names(), *run.scenario, evidence);
-    DivergenceIncidents divergence(cluster.names(), evidence);
-    ClientIncidents clients(cluster.names(), evidence);
-    GroupIncidents groups(cluster.names(), evidence);
-    ServerStateIncidents servers(cluster.names(), evidence);
-    DeletionIncidents deletions(cluster.names(), evidence);
-    StaleCoordinatorIncidents coordinators(evidence);
-    std::optional<ShareDetector> shares;
-    if (uses_share_groups(*run.scenario) || run.scenario->external)
-        shares.emplace(cluster.names(), *run.scenario, evidence);
-    std::string last_candidacy;
-    std::optional<TierDetector> tiers;
-    if (uses_tiered_storage(*run.scenario))
-        tiers.emplace(cluster.names(), run.scenario->protocol, evidence);
-    cluster.listen_to_facts([&](check::Fact const& fact) {
-        evidence.hits.see(fact);
-        coordinators.see(fact);
-        logs.see(fact);
-        divergence.see(fact);
-        clients.see(fact);
-        deletions.see(fact);
-        groups.see(fact);
-        servers.see(fact);
-        if (shares)
-            shares->see(fact);
-        if (tiers)
-            tiers->see(fact);
-        if (run.scenario->run.kafka < KafkaVersion{4, 0})
-            see_election(fact, last_candidacy, evidence);
-    });
-    HitCollector collector;
-    finish_detection(cluster, run, interrupted, detection, [&] {
-        for (Hit& each : collector.take()) {
-            LocatedHit const hit = locate(std::move(each), cluster);
-            if (!hit.subject.is_provisional)
-                evidence.hits.add(hit);
-            logs.see(hit);
-            clients.see(hit);
-            coordinators.see(hit);
-        }
-    });
-    check::ClusterEnd const end = cluster.state();
-    logs.finish(end);
-    servers.finish(end, cluster.violations());
-    groups.finish();
-    if (shares)
-        shares->finish();
-    for (LocatedViolation const& found : detection.violations)
-        if (tiers)
-            tiers->attribute(found.violation);
-    clients.finish(end, *run.scenario);
-    // An incident in the violation's own partition is the closer explanation.
-    std::stable_partition(
-        evidence.incidents.begin(), evidence.incidents.end(),
-        [](Incident const& incident) { return incident.partition || incident.reason; });
-    return detection;
+    IncidentWatch watch(cluster);
+    cluster.listen_to_facts([&](check::Fact const& fact) { watch.see(fact); });
+    RunResult const result = repeat_run(cluster, run, interrupted, [&] { watch.after_event(); });
+    return with_completeness(watch.finish(result), run, interrupted());
 }
 
 }  // namespace odradek::kafka::explain

@@ -1,6 +1,7 @@
 // Repeats a run to find its violations, and the incidents that can explain them.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -8,6 +9,10 @@
 #include "model/causes/incidents.h"
 #include "model/check/verdicts.h"
 #include "model/cluster/result.h"
+
+namespace odradek::kafka {
+class Cluster;
+}
 
 namespace odradek::kafka::explain {
 
@@ -36,6 +41,24 @@ struct Detection {
     LocatedViolation const* find(std::string_view invariant, LocatedViolation const& like) const;
     // In the order of their first cases, and the closest incident first.
     std::vector<ExplainedCases> explain(LocatedViolation const& found) const;
+};
+
+// Finds the incidents of a run while it proceeds, which saves the replay if the run fails. It
+// collects the hits of its thread, so no other cluster may run there before finish().
+class IncidentWatch {
+public:
+    explicit IncidentWatch(Cluster& cluster);  // Before the cluster's first step.
+    ~IncidentWatch();
+
+    void see(check::Fact const& fact);
+    void after_event();
+    Detection finish(RunResult const& result);
+
+private:
+    struct Detectors;
+
+    Cluster& cluster_;
+    std::unique_ptr<Detectors> detectors_;
 };
 
 // The names of the failed final states and bounds, and of the notice `not-recovered`.
