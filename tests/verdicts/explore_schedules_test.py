@@ -5,7 +5,8 @@ and they run on the full scenario. Only the disks of a quorum's majority are spa
 
     explore_schedules_test.py --clusters 1..200 --schedules 60 --faults 2
 
-With --compare, each search must also have the same findings with --no-shortcuts.
+With --compare, each search must also have the same findings with --no-shortcuts, and the files of
+its confirmed failures must fail.
 """
 
 import argparse
@@ -13,10 +14,11 @@ import collections
 import json
 import random
 import sys
+import tempfile
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from launcher import call_json
+from launcher import call_json, odradek
 
 FEATURES = ("plain", "group", "transactions", "share", "tiered", "disks", "compact", "transform")
 SERVER_FAULTS = {
@@ -196,12 +198,24 @@ def compare_shortcuts(scenario, options, short, totals):
         print("DIFFERENT", conclusions(short), conclusions(long), json.dumps(scenario), sep="\n")
 
 
+def check_saved_findings(result, totals):
+    for finding in result["findings"]:
+        if finding["fails"] and finding["category"] in ("loss", "invariant"):
+            totals["saved findings"] += 1
+            if odradek("run", finding["file"], "-q").returncode != 1:
+                totals["missed"] += 1
+                print("NOT REPEATED", Path(finding["file"]).read_text(), flush=True)
+
+
 def check_cluster(seed, arguments, totals):
     faults, schedules = arguments.faults, arguments.schedules
     rng = random.Random(seed)
     scenario, kinds = generate(rng, seed)
     options = ("--faults", faults, "--kinds", ",".join(kinds), "--jobs", 1, "-v")
-    code, result = call_json("explore", scenario, *options)
+    with tempfile.TemporaryDirectory() as folder:
+        code, result = call_json("explore", scenario, *options, "--out", folder)
+        if arguments.compare:
+            check_saved_findings(result, totals)
     totals[result["verdict"]] += 1
     print(seed, *options[:4], result["verdict"], *result["causes"], *result["gaps"][:1], flush=True)
     totals["events"] += result["cost"]["events"]

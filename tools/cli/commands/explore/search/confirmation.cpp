@@ -17,9 +17,10 @@ void attempt_confirmation(Finding& finding, Faults const& faults, Subject const&
                           Exploration const& all)
 {
     Context const& context = all.context;
-    finding.faults = retime(faults, full, context);
-    finding.full =
-        reproduce(full, with_faults(full.scenario, finding.faults, context.space), context);
+    sim::Duration const shift = full.start - all.classes[finding.origin].reduced.start +
+                                sample_spacing * faults.front().moment.sample;
+    finding.faults = faults;
+    finding.full = reproduce_faults(finding.faults, shift, full, context);
     ++finding.attempts;
     RunRecord const& run = finding.full.run;
     if (run.outcome == Outcome::violated && (!finding.other_failure || all.loses_records(run)))

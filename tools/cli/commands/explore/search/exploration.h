@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "tools/cli/commands/explore/search/class_search.h"
+#include "tools/cli/commands/explore/search/reproduction.h"
 #include "tools/cli/commands/explore/space/classes.h"
 #include "tools/cli/host/exit_code.h"
 

@@ -66,17 +66,30 @@ bool accepts_weakness(kafka::Expect const& expect, std::string const& topic)
     });
 }
 
+// Beyond two faults, only a topic that is weaker than the user's own adds information.
+std::size_t needed_tolerance(Exploration const& all)
+{
+    std::size_t needed = 2;
+    for (PartitionClass const& group : all.classes)
+        if (!group.is_internal())
+            needed = std::max(needed, faults_tolerated(group.full.replicas,
+                                                       durability_of(group.reduced).min_isr,
+                                                       all.baseline.scenario.cluster));
+    return std::min<std::size_t>(needed, all.context.max_faults);
+}
+
 }  // namespace
+
+bool is_weak_internal_topic(Subject const& reduced, Exploration const& all)
+{
+    return faults_tolerated(reduced.replicas, durability_of(reduced).min_isr,
+                            reduced.scenario.cluster) < needed_tolerance(all);
+}
 
 void add_internal_topics(Exploration& all)
 {
     kafka::ClusterSpec const& cluster = all.baseline.scenario.cluster;
-    // Beyond two faults, only a topic that is weaker than the user's own adds information.
-    std::size_t needed = 2;
-    for (PartitionClass const& group : all.classes)
-        needed = std::max(needed, faults_tolerated(group.full.replicas,
-                                                   durability_of(group.reduced).min_isr, cluster));
-    needed = std::min<std::size_t>(needed, all.context.max_faults);
+    std::size_t const needed = needed_tolerance(all);
     for (auto const& [topic, internal] : all.placement.internal) {
         std::size_t tolerated = SIZE_MAX;
         for (Replicas const& replicas : internal.partitions)

@@ -8,6 +8,7 @@ sources += files(
   'portable.cpp',
   'quorum_races.cpp',
   'remedies.cpp',
+  'reproduction.cpp',
   'setting_cause.cpp',
   'symptoms.cpp',
   'trial.cpp',

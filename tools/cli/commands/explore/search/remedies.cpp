@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "tools/cli/commands/explore/search/internal_topics.h"
 #include "tools/cli/commands/explore/search/quorum_races.h"
 #include "tools/cli/commands/explore/space/features.h"
 
@@ -180,13 +181,14 @@ Faults adapt_faults(Faults faults, Subject const& changed, Context const& contex
             if (std::ranges::count(changed.replicas, context.space.servers[i].broker) != 0 &&
                 std::ranges::count(fault.targets, i) + std::ranges::count(fault.cut_from, i) == 0)
                 fault.cut_from.push_back(i);
-    return retime(faults, changed, context);
+    return faults;
 }
 
 // A change that fails this test needs no run of the full scenario.
 bool helps_reduced_scenario(Subject const& changed, Finding const& finding, Context const& context)
 {
-    Faults const faults = adapt_faults(finding.reduced_faults, changed, context);
+    Faults const faults =
+        retime(adapt_faults(finding.reduced_faults, changed, context), changed, context);
     RunRecord const run =
         Trial{changed, context.branch_scenario(changed, faults), context}.finish();
     return !find_symptom(run, finding.reduced_symptom, {changed.topic}, context.outage);
@@ -197,11 +199,8 @@ std::optional<Remedy> run_if_prevented(Subject const& changed, Finding const& fi
                                        Exploration const& all)
 {
     Context const& context = all.context;
-    Reproduction result =
-        reproduce(changed,
-                  with_faults(changed.scenario, adapt_faults(finding.faults, changed, context),
-                              context.space),
-                  context);
+    Faults faults = adapt_faults(finding.faults, changed, context);
+    Reproduction result = reproduce_faults(faults, {}, changed, context);
     if (!inconclusive_reason(result.run).empty())
         return {};
     if (find_symptom(result.run, finding.symptom, all.topics_of(finding), context.outage))
@@ -254,6 +253,10 @@ Remedy::Others search_other_combinations(Subject const& reduced, Finding const& 
     if (matches_unaffected_class(reduced, finding, all))
         return Remedy::Others::none_found;
     if (finding.faults.size() > (finding.symptom.fails ? max_faults_to_recheck : 1))
+        return Remedy::Others::not_searched;
+    // A search of the changed scenario would not aim at this topic either.
+    if (all.context.shortcuts && !reduced.client_topic.empty() &&
+        !is_weak_internal_topic(reduced, all))
         return Remedy::Others::not_searched;
     Context context = all.context;
     context.max_faults = static_cast<unsigned>(finding.faults.size());

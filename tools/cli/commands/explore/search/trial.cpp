@@ -6,7 +6,8 @@
 
 #include "model/analysis/view/replicas.h"
 #include "model/base/observations/any.h"
-#include "model/scenario/reader.h"
+#include "model/causes/acceptance.h"
+#include "model/causes/detection.h"
 #include "tools/cli/commands/explore/space/classes.h"
 #include "tools/cli/commands/explore/space/features.h"
 #include "tools/cli/runner/results/violation_causes.h"
@@ -45,12 +46,15 @@ kafka::Scenario Context::branch_scenario(Subject const& reduced, Faults const& f
 }
 
 void Context::conclude(kafka::Cluster& cluster, std::shared_ptr<kafka::Scenario const> scenario,
-                       RunRecord& record) const
+                       RunRecord& record, kafka::explain::IncidentWatch* watch) const
 {
     ++cost->runs;
     record.result = cluster.run();
     name_outcome(*scenario, cluster.names(), record);
-    accept_causes(record, {std::move(scenario), record.seed}, stop_condition());
+    kafka::explain::FailedRun run{std::move(scenario), record.seed};
+    if (watch != nullptr && kafka::explain::needs_causes(run.scenario->expect, record.result))
+        run.detection = std::make_shared<kafka::explain::Detection>(watch->finish(record.result));
+    accept_causes(record, run, stop_condition());
     // An incomplete search for causes can neither accept nor reject a violation.
     check_budget();
 }
@@ -65,13 +69,25 @@ Trial::Trial(Subject const& subject, kafka::Scenario scenario, Context const& co
 {
 }
 
+void Trial::watch_incidents()
+{
+    watch_ = std::make_shared<kafka::explain::IncidentWatch>(cluster_);
+}
+
 void Trial::run_while(std::function<bool()> const& condition)
 {
-    cluster_.listen_to_facts([this](kafka::check::Fact const& fact) { observe(fact); });
+    cluster_.listen_to_facts([this](kafka::check::Fact const& fact) {
+        observe(fact);
+        if (watch_)
+            watch_->see(fact);
+    });
     std::uint64_t events = 0;
-    for (; condition() && cluster_.step(); ++events)
+    for (; condition() && cluster_.step(); ++events) {
+        if (watch_)
+            watch_->after_event();
         if (events % 32 == 0)
             context_.check_budget();
+    }
     context_.cost->events += events;
 }
 
@@ -110,7 +126,7 @@ std::optional<State> Trial::await_first(Moment moment)
         advance_to(sim::Instant{} + client_starts(subject_).producer.value_or(0_s) - 500_ms);
         mark(Moment::Kind::idle);
     } else if (!moment.startup) {
-        advance_to(subject_.start + delay + (roll_interval + 500_ms) * moment.sample);
+        advance_to(subject_.start + delay + sample_spacing * moment.sample);
     }
     auto const find = [&] {
         return std::ranges::find(moments_, is_late ? Moment::Kind::acknowledgement : moment.kind,
@@ -138,7 +154,7 @@ RunRecord Trial::finish()
     record.seed = cluster_.seed();
     keep_failure(record, [&] {
         run_while([] { return true; });
-        context_.conclude(cluster_, scenario_, record);
+        context_.conclude(cluster_, scenario_, record, watch_.get());
     });
     // The transform would repeat these sends. The class of its input checks that it does.
     std::erase_if(record.result.client_errors, [&](kafka::ClientErrorResult const& error) {
@@ -238,52 +254,6 @@ kafka::Scenario open_ended(Subject const& subject)
     kafka::Scenario scenario = subject.scenario;
     scenario.run.duration += 10 * 24 * 60_min;
     return scenario;
-}
-
-Faults retime(Faults const& faults, Subject const& subject, Context const& context)
-{
-    Faults moved;
-    std::optional<State> state;
-    std::optional<Trial> trial;  // One run finds all moments, unless it has passed a fault.
-    for (std::size_t i = 0; i < faults.size(); ++i) {
-        Fault fault = faults[i];
-        sim::Instant const previous = i == 0 ? subject.start : moved.back().at;
-        fault.at = i == 0 ? previous : previous + (faults[i].at - faults[i - 1].at);
-        if (fault.moment.is_event()) {
-            kafka::Scenario scenario = open_ended(subject);
-            kafka::Scenario const earlier = with_faults(subject.scenario, moved, context.space);
-            scenario.timeline = earlier.timeline;
-            if (trial && state)
-                trial->extend(std::move(scenario));
-            else
-                trial.emplace(subject, std::move(scenario), context);
-            if (i != 0)
-                trial->advance_to(previous);
-            state = i == 0 ? trial->await_first(fault.moment)
-                           : trial->await(fault.moment, sim::Instant{} + earlier.run.duration);
-            if (state)
-                fault.at = state->at;
-        }
-        if (state)
-            retarget(fault, *state, context.space);
-        moved.push_back(std::move(fault));
-    }
-    return moved;
-}
-
-Reproduction reproduce(Subject const& subject, kafka::Scenario const& scenario,
-                       Context const& context)
-{
-    kafka::ReadOptions options;
-    options.lenient_config = true;
-    kafka::ReadResult const read =
-        kafka::read_scenario(kafka::resolved_json(scenario), "generated scenario", options);
-    if (!read.has_errors())
-        return {read.variants.front(), Trial{subject, read.variants.front(), context}.finish()};
-    Reproduction invalid{scenario, {}};
-    invalid.run.outcome = Outcome::broken;
-    invalid.run.error = kafka::render(read.diagnostics);
-    return invalid;
 }
 
 }  // namespace odradek::cli::explore

@@ -16,6 +16,10 @@
 #include "tools/cli/output/phase_progress.h"
 #include "tools/cli/runner/runs/campaign_runner.h"
 
+namespace odradek::kafka::explain {
+class IncidentWatch;
+}
+
 namespace odradek::cli::explore {
 
 // Thrown by any run when the budget ends or the user interrupts.
@@ -50,9 +54,10 @@ struct Context {
     std::function<bool()> stop_condition() const;
     // A reduced scenario with faults, for a run that is not saved.
     kafka::Scenario branch_scenario(Subject const& reduced, Faults const& faults) const;
-    // Records the verdict and the causes of a cluster that has run `scenario` to its end.
+    // Records the verdict and the causes of a cluster that has run `scenario` to its end. Without
+    // a watch, finding the causes needs a replay.
     void conclude(kafka::Cluster& cluster, std::shared_ptr<kafka::Scenario const> scenario,
-                  RunRecord& record) const;
+                  RunRecord& record, kafka::explain::IncidentWatch* watch = nullptr) const;
 };
 
 // Copies share reference counts, so they must stay on one thread.
@@ -61,6 +66,8 @@ public:
     // `scenario` is the subject's, with faults.
     Trial(Subject const& subject, kafka::Scenario scenario, Context const& context);
 
+    // For a run that will probably fail. Call it first, and neither copy nor move the trial.
+    void watch_incidents();
     // Runs to just before `time`, and restarts the recording of moments there.
     void advance_to(sim::Instant time);
     // The scenario must differ only in additional steps.
@@ -86,6 +93,7 @@ private:
     Context const& context_;
     std::shared_ptr<kafka::Scenario const> scenario_;  // With the steps of extend().
     kafka::Cluster cluster_;
+    std::shared_ptr<kafka::explain::IncidentWatch> watch_;
     State state_;
     bool has_weak_acks_;  // Then only acknowledgements without acks=all are moments.
     bool awaits_roll_{false};
@@ -99,17 +107,5 @@ private:
 
 // The subject's scenario, with clients that run for longer than any combination of faults.
 kafka::Scenario open_ended(Subject const& subject);
-
-// Moves each fault to its moment in a run of `subject`. A fault whose moment does not occur there
-// keeps its distance from the previous one.
-Faults retime(Faults const& faults, Subject const& subject, Context const& context);
-
-struct Reproduction {
-    kafka::Scenario scenario;
-    RunRecord run;
-};
-// Writes the scenario as JSON, reads it back and runs it from the start, as `odradek run` would.
-Reproduction reproduce(Subject const& subject, kafka::Scenario const& scenario,
-                       Context const& context);
 
 }  // namespace odradek::cli::explore

@@ -25,6 +25,8 @@ void reduce_features(kafka::Scenario& reduced, Subject const& full);
 bool rolls_during_search(Subject const& subject);
 bool loses_writes_at_random(kafka::Scenario const& scenario);
 inline constexpr sim::Duration roll_interval{2'000'000'000};
+// Between the repetitions of a fault, so that each meets another roll and phase of the timers.
+inline constexpr sim::Duration sample_spacing{2'500'000'000};
 
 void set_on_all_brokers(kafka::ClusterSpec& cluster, std::string const& key,
                         std::string const& value);
