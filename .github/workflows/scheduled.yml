@@ -18,7 +18,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [sanitizers, newest, libc++, arm64, packages, clients, applications, cpython, real]
+        suite:
+          [sanitizers, gcc, newest, libc++, arm64, packages, clients, applications, cpython, real]
     steps:
       - name: Install Git
         run: |
