@@ -34,7 +34,7 @@ struct TopicsByAsking {
         std::string name;
         bool is_allowed{false};  // False while the client waits for the scenario to create it.
     };
-    std::vector<Topic> unseen;  // Topics that the client has not found in its metadata.
+    std::vector<Topic> unseen;  // The workload's topics, whether or not they exist yet.
     bool once_seen{false};      // Also any topic that it has seen and that no longer exists.
 
     void allow(std::string_view name);

@@ -46,7 +46,7 @@ public:
     }
     bool empty() const { return readers_.empty(); }
 
-    // Calls visit(ReaderName const&, Kept&) in the order of names.
+    // Calls visit(ReaderName const&, State&) in the order of names.
     template <class Visit>
     void for_each(Visit&& visit)
     {
