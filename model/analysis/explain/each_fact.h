@@ -9,9 +9,9 @@
 
 namespace odradek::kafka::explain {
 
-// Runs the cluster to its end, and calls `each` after every event.
-template <class Each>
-void for_each_event(Cluster& cluster, Each&& each)
+// Runs the cluster to its end, and calls `after_event` after every event.
+template <class Callback>
+void for_each_event(Cluster& cluster, Callback&& after_event)
 {
     // Processes emit trace events only if a listener is set.
     cluster.listen([](sim::StoryEvent const&) {});
@@ -19,19 +19,19 @@ void for_each_event(Cluster& cluster, Each&& each)
         std::uint64_t const before = cluster.events_handled();
         goes_on = cluster.step();
         if (cluster.events_handled() != before)
-            each();
+            after_event();
     }
     cluster.listen({});
 }
 
-// Runs the cluster to its end, and passes every observation to `see`.
-template <class See>
-void for_each_fact(Cluster& cluster, See&& see)
+// Runs the cluster to its end, and passes every observation to `visit`.
+template <class Visitor>
+void for_each_fact(Cluster& cluster, Visitor&& visit)
 {
     for_each_event(cluster, [&] {
         if (cluster.last().to_process)
             for (Observation const& fact : cluster.observations())
-                see(fact);
+                visit(fact);
     });
 }
 

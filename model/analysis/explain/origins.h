@@ -1,5 +1,5 @@
-// Traces each event back, through messages, timers and disk operations, to a step of the causal
-// graph. Also tracks the send time of messages.
+// Traces each event back, through messages, timers and disk operations, to a step: an event that is
+// a node of the CausalGraph. Also tracks the send time of messages.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,8 @@ public:
     Origin of(sim::Event const& event) const;
     // The send time of the event's message, or the event's own time if it has no message.
     sim::Instant begun(sim::Event const& event) const;
-    // An event that does not reach a process keeps the send time of its message.
+    // Stores the event's origin. An event that does not reach a process keeps the send time of its
+    // message.
     void remember(sim::Event const& event, Origin origin, bool to_process);
 
 private:

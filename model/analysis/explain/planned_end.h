@@ -1,4 +1,4 @@
-// The end of a run, before it is simulated.
+// Computes when a run will end, without simulating it.
 #pragma once
 
 #include <algorithm>
@@ -8,7 +8,8 @@
 
 namespace odradek::kafka::explain {
 
-// Unlike Cluster::settle_begin(), this anticipates the `settle` input of a recording.
+// The start of the settle phase, in which the cluster recovers without faults. Unlike
+// Cluster::settle_begin(), this anticipates the `settle` input of a recording.
 inline sim::Instant planned_settle(Scenario const& scenario)
 {
     sim::Instant const limit = sim::Instant{} + scenario.run.duration;

@@ -1,5 +1,5 @@
-// Tracks the steps that produced each piece of cluster state, and the step behind each uncommitted
-// decision.
+// Tracks which steps (nodes of the CausalGraph) produced each piece of cluster state (a Matter),
+// and which step made each uncommitted decision.
 #pragma once
 
 #include <deque>
@@ -25,8 +25,8 @@ public:
     void change(Matter const& matter, Step step) { last_[matter] = {step}; }
     void notice(Matter const& matter, Step step);
 
-    // A process reports its decisions as observations once they are committed, in order for each
-    // subject. Several decisions about one subject in one step count as one.
+    // Records an uncommitted decision. A process reports it as an observation once it is committed,
+    // in order for each subject. Several decisions about one subject in one step count as one.
     void decide(std::string const& process, sim::Subject const& subject, Step step);
     // Returns the step that decided the change that is now committed, if one was recorded.
     std::optional<Step> settle(std::string const& process, Matter const& matter);

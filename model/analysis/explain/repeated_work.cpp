@@ -17,25 +17,28 @@ namespace {
 
 using Fact = RepeatedWork::Fact;
 
-class Watch {
+class RepetitionFinder {
 public:
-    Watch(Cluster& cluster, std::string group) : cluster_(cluster), group_(std::move(group)) {}
+    RepetitionFinder(Cluster& cluster, std::string group)
+        : cluster_(cluster), group_(std::move(group))
+    {
+    }
 
     RepeatedWork const& found() const { return found_; }
 
     // Reads the actions applied to clients, because a killed client emits no observation.
-    void take_deeds()
+    void read_new_actions()
     {
-        for (; deeds_ < cluster_.deeds().size(); ++deeds_) {
-            Deed const& deed = cluster_.deeds()[deeds_];
+        for (; actions_read_ < cluster_.deeds().size(); ++actions_read_) {
+            Deed const& deed = cluster_.deeds()[actions_read_];
             for (std::string const& name : processes_of(deed, cluster_)) {
-                done_to_[name] = now("{}", words_of(deed, cluster_));
-                done_to_[name].deed = true;
+                last_action_[name] = now("{}", words_of(deed, cluster_));
+                last_action_[name].deed = true;
             }
         }
     }
 
-    void see(Observation const& fact)
+    void observe(Observation const& fact)
     {
         if (!found_.facts.empty())
             return;
@@ -50,11 +53,11 @@ public:
                         partition(id), assigned->generation);
         } else if (auto const* revoked = get_if<PartitionsRevoked>(&fact)) {
             for (TopicPartition const id : revoked->partitions)
-                of(revoked->group, id).given_up =
+                of(revoked->group, id).released =
                     now("{} revokes {}", client(revoked->client), partition(id));
         } else if (auto const* lost = get_if<PartitionsLost>(&fact)) {
             for (TopicPartition const id : lost->partitions)
-                of(lost->group, id).given_up =
+                of(lost->group, id).released =
                     now("{} has lost {}", client(lost->client), partition(id));
         } else if (auto const* begins = get_if<PositionFromCommitted>(&fact)) {
             of(begins->group, begins->partition).begins =
@@ -66,7 +69,7 @@ public:
     }
 
 private:
-    struct Work {
+    struct ProcessedRange {
         std::uint32_t client{0};
         std::int64_t from{0};
         std::int64_t to{0};
@@ -74,9 +77,9 @@ private:
         std::optional<Fact> committed;  // The latest commit at that time.
     };
     struct Partition {
-        std::vector<Work> works;
+        std::vector<ProcessedRange> processed_ranges;
         std::optional<Fact> committed;
-        std::optional<Fact> given_up;
+        std::optional<Fact> released;
         std::optional<Fact> assigned;
         std::optional<Fact> begins;
     };
@@ -91,42 +94,43 @@ private:
                 cluster_.events_handled(), false, cluster_.now()};
     }
 
-    void processed(RecordsProcessed const& now_done)
+    void processed(RecordsProcessed const& current)
     {
-        if (!group_.empty() && group_ != now_done.group)
+        if (!group_.empty() && group_ != current.group)
             return;
-        Partition& known = of(now_done.group, now_done.partition);
-        std::string const where = partition(now_done.partition);
-        std::string const offsets = check::offsets_text(now_done.from.value, now_done.to.value);
-        Fact const fact = now("{} has processed {} of {}", client(now_done.client), offsets, where);
+        Partition& known = of(current.group, current.partition);
+        std::string const where = partition(current.partition);
+        std::string const offsets = check::offsets_text(current.from.value, current.to.value);
+        Fact const fact = now("{} has processed {} of {}", client(current.client), offsets, where);
         auto const before =
-            std::find_if(known.works.rbegin(), known.works.rend(), [&](Work const& work) {
-                return work.from < now_done.to.value && now_done.from.value < work.to;
-            });
-        if (before == known.works.rend() || now_done.from == now_done.to) {
-            known.works.push_back(
-                {now_done.client, now_done.from.value, now_done.to.value, fact, known.committed});
+            std::find_if(known.processed_ranges.rbegin(), known.processed_ranges.rend(),
+                         [&](ProcessedRange const& range) {
+                             return range.from < current.to.value && current.from.value < range.to;
+                         });
+        if (before == known.processed_ranges.rend() || current.from == current.to) {
+            known.processed_ranges.push_back(
+                {current.client, current.from.value, current.to.value, fact, known.committed});
             return;
         }
         found_.partition = where;
-        auto const add = [&](std::optional<Fact> const& one) {
-            if (one && one->when > before->fact.when)
-                found_.facts.push_back(*one);
+        auto const add = [&](std::optional<Fact> const& later) {
+            if (later && later->when > before->fact.when)
+                found_.facts.push_back(*later);
         };
         if (before->committed)
             found_.facts.push_back(*before->committed);
         found_.facts.push_back(before->fact);
         add(known.committed);
-        add(known.given_up);
-        if (auto const deed = done_to_.find(client(before->client)); deed != done_to_.end())
+        add(known.released);
+        if (auto const deed = last_action_.find(client(before->client)); deed != last_action_.end())
             add(deed->second);
         add(known.assigned);
         add(known.begins);
-        std::int64_t const end =
-            std::min(now_done.to.value, std::ranges::max(known.works, {}, &Work::to).to);
+        std::int64_t const end = std::min(
+            current.to.value, std::ranges::max(known.processed_ranges, {}, &ProcessedRange::to).to);
         found_.facts.push_back(
             now("{} has processed {} of {} again, because no later offset was committed",
-                client(now_done.client), check::offsets_text(now_done.from.value, end), where));
+                client(current.client), check::offsets_text(current.from.value, end), where));
         std::stable_sort(found_.facts.begin(), found_.facts.end(),
                          [](Fact const& a, Fact const& b) { return a.when < b.when; });
     }
@@ -135,22 +139,22 @@ private:
     std::string group_;
     RepeatedWork found_;
     std::map<std::pair<std::string, TopicPartition>, Partition> partitions_;
-    std::size_t deeds_{0};
-    std::map<std::string, Fact> done_to_;  // The latest action on each process.
+    std::size_t actions_read_{0};
+    std::map<std::string, Fact> last_action_;  // The latest action on each process.
 };
 
 }  // namespace
 
 RepeatedWork first_repeated(Cluster& cluster, std::string const& group)
 {
-    Watch watch(cluster, group);
+    RepetitionFinder finder(cluster, group);
     for_each_event(cluster, [&] {
-        watch.take_deeds();
+        finder.read_new_actions();
         if (cluster.last().to_process)
             for (Observation const& fact : cluster.observations())
-                watch.see(fact);
+                finder.observe(fact);
     });
-    return watch.found();
+    return finder.found();
 }
 
 }  // namespace odradek::kafka::explain

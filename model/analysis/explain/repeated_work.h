@@ -12,12 +12,13 @@
 namespace odradek::kafka::explain {
 
 struct RepeatedWork {
+    // One line of the explanation.
     struct Fact {
         std::uint64_t event{0};
         std::string words;
         // Events handled so far. Event numbers are assigned earlier, at scheduling.
         std::uint64_t when{0};
-        bool deed{false};  // A timeline action or a random fault.
+        bool deed{false};  // True for a timeline action or a random fault.
         sim::Instant time{};
     };
     std::string partition;    // Such as "orders-3". Empty if nothing was repeated.

@@ -32,11 +32,11 @@ Saying saying_of(sim::Note const& note)
                   {},
                   note.plain ? note.heading.plain : note.heading.line,
                   note.gist};
-    auto const add = [&](sim::Subject const& one) {
-        saying.about.push_back(owner_of({static_cast<Kind>(one.kind), one.name, {}}));
+    auto const add = [&](sim::Subject const& named) {
+        saying.about.push_back(owner_of({static_cast<Kind>(named.kind), named.name, {}}));
     };
-    for (sim::Subject const& one : note.about)
-        add(one);
+    for (sim::Subject const& named : note.about)
+        add(named);
     if (note.decides)
         add(*note.decides);
     return saying;

@@ -10,9 +10,10 @@
 
 namespace odradek::kafka::explain {
 
+// One statement of the explanation.
 struct Saying {
     std::string words;                  // The plain-language text.
-    std::vector<sim::Subject> about{};  // As in Question::about.
+    std::vector<sim::Subject> about{};  // The subjects under which a user can query it.
     std::size_t heading{0};             // Length of the prefix of `words` that names the subject.
     sim::Gist gist{};                   // Unset unless the event is a decision.
 };

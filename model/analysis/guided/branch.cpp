@@ -21,7 +21,7 @@ Branch::Branch(Context context, Plan const& plan, Cluster const& start)
       extended_(std::make_shared<Scenario>(cluster_.scenario())),
       episodes_left_(plan.episodes),
       next_move_(plan.episodes > 0 ? plan.start : sim::Instant::never()),
-      focus_(plan.landmark ? plan.landmark->focus : Focus{})
+      focus_(plan.baseline_event ? plan.baseline_event->focus : Focus{})
 {
 }
 
@@ -64,7 +64,7 @@ RunResult Branch::result()
     return early_result_ ? *std::move(early_result_) : run_to_end(cluster_);
 }
 
-// As in scenario_of(), Kafka may reject an operator action.
+// Finishes the run. As in scenario_of(), Kafka may reject an operator action.
 RunResult Branch::run_to_end(Cluster& cluster) const
 {
     RunResult result = cluster.run();
@@ -76,7 +76,7 @@ RunResult Branch::run_to_end(Cluster& cluster) const
     return result;
 }
 
-// Neither the plan nor the scenario has a step left, and all faults have ended.
+// True if neither the plan nor the scenario has a step left, and all faults have ended.
 bool Branch::has_nothing_left() const
 {
     constexpr sim::Duration aftermath = 5_s;
@@ -84,7 +84,7 @@ bool Branch::has_nothing_left() const
     sim::Instant const quiet_from = cluster_.now() - aftermath;
     if (moves_.empty() || next_move_ != sim::Instant::never() || !pending_.empty() ||
         !disk_repairs_.empty() || !cluster_.timeline().active_faults.empty() ||
-        std::ranges::any_of(moves_, [&](Move const& one) { return one.end() > quiet_from; }))
+        std::ranges::any_of(moves_, [&](Move const& move) { return move.end() > quiet_from; }))
         return false;
     auto const is_over = [&](Step const& step) {
         auto const* const trigger = std::get_if<At>(&step.trigger);
@@ -168,7 +168,7 @@ bool Branch::act()
     return true;
 }
 
-// With the searched scenario, which still has its chaos section.
+// The cluster's state with the searched scenario, which still has its chaos section.
 Situation Branch::situation() const
 {
     Situation const now = cluster_.situation();
@@ -215,8 +215,8 @@ void Branch::add_random_move(sim::Instant at)
                                    : random.between(plan_.longest_fault / 4, plan_.longest_fault);
         if (random.percent(20))  // Only the longest faults outlast the longest timeout.
             length = plan_.longest_fault;
-        if (plan_.landmark && moves_.empty() && at + length < plan_.landmark->at)
-            length += plan_.landmark->at - at;
+        if (plan_.baseline_event && moves_.empty() && at + length < plan_.baseline_event->at)
+            length += plan_.baseline_event->at - at;
         if (try_move({random.weighted(plan_.weights), at, length, focus_}))
             return;
     }
@@ -251,7 +251,7 @@ void Branch::plan_next_move(sim::Instant after)
     arm_trigger();
 }
 
-// Most moves wait a little longer, for a signal.
+// Lets most moves wait a little longer, so that an event can trigger them.
 void Branch::arm_trigger()
 {
     if (context_.random.percent(65))
@@ -268,15 +268,16 @@ void Branch::restart_if_halted(NodeId node, sim::Instant at)
         schedule({at, {.verb = Verb::restart, .target = selector_of({node}, now)}, {}});
 }
 
-// A signal's chance falls with its count, or frequent signals would trigger nearly all moves.
+// Counts the last event's signals, which may trigger the next move. That probability falls with a
+// signal's count, or frequent signals would trigger nearly all moves.
 void Branch::observe()
 {
     collect_signals(cluster_, signals_);
     for (Signal const& signal : signals_) {
         std::uint64_t const count = ++occurrences_[signal.key];
         if (plan_.episodes == 0)
-            landmarks_.add_signal(signal.key, {cluster_.now(), focus_of(cluster_, signals_)},
-                                  context_.random);
+            baseline_events_.add_event(signal.key, {cluster_.now(), focus_of(cluster_, signals_)},
+                                       context_.random);
         if (cluster_.now() >= armed_from_ && context_.random.below(8 * count) == 0) {
             focus_ = focus_of(cluster_, signals_);
             next_move_ = cluster_.now();

@@ -1,4 +1,5 @@
-// One run of a search. It follows a plan, and draws moves while it runs.
+// Executes one run of a guided search. It follows a Plan, and draws moves (faults and operator
+// actions) while it runs. move.h, plan.h and coverage.h define the terms.
 #pragma once
 
 #include <functional>
@@ -23,7 +24,7 @@ public:
 
     Branch(Context context, Plan const& plan, Cluster const& start);
 
-    // Called in this order. They return false if the run was stopped.
+    // Call these two in this order. They return false if the run was stopped.
     bool run_to_start();
     bool finish();
     bool ended_early() const { return early_result_.has_value(); }
@@ -32,9 +33,10 @@ public:
     std::uint64_t event_count() const { return steps_; }
     Cluster& cluster() { return cluster_; }
     std::vector<Move> const& moves() const { return moves_; }  // In the order of time.
-    // How often each signal occurred, by its key.
+    // How often each kind of event occurred, by Signal::key.
     std::map<std::uint64_t, std::uint64_t> const& occurrences() const { return occurrences_; }
-    Landmarks const& landmarks() const { return landmarks_; }  // If the plan has no episodes.
+    // Only collected in the baseline run.
+    BaselineEvents const& baseline_events() const { return baseline_events_; }
 
 private:
     bool step();
@@ -69,12 +71,13 @@ private:
     sim::Instant episode_end_;
     bool is_between_episodes_{false};
     sim::Instant next_move_;
-    sim::Instant armed_from_{sim::Instant::never()};  // A signal may then trigger the move early.
-    Focus focus_;
+    // From this time on, an event can trigger the next move early.
+    sim::Instant armed_from_{sim::Instant::never()};
+    Focus focus_;  // The preferred targets of the next move.
 
     std::vector<Signal> signals_;
     std::map<std::uint64_t, std::uint64_t> occurrences_;
-    Landmarks landmarks_;
+    BaselineEvents baseline_events_;
 };
 
 }  // namespace odradek::kafka::guided

@@ -1,4 +1,5 @@
-// Reduces an event to hashes that leave out names, times and absolute offsets.
+// Classifies events for the guided search, by hashes that leave out names, times and absolute
+// offsets.
 #pragma once
 
 #include "model/analysis/guided/move.h"
@@ -6,17 +7,17 @@
 
 namespace odradek::kafka::guided {
 
-// A received message, a decision or an observation.
+// A kind of event: a received message, a decision or an observation. It can trigger a fault.
 struct Signal {
     std::uint64_t key{0};  // Depends on the compiler, so its value must not affect any choice.
     std::optional<TopicPartition> partition{};
 };
 
-// These describe the cluster's last event, which must have been an input for a process.
+// These two describe the cluster's last event, which must have been an input for a process.
 void collect_signals(Cluster& cluster, std::vector<Signal>& signals);
 Focus focus_of(Cluster& cluster, std::vector<Signal> const& signals);
 
-// Every partition has a leader and a full ISR, and no consumer is rebalancing.
+// True if every partition has a leader and a full ISR, and no consumer is rebalancing.
 bool has_recovered(Situation const& cluster);
 
 constexpr std::uint64_t combine(std::uint64_t hash, std::uint64_t value)

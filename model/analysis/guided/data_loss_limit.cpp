@@ -12,8 +12,9 @@ namespace odradek::kafka::guided {
 
 namespace {
 
-// The controller cannot tell such a stop from a power loss, and removes the broker from the ELR. A
-// shutdown is unclean too if it is still waiting for the controller or the disk at the restart.
+// The controller cannot tell an unclean stop from a power loss, and removes the broker from the
+// ELR. A shutdown is unclean too if it is still waiting for the controller or the disk at the
+// restart.
 bool may_stop_uncleanly(Action const& action)
 {
     if (auto const* const disk = std::get_if<DiskDetails>(&action.with))
@@ -114,7 +115,7 @@ bool DataLossLimit::endangers(Move const& fault, Move const& loss, Roster const&
     });
 }
 
-// DeleteRecords waits only for the replicas on live brokers (KIP-107). Later faults are fair.
+// DeleteRecords waits only for the replicas on live brokers (KIP-107). Later faults are allowed.
 bool DataLossLimit::disturbs_deletion(Move const& fault, Move const& deletion,
                                       Roster const& roster) const
 {

@@ -1,5 +1,5 @@
-// Keeps the built-in faults within Kafka's guarantees against data loss. The rules are in
-// tools/manual/reference/guided-search.md.
+// Keeps the search's built-in faults (moves; see move.h) within Kafka's guarantees against data
+// loss. The rules are in tools/manual/reference/guided-search.md.
 #pragma once
 
 #include "model/analysis/guided/move.h"
@@ -15,7 +15,8 @@ public:
     // `baseline` has finished a run without moves.
     explicit DataLossLimit(Cluster const& baseline);
 
-    // The cluster has run up to the time of the move.
+    // Whether the move may follow the `earlier` ones. The cluster has run up to the time of the
+    // move.
     bool allows(Move const& move, std::vector<Move> const& earlier, Situation const& cluster) const;
 
 private:

@@ -2,34 +2,37 @@
 
 namespace odradek::kafka::guided {
 
-void Landmarks::add_signal(std::uint64_t key, Landmark const& landmark, Random& random)
+void BaselineEvents::add_event(std::uint64_t key, BaselineEvent const& baseline_event,
+                               Random& random)
 {
     constexpr std::size_t sample_size = 16;
-    auto const [entry, is_new] = indexes_.try_emplace(key, signals_.size());
-    Sample& sample = is_new ? signals_.emplace_back() : signals_[entry->second];
+    auto const [entry, is_new] = indexes_.try_emplace(key, samples_.size());
+    Sample& sample = is_new ? samples_.emplace_back() : samples_[entry->second];
     if (++sample.occurrences <= sample_size)
-        sample.kept.push_back(landmark);
+        sample.kept.push_back(baseline_event);
     else if (std::uint64_t const slot = random.below(sample.occurrences); slot < sample_size)
-        sample.kept[slot] = landmark;
+        sample.kept[slot] = baseline_event;
 }
 
-void Landmarks::restrict_to(sim::Instant from, sim::Instant until)
+void BaselineEvents::restrict_to(sim::Instant from, sim::Instant until)
 {
-    auto const is_outside = [&](Landmark const& one) { return one.at <= from || one.at >= until; };
+    auto const is_outside = [&](BaselineEvent const& event) {
+        return event.at <= from || event.at >= until;
+    };
     std::erase_if(steps_, is_outside);
-    for (Sample& sample : signals_)
+    for (Sample& sample : samples_)
         std::erase_if(sample.kept, is_outside);
-    std::erase_if(signals_, [](Sample const& sample) { return sample.kept.empty(); });
+    std::erase_if(samples_, [](Sample const& sample) { return sample.kept.empty(); });
     indexes_.clear();
 }
 
-std::optional<Landmark> Landmarks::draw(Random& random) const
+std::optional<BaselineEvent> BaselineEvents::draw(Random& random) const
 {
     if (!steps_.empty() && random.percent(40))
         return random.pick(steps_);
-    if (signals_.empty())
+    if (samples_.empty())
         return std::nullopt;
-    return random.pick(signals_[random.below(signals_.size())].kept);
+    return random.pick(samples_[random.below(samples_.size())].kept);
 }
 
 }  // namespace odradek::kafka::guided

@@ -1,4 +1,4 @@
-// A fault or operator action that the search adds to a run.
+// A move is a fault or operator action that the guided search adds to a run.
 #pragma once
 
 #include <optional>
@@ -8,10 +8,11 @@
 
 namespace odradek::kafka::guided {
 
-// The participants in an event. Moves prefer them as targets.
+// The nodes and the partition of the event that triggers a move. They are its preferred targets.
 struct Focus {
     std::optional<NodeId> node;
-    std::optional<NodeId> peer;  // The recipient of its output, or else the sender of its input.
+    // The recipient of the node's output, or else the sender of its input.
+    std::optional<NodeId> peer;
     std::optional<TopicPartition> partition;
 };
 

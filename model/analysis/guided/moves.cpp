@@ -78,7 +78,7 @@ public:
         return on_link(Verb::link, false);
     }
 
-    // The same for a client's requests, with a delay that fits its timeout.
+    // Delays a few of a client's requests, by a time that fits its timeout.
     Result late_requests()
     {
         Nodes const client = requested_or(targets_.client());

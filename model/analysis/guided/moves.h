@@ -1,4 +1,5 @@
-// The kinds of moves that a scenario permits, and the random choice of their targets and durations.
+// The kinds of moves (faults and operator actions) that the search may add to a scenario, and the
+// random choice of their targets and durations.
 #pragma once
 
 #include "model/analysis/guided/move.h"
@@ -7,7 +8,7 @@
 
 namespace odradek::kafka::guided {
 
-// The built-in kinds. The faults of the scenario's chaos section have the following indexes.
+// The built-in kinds. The faults of the scenario's chaos section get the indexes after these.
 enum class MoveKind : std::uint8_t {
     crash,
     shutdown,
@@ -44,10 +45,11 @@ enum class Pace : std::uint8_t { usual, rapid };
 // The relative frequency of each kind of move.
 std::vector<std::uint64_t> move_weights(Scenario const& searched, Pace pace);
 
+// A move whose details draw_move() has yet to choose.
 struct MoveRequest {
     std::size_t kind{0};  // An index into move_weights().
     sim::Instant at;
-    sim::Duration length;  // Of a built-in fault.
+    sim::Duration length;  // The duration of a built-in fault.
     Focus focus;
     // The targets of a built-in fault, or the two sides of its link. They are drawn if empty.
     std::vector<NodeId> nodes{};

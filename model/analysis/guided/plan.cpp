@@ -69,7 +69,7 @@ Plan plan_with_style(Scenario const& searched, Experience const& experience, Ran
 }
 
 // The move affects the event's output, follows the event, or is in effect well before it.
-sim::Duration offset_from_landmark(Plan const& plan, Random& random)
+sim::Duration offset_from_baseline_event(Plan const& plan, Random& random)
 {
     if (random.percent(35))
         return -1_ns;
@@ -85,10 +85,10 @@ Plan draw_plan(Scenario const& searched, Window window, Experience const& experi
 {
     Plan plan = plan_with_style(searched, experience, random);
     if (random.percent(50))
-        plan.landmark = experience.landmarks.draw(random);
-    if (plan.landmark) {
-        plan.start = std::clamp(plan.landmark->at + offset_from_landmark(plan, random), window.from,
-                                window.until - 1_ns);
+        plan.baseline_event = experience.baseline_events.draw(random);
+    if (plan.baseline_event) {
+        plan.start = std::clamp(plan.baseline_event->at + offset_from_baseline_event(plan, random),
+                                window.from, window.until - 1_ns);
         return plan;
     }
     std::uint64_t const span = (window.until - window.from).ns;

@@ -1,4 +1,5 @@
-// The choices that are made before a run: when its moves begin, and which moves it favours.
+// The choices that the search makes before a run: when its moves (faults and operator actions)
+// begin, and which kinds it favours.
 #pragma once
 
 #include <vector>
@@ -16,12 +17,12 @@ struct Window {
 };
 
 struct Plan {
-    sim::Instant start;                  // Of the first move.
-    std::optional<Landmark> landmark{};  // The first move is aimed at it.
+    sim::Instant start;                             // The time of the first move.
+    std::optional<BaselineEvent> baseline_event{};  // The first move is timed around this event.
 
     // An episode is a few overlapping moves. The cluster may recover before the next one.
     std::uint64_t episodes{0};
-    std::uint64_t episode_size{1};         // At most.
+    std::uint64_t episode_size{1};         // The maximum number of moves in an episode.
     std::vector<std::uint64_t> weights{};  // By kind of move.
     sim::Duration longest_fault{};
     bool awaits_recovery{false};
@@ -29,11 +30,11 @@ struct Plan {
     bool uses_sequences{false};
 };
 
-// The knowledge from a search's earlier runs.
+// The results of a search's earlier runs.
 struct Experience {
-    Landmarks landmarks;
+    BaselineEvents baseline_events;
     std::uint64_t runs{0};
-    std::uint64_t failed_runs{0};  // With a failure that the run without moves did not have.
+    std::uint64_t failed_runs{0};  // Runs with a failure that the baseline run did not have.
 };
 
 Plan draw_plan(Scenario const& searched, Window window, Experience const& experience,

@@ -25,7 +25,7 @@ public:
         return items[below(items.size())];
     }
 
-    // An index. At least one weight must be positive.
+    // Draws an index in proportion to its weight. At least one weight must be positive.
     std::size_t weighted(std::vector<std::uint64_t> const& weights)
     {
         std::uint64_t rest =
@@ -36,7 +36,7 @@ public:
         return index;
     }
 
-    // Whole milliseconds, with the same probability for each doubling. Needs 1 ms <= low < high.
+    // Draws whole milliseconds, with equal probability for each doubling. Needs 1 ms <= low < high.
     sim::Duration between(sim::Duration low, sim::Duration high)
     {
         auto const least = static_cast<std::uint64_t>(low.ms());

@@ -39,7 +39,7 @@ struct Search::State {
     std::vector<std::string> baseline_failures{};
     std::set<std::string> created_topics{};
     std::set<std::uint64_t> signals{};
-    std::map<sim::Instant, Cluster> snapshots{};  // Of the run without moves.
+    std::map<sim::Instant, Cluster> snapshots{};  // Copies of the baseline run, by time.
     std::uint64_t snapshot_events{0};
     std::uint64_t events{0};
 
@@ -62,10 +62,10 @@ void Search::State::learn_from_baseline(Branch& branch, Trial const& trial)
 {
     limit = DataLossLimit(branch.cluster());
     baseline_failures = trial.failures;
-    experience.landmarks = branch.landmarks();
+    experience.baseline_events = branch.baseline_events();
     for (Deed const& applied : branch.cluster().deeds())
-        experience.landmarks.add_step(applied.at);
-    experience.landmarks.restrict_to(window.from, window.until);
+        experience.baseline_events.add_step(applied.at);
+    experience.baseline_events.restrict_to(window.from, window.until);
 }
 
 bool Search::State::run(Branch& branch, Trial& trial)

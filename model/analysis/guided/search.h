@@ -1,5 +1,5 @@
-// A search for failures of one scenario, with faults that its events trigger; see README.md in this
-// folder.
+// Searches for failures of one scenario by adding faults that the run's own events trigger; see
+// README.md in this folder.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +21,7 @@ struct Trial {
     std::vector<Step> steps;  // Added to the scenario's timeline.
     // The digest and the event numbers differ from those of a run of scenario_of().
     RunResult result;
-    bool ended_early{false};  // It passed, and settled as soon as the cluster had recovered.
+    bool ended_early{false};  // The run passed, and was ended once the cluster had recovered.
     std::string error;        // An internal error that ended the run; `result` is then empty.
     // The sorted names of the unexpected violations and failed expectations, or the error.
     std::vector<std::string> failures;
@@ -38,7 +38,7 @@ public:
 
     // Returns nothing if `stop` returns true during the run.
     std::optional<Trial> next(std::function<bool()> const& stop = {});
-    std::size_t state_count() const;  // The distinct signals seen so far.
+    std::size_t state_count() const;  // The number of distinct kinds of event seen so far.
     // The events simulated so far, without those that a snapshot saved.
     std::uint64_t event_count() const;
 

@@ -92,13 +92,13 @@ Nodes Targets::client() const
 
 Nodes Targets::clients() const
 {
-    Nodes one = client();
-    if (one.empty() || random.percent(75))
-        return one;
+    Nodes chosen = client();
+    if (chosen.empty() || random.percent(75))
+        return chosen;
     Roster const& roster = cluster.roster;
     Nodes members;
     roster.for_each_of(
-        roster.plans()[*roster.client_number(one.front())].workload,
+        roster.plans()[*roster.client_number(chosen.front())].workload,
         [&](Roster::Client const& member, std::int32_t) { members.push_back(member.node); });
     return members;
 }
@@ -156,9 +156,9 @@ Sides Targets::link() const
 Sides Targets::replication_link() const
 {
     Nodes const replicas = replicas_of(partition());
-    Nodes const one = one_of(replicas);
-    Nodes const others = without(replicas, one);
-    Sides sides{one, random.percent(50) ? others : one_of(others)};
+    Nodes const chosen = one_of(replicas);
+    Nodes const others = without(replicas, chosen);
+    Sides sides{chosen, random.percent(50) ? others : one_of(others)};
     if (random.percent(40))
         std::swap(sides[0], sides[1]);
     return sides;

@@ -1,4 +1,5 @@
-// The random choice of a move's targets, with a preference for the participants in an event.
+// Randomly chooses where the search injects a fault or operator action. Prefers the nodes and the
+// partition of the triggering event (`focus`).
 #pragma once
 
 #include "model/analysis/guided/move.h"
@@ -9,20 +10,20 @@ namespace odradek::kafka::guided {
 
 using Nodes = std::vector<NodeId>;
 
-// An empty result means that there is no such target.
+// Each function draws a target. An empty result means that there is no such target.
 struct Targets {
     Situation const& cluster;
     Focus const& focus;
     Random& random;
 
     Nodes one_of(Nodes const& nodes) const;
-    Nodes broker() const;  // Never empty.
-    Nodes server() const;
-    Nodes servers() const;      // Usually one.
-    Nodes client() const;       // A running one.
-    Nodes clients() const;      // Usually one, or else its whole workload.
-    Nodes coordinator() const;  // The leader of a partition of an internal topic.
-    Nodes process() const;
+    Nodes broker() const;            // Never empty.
+    Nodes server() const;            // A broker, controller or ZooKeeper node.
+    Nodes servers() const;           // Usually one server, or else a group such as all brokers.
+    Nodes client() const;            // A running client.
+    Nodes clients() const;           // Usually one client, or else all clients of its workload.
+    Nodes coordinator() const;       // The leader of a partition of an internal topic.
+    Nodes process() const;           // A server or a client.
     Sides link() const;              // Senders and recipients.
     Sides replication_link() const;  // Between replicas of one partition.
     std::optional<TopicPartition> partition() const;

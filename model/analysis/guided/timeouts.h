@@ -1,4 +1,4 @@
-// The timeouts that a search must outlast with some of its faults.
+// Finds a scenario's longest timeout, which some of the search's faults must outlast.
 #pragma once
 
 #include "model/scenario/scenario.h"

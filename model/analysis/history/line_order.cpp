@@ -13,10 +13,10 @@ namespace {
 using Lines = std::vector<HistoryLine>;
 using LineAt = Lines::iterator;
 
-auto of_process(HistoryLine const& one)
+auto of_process(HistoryLine const& line)
 {
-    Moment const& moment = one.moment;
-    return std::tuple{*moment.process, moment.index.value_or(0), one.number};
+    Moment const& moment = line.moment;
+    return std::tuple{*moment.process, moment.index.value_or(0), line.number};
 }
 
 bool is_same_text(HistoryLine const& a, HistoryLine const& b)
@@ -24,9 +24,9 @@ bool is_same_text(HistoryLine const& a, HistoryLine const& b)
     return a.text.substr(a.at) == b.text.substr(b.at);
 }
 
-OrderFault duplicate_line_fault(HistoryLine const& one, HistoryLine const& again)
+OrderFault duplicate_line_fault(HistoryLine const& line, HistoryLine const& again)
 {
-    return {again, fmt::format("this operation duplicates line {}", one.line),
+    return {again, fmt::format("this operation duplicates line {}", line.line),
             "remove one of the two lines"};
 }
 
@@ -47,26 +47,26 @@ Numbering numbering_of(LineAt begin, LineAt end)
             all.push_back(&*at);
         else
             found.is_order = false;
-    auto const key = [](HistoryLine const* one) {
-        return std::tuple{*one->moment.index, *one->moment.process, !one->moment.begins,
-                          one->text.substr(one->at), one->number};
+    auto const key = [](HistoryLine const* line) {
+        return std::tuple{*line->moment.index, *line->moment.process, !line->moment.begins,
+                          line->text.substr(line->at), line->number};
     };
     std::sort(all.begin(), all.end(),
               [&](auto const* a, auto const* b) { return key(a) < key(b); });
     for (std::size_t i = 1; i < all.size(); ++i) {
-        HistoryLine const& one = *all[i - 1];
+        HistoryLine const& previous = *all[i - 1];
         HistoryLine const& next = *all[i];
-        if (one.moment.index != next.moment.index)
+        if (previous.moment.index != next.moment.index)
             continue;
         found.is_order = false;
-        bool const is_one_operation =
-            one.moment.process == next.moment.process && one.moment.begins && !next.moment.begins;
-        if (is_same_text(one, next)) {
-            found.faults.push_back(duplicate_line_fault(one, next));
+        bool const is_one_operation = previous.moment.process == next.moment.process &&
+                                      previous.moment.begins && !next.moment.begins;
+        if (is_same_text(previous, next)) {
+            found.faults.push_back(duplicate_line_fault(previous, next));
         } else if (!is_one_operation && found.first == nullptr) {
-            bool const in_order = one.number < next.number;
-            found.first = in_order ? &one : &next;
-            found.second = in_order ? &next : &one;
+            bool const in_order = previous.number < next.number;
+            found.first = in_order ? &previous : &next;
+            found.second = in_order ? &next : &previous;
         }
     }
     return found;
@@ -85,7 +85,8 @@ void settle_tie(LineAt begin, LineAt end)
     }
     std::stable_sort(ranked.begin(), ranked.end(),
                      [](auto const& a, auto const& b) { return a.first < b.first; });
-    std::transform(ranked.begin(), ranked.end(), begin, [](auto const& one) { return one.second; });
+    std::transform(ranked.begin(), ranked.end(), begin,
+                   [](auto const& entry) { return entry.second; });
 }
 
 std::vector<OrderFault> put_by_time(LineAt begin, LineAt end)
@@ -141,10 +142,10 @@ std::vector<OrderFault> put_in_order(std::vector<HistoryLine>& lines)
 {
     LineAt const end = lines.end();
     LineAt const begin = std::stable_partition(
-        lines.begin(), end, [](HistoryLine const& one) { return !one.moment.process; });
+        lines.begin(), end, [](HistoryLine const& line) { return !line.moment.process; });
     Moment last;
-    bool const is_in_order = std::all_of(begin, end, [&](HistoryLine const& one) {
-        return may_follow(std::exchange(last, joined(last, one.moment)), one.moment);
+    bool const is_in_order = std::all_of(begin, end, [&](HistoryLine const& line) {
+        return may_follow(std::exchange(last, joined(last, line.moment)), line.moment);
     });
     if (is_in_order)
         return {};
@@ -158,7 +159,7 @@ std::vector<OrderFault> put_in_order(std::vector<HistoryLine>& lines)
         return {};
     }
     LineAt const timeless =
-        std::find_if(begin, end, [](HistoryLine const& one) { return !one.moment.time; });
+        std::find_if(begin, end, [](HistoryLine const& line) { return !line.moment.time; });
     if (timeless == end)
         return put_by_time(begin, end);
     if (numbering.first != nullptr)
@@ -168,7 +169,7 @@ std::vector<OrderFault> put_in_order(std::vector<HistoryLine>& lines)
                              *numbering.second->moment.index, numbering.first->line),
                  "add \"time\" to every line, in nanoseconds from a single clock"}};
     auto const no_index =
-        std::find_if(begin, end, [](HistoryLine const& one) { return !one.moment.index; });
+        std::find_if(begin, end, [](HistoryLine const& line) { return !line.moment.index; });
     if (no_index == end)
         return {};  // The indexes number operations, not lines, so keep the file's order.
     return {{*no_index, "the lines are not in chronological order, and this line has no index",

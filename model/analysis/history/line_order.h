@@ -1,5 +1,5 @@
-// Restores the chronological order of a history's lines, for example after several clients' files
-// were concatenated or the lines were sorted as text.
+// Restores the chronological order of the lines of a history (a log of client operations), for
+// example after several clients' files were concatenated or the lines were sorted as text.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +17,7 @@ struct Moment {
     std::optional<std::int64_t> process;
     std::optional<std::int64_t> index;
     std::optional<std::int64_t> time;
-    bool begins{false};
+    bool begins{false};  // True for an invocation.
 };
 
 // Thrown when a line is older than a line above it.

@@ -22,7 +22,7 @@ struct Replica {
     Offset log_end;
     std::optional<EpochEntry> latest_epoch;
     std::size_t segment_count{0};
-    Offset first_segment;  // Base offsets.
+    Offset first_segment;  // This and the next are base offsets.
     Offset active_segment;
     std::uint32_t directory{0};  // Index into log.dirs.
     std::int32_t min_insync_replicas{0};
@@ -32,7 +32,7 @@ struct Replica {
 
 // Empty unless the broker hosts the partition. A broker that is down shows its last state.
 std::optional<Replica> replica(Cluster const& cluster, BrokerId broker, TopicPartition id);
-// Also empty if the broker is down.
+// Like replica(), but empty if the broker is down.
 std::optional<Replica> running_replica(Cluster const& cluster, BrokerId broker, TopicPartition id);
 std::vector<DescribedLogDir> log_dirs(Cluster const& cluster, BrokerId broker);
 
