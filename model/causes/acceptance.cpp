@@ -40,7 +40,7 @@ bool entry_covers(Allow const& entry, Attribution const& found, Cause const& cau
             entry.topic == found.partition.substr(0, found.partition.rfind('-')));
 }
 
-// A cause that fails the run comes first.
+// Stores the distinct causes. One that fails the run comes first.
 void set_causes(Attribution& found, std::vector<Cause> causes)
 {
     std::stable_partition(causes.begin(), causes.end(),
@@ -54,7 +54,7 @@ void set_causes(Attribution& found, std::vector<Cause> causes)
     found.accepted = found.cause.allowed && !found.partly_unexplained;
 }
 
-// The violation then describes a case of the cause that is named first.
+// Makes the violation describe an occurrence that the first cause explains.
 void show_example(check::Violation example, check::Violation& violation)
 {
     example.count = violation.count;
@@ -62,7 +62,7 @@ void show_example(check::Violation example, check::Violation& violation)
     violation = std::move(example);
 }
 
-// Nothing: in some partition or group, no known cause accounts for the failure.
+// Returns nothing if no known cause explains the failure in some partition or group.
 std::optional<Attribution>
 attribute_final_state(std::string const& state,
                       std::vector<ExpectationResult::Shortfall> const& places,
@@ -117,10 +117,10 @@ std::vector<Attribution> match_violations(std::vector<Attribution> replayed,
     std::vector<Attribution> matched;
     for (std::size_t i = 0; i < partitions.size(); ++i) {
         check::Violation const& violation = result.violations[i];
-        auto const same = std::ranges::find_if(replayed, [&](Attribution const& each) {
-            return each.invariant == violation.name && each.partition == partitions[i] &&
-                   each.group == violation.subject.group && each.count == violation.count &&
-                   each.time == violation.time;
+        auto const same = std::ranges::find_if(replayed, [&](Attribution const& candidate) {
+            return candidate.invariant == violation.name && candidate.partition == partitions[i] &&
+                   candidate.group == violation.subject.group &&
+                   candidate.count == violation.count && candidate.time == violation.time;
         });
         if (same == replayed.end())
             continue;
@@ -128,8 +128,9 @@ std::vector<Attribution> match_violations(std::vector<Attribution> replayed,
         replayed.erase(same);
     }
     for (std::string const& name : unreached_states(result))
-        std::ranges::copy_if(replayed, std::back_inserter(matched),
-                             [&](Attribution const& each) { return each.invariant == name; });
+        std::ranges::copy_if(
+            replayed, std::back_inserter(matched),
+            [&](Attribution const& candidate) { return candidate.invariant == name; });
     return matched;
 }
 
@@ -137,10 +138,10 @@ std::vector<Attribution> match_violations(std::vector<Attribution> replayed,
 void accept_final_states(std::vector<Attribution>& attributions, RunResult& result)
 {
     std::vector<Attribution> const sources = attributions;
-    std::erase_if(attributions, [](Attribution const& each) { return !each.violation; });
+    std::erase_if(attributions, [](Attribution const& candidate) { return !candidate.violation; });
     std::set<std::pair<std::string, std::string>> accepted_places;
     for (ExpectationResult& state : result.expectations) {
-        // A bound is the user's own limit, so it holds whatever the cause.
+        // A bound is the user's own limit, so it is enforced whatever the cause.
         if (auto const bound = std::ranges::find(sources, state.name, &Attribution::invariant);
             state.bound && bound != sources.end())
             attributions.push_back(*bound);
@@ -199,8 +200,8 @@ std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
     for (Attribution& found : attributions) {
         std::vector<Cause> causes = found.causes();
         bool const is_bound =
-            std::ranges::any_of(result.expectations, [&](ExpectationResult const& one) {
-                return one.bound && one.name == found.invariant;
+            std::ranges::any_of(result.expectations, [&](ExpectationResult const& expectation) {
+                return expectation.bound && expectation.name == found.invariant;
             });
         for (Cause& cause : causes)
             cause.allowed = !is_bound && std::ranges::any_of(entries, [&](Allow const& entry) {

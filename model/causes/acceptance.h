@@ -10,7 +10,7 @@
 
 namespace odradek::kafka::explain {
 
-// False if the run has no violation whose cause needs to be reported or counted.
+// True if the run has a failure whose cause must be reported or counted.
 bool needs_causes(Expect const& expect, RunResult const& result);
 
 // Finds the causes of the result's violations, and of the failed final states that follow from

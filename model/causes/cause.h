@@ -24,22 +24,23 @@ struct Cause {
     Kind kind{Kind::known_bug};
     std::string name;  // From the table of causes, a protocol switch, or a reverted setting.
     std::string summary;
-    std::string ticket{};    // Empty: none is known.
+    std::string ticket{};    // Empty if no ticket is known.
     std::string fixed_in{};  // The first Kafka version with the fix; empty: no release has one.
     std::string evidence{};  // The reason for attributing this violation to it.
-    bool injected{false};    // The Kafka version has the fix, and the scenario switches it off.
+    bool injected{false};    // The scenario switches off a fix that its Kafka version has.
     bool allowed{false};     // An entry of `expect.allow` covers it in this violation.
     std::string title{};
-    std::string settings{};  // The keys that decide whether it occurs, separated by spaces.
+    std::string settings{};  // The configuration keys that enable this cause, separated by spaces.
     std::string workaround{};
-    std::shared_ptr<check::Violation const> example{};  // A case of the violation that it explains.
-    // Set if it was found by reverting a setting, which accepts no failure. `expect.allow` can name
-    // this violation or notice instead; empty for a bound or final state.
+    // An occurrence of the violation that this cause explains.
+    std::shared_ptr<check::Violation const> example{};
+    // Set if the cause was found by reverting a setting. `expect.allow` cannot accept such a cause,
+    // but can name the violation or notice given here. Empty for a bound or final state.
     std::optional<std::string> reverted_for{};
 };
 
 Cause named_cause(std::string_view name);
-// The lack of a switch's rules after `value`.
+// The cause for a protocol switch that is set to `value`, and so lacks its later fixes.
 Cause switch_cause(Switch const& rule, std::size_t value);
 
 inline std::string_view category_name(Cause const& cause)
@@ -49,17 +50,19 @@ inline std::string_view category_name(Cause const& cause)
     return cause.kind == Cause::Kind::setting ? "setting" : "design";
 }
 
-// A run has at most one violation for each invariant and partition, which can have several causes.
+// Links a failure to its causes. A run has at most one violation for each invariant and partition,
+// which can have several causes.
 struct Attribution {
     std::string invariant;  // Or the name of a final state, bound or notice.
     std::string partition;  // "orders-0"; empty: the violation concerns no topic.
-    Cause cause;            // If the scenario accepts only some causes, one of the others.
+    Cause cause;  // The main cause: one that the scenario does not accept, if there is any.
     std::vector<Cause> other_causes{};
-    std::string group{};  // Of the violation, or of an incident that prevents a final state.
+    // The group of the violation, or of an incident that prevents a final state.
+    std::string group{};
     // The count and time tell whether a run has the same violation as its replay.
     std::uint64_t count{1};
     sim::Instant time{};
-    std::optional<std::size_t> violation{};  // Its index in the run's result.
+    std::optional<std::size_t> violation{};  // An index into RunResult::violations.
     bool partly_unexplained{false};          // Some occurrences have no known cause.
     bool accepted{false};                    // `expect.allow` accepts all of its causes.
 

@@ -42,11 +42,11 @@ void ClientIncidents::see(check::Fact const& fact)
     } else if (auto const* topic = get_if<TopicDeleted>(&fact.is)) {
         deleted_.insert(topic->topic);
     } else {
-        see_groups(fact);
+        track_groups(fact);
     }
 }
 
-void ClientIncidents::see_groups(check::Fact const& fact)
+void ClientIncidents::track_groups(check::Fact const& fact)
 {
     auto const member = [&](std::uint32_t client) -> Member& {
         return members_[names_.client(client)];

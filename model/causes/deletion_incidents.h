@@ -1,5 +1,5 @@
-// Incidents that follow from DeleteRecords or retention: deleted records that return, and retries
-// that a broker no longer recognizes.
+// Detects the causes of violations (see incidents.h) that follow from DeleteRecords or retention:
+// deleted records that return, and retries that a broker no longer recognizes.
 #pragma once
 
 #include <map>
@@ -39,7 +39,8 @@ private:
     struct Partition {
         std::map<BrokerId, Replica> replicas;
         std::map<check::BatchIdentity, Written> written;  // Without truncated batches.
-        std::map<std::uint32_t, sim::Instant> given_up;   // By client: its last unknown outcome.
+        // By client: when a send last ended with an unknown outcome.
+        std::map<std::uint32_t, sim::Instant> given_up;
         Epoch epoch{no_epoch};
         std::optional<BecameLeader> leader;
     };

@@ -1,5 +1,5 @@
 // Detects followers that keep a divergent tail because the leader's epoch cache no longer shows
-// where an epoch began.
+// where an epoch began. Adds each case to the Evidence (incidents.h).
 #pragma once
 
 #include <map>

@@ -1,5 +1,5 @@
 // Detects consumers that act on a membership that their coordinator no longer has, and commits that
-// reach a new coordinator late.
+// reach a new coordinator late. Adds each case to the Evidence (incidents.h).
 #pragma once
 
 #include <cstdint>
@@ -29,7 +29,8 @@ private:
         sim::Instant first_applied;
     };
 
-    // Its incident lasts until the group has committed the overwritten offset again.
+    // A commit that overwrote a higher offset. Its incident lasts until the group has committed the
+    // overwritten offset again.
     struct LateCommit {
         OffsetCommitted overwritten;
         std::size_t incident{0};

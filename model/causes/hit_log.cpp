@@ -41,46 +41,48 @@ bool HitLog::feeds(TopicPartition input, TopicPartition output) const
     });
 }
 
-bool HitLog::is_related(LocatedHit const& hit, check::Violation const& one) const
+bool HitLog::is_related(LocatedHit const& hit, check::Violation const& violation) const
 {
     HitSubject const& subject = hit.subject;
-    bool const both_have_groups = !subject.group.empty() && !one.subject.group.empty();
-    if (both_have_groups && subject.group != one.subject.group)
+    bool const both_have_groups = !subject.group.empty() && !violation.subject.group.empty();
+    if (both_have_groups && subject.group != violation.subject.group)
         return false;
-    if (one.partition.topic == metadata_topic || (both_have_groups && !subject.partition))
+    if (violation.partition.topic == metadata_topic || (both_have_groups && !subject.partition))
         return true;
     // A coordinator's partition has the state of groups and producers in any other partition.
     if (subject.partition)
-        return subject.partition == one.partition || feeds(one.partition, *subject.partition) ||
+        return subject.partition == violation.partition ||
+               feeds(violation.partition, *subject.partition) ||
                (internal_topics_.contains(subject.partition->topic) &&
-                !internal_topics_.contains(one.partition.topic));
-    if (internal_topics_.contains(one.partition.topic) ||
+                !internal_topics_.contains(violation.partition.topic));
+    if (internal_topics_.contains(violation.partition.topic) ||
         (!hit.client && subject.group.empty() && subject.transactional_id.empty() &&
          subject.producer == no_producer))
         return true;
     return std::ranges::any_of(clients_, [&](auto const& entry) {
         Client const& client = entry.second;
-        bool const is_party = hit.client == entry.first ||
-                              client.producers.contains(subject.producer) ||
-                              (!subject.group.empty() && client.group == subject.group) ||
-                              (!subject.transactional_id.empty() &&
-                               client.transactional_id == subject.transactional_id);
-        return is_party &&
-               (client.inputs.contains(one.partition) || client.outputs.contains(one.partition) ||
-                (!client.group.empty() && client.group == one.subject.group));
+        bool const is_involved = hit.client == entry.first ||
+                                 client.producers.contains(subject.producer) ||
+                                 (!subject.group.empty() && client.group == subject.group) ||
+                                 (!subject.transactional_id.empty() &&
+                                  client.transactional_id == subject.transactional_id);
+        return is_involved && (client.inputs.contains(violation.partition) ||
+                               client.outputs.contains(violation.partition) ||
+                               (!client.group.empty() && client.group == violation.subject.group));
     });
 }
 
-LocatedHit const* HitLog::find(std::string_view bug, check::Violation const& one) const
+LocatedHit const* HitLog::find(std::string_view bug, check::Violation const& violation) const
 {
     auto const known = hits_.find(bug);
     if (known == hits_.end())
         return nullptr;
-    // These carry the time of an acknowledgement or a poll, which precedes the harm.
-    bool const is_backdated = lists_name("lost-write unseen poll-skip", one.name);
+    // These violations have the time of the acknowledgement or poll, so their cause can occur
+    // later.
+    bool const is_backdated = lists_name("lost-write unseen poll-skip", violation.name);
     auto const found =
         std::find_if(known->second.rbegin(), known->second.rend(), [&](LocatedHit const& hit) {
-            return (is_backdated || hit.time <= one.time) && is_related(hit, one);
+            return (is_backdated || hit.time <= violation.time) && is_related(hit, violation);
         });
     return found != known->second.rend() ? &*found : nullptr;
 }

@@ -1,5 +1,6 @@
-// The hits of a run (model/base/switches/hits.h), and the links between partitions, groups and
-// clients along which a hit can lead to a violation.
+// Records each time that the faulty branch of a known Kafka bug changed behaviour (a hit). Also
+// tracks the links between partitions, groups and clients along which a hit can lead to a
+// violation.
 #pragma once
 
 #include <map>
@@ -13,10 +14,11 @@
 
 namespace odradek::kafka::explain {
 
+// A hit with its time and process.
 struct LocatedHit : Hit {
     sim::Instant time;
     std::string process;
-    std::optional<std::uint32_t> client;  // If the process is one.
+    std::optional<std::uint32_t> client;  // Set if the process is a client.
 };
 
 class HitLog {
@@ -24,8 +26,8 @@ public:
     void see(check::Fact const& fact);
     void add(LocatedHit const& hit) { hits_[hit.bug].push_back(hit); }
 
-    // The last hit of the bug that can have led to this case of a violation, or null.
-    LocatedHit const* find(std::string_view bug, check::Violation const& one) const;
+    // The last hit of the bug that can have led to this violation, or null.
+    LocatedHit const* find(std::string_view bug, check::Violation const& violation) const;
     // Whether a pipeline reads the first partition and writes the second.
     bool feeds(TopicPartition input, TopicPartition output) const;
 
@@ -38,7 +40,7 @@ private:
         std::set<TopicPartition> outputs;
     };
 
-    bool is_related(LocatedHit const& hit, check::Violation const& one) const;
+    bool is_related(LocatedHit const& hit, check::Violation const& violation) const;
 
     std::map<std::string_view, std::vector<LocatedHit>> hits_;
     std::map<std::uint32_t, Client> clients_;

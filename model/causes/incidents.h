@@ -1,5 +1,5 @@
-// Incidents: patterns in a run's facts that are known to break invariants. The detectors watch a
-// replay of a failed run, so a passing run pays nothing for them.
+// An incident is a pattern in a run's observations that is known to break invariants. The detectors
+// watch a replay of a failed run, so a passing run pays nothing for them.
 #pragma once
 
 #include <map>
@@ -19,11 +19,12 @@
 namespace odradek::kafka::explain {
 
 struct Incident {
-    // Nothing: the incident explains the violations, but no pattern explains the incident.
+    // Empty if the incident explains the violations, but has no known cause itself.
     std::optional<Cause> cause;
     std::string evidence;
     sim::Instant time;
-    // It explains later violations of these invariants, within this partition, client or group.
+    // The incident explains later violations of these space-separated invariants, within the
+    // partition, client or group below.
     std::string invariants;
     std::optional<TopicPartition> partition{};
     std::optional<std::uint32_t> client{};
@@ -31,22 +32,26 @@ struct Incident {
     sim::Instant until{sim::Instant::never()};
     std::string_view suspects{};  // Bugs that leave the same pattern; they are tried first.
     std::string lossy_topic{};    // The topic that lost committed records in this incident.
-    std::optional<check::ViolationReason> reason{};  // It explains only cases with this one.
-    Offset first_lost{0};  // It explains no lost record below this offset.
+    // If set, only violations with this reason are explained.
+    std::optional<check::ViolationReason> reason{};
+    Offset first_lost{0};  // Lost records below this offset are not explained.
 };
 
+// The findings of all detectors.
 struct Evidence {
     std::vector<Incident> incidents;
     HitLog hits;
     std::set<TopicPartition> transactional;      // Partitions with records of transactions.
-    std::set<TopicPartition> elected_uncleanly;  // Other than as the last known leader.
+    std::set<TopicPartition> elected_uncleanly;  // Excludes elections of the last known leader.
 
-    Incident const* first_loss(std::string const& topic) const;  // Null: none has a cause.
-    // If a setting made `topic` lose records earlier, it becomes the cause of the consequence.
+    // Null if no loss has a known cause.
+    Incident const* first_loss(std::string const& topic) const;
+    // If a setting made `topic` lose records earlier, makes that setting the cause of
+    // `consequence`.
     void blame_setting(std::string const& topic, Incident& consequence) const;
 };
 
-// Records that replicas lose or store twice.
+// Detects replicas that lose records or store them twice.
 class LogIncidents {
 public:
     LogIncidents(Names const& names, Scenario const& scenario, Evidence& evidence)
@@ -68,9 +73,10 @@ private:
         Offset end{0};
         Offset contiguous_from{0};  // Compaction or deletion has left no gap from here on.
         Epoch last_epoch{no_epoch};
-        std::optional<DiskLoss> loss;            // Until it has caught up again.
+        std::optional<DiskLoss> loss;            // Cleared when the replica has caught up.
         std::map<std::uint32_t, Offset> led_to;  // By client: the end of its last append as leader.
-        std::map<ProducerId, std::int64_t> batches;  // Since the producer state was loaded.
+        // The number of batches since the producer state was loaded.
+        std::map<ProducerId, std::int64_t> batches;
         std::set<ProducerId> reloaded;
         sim::Instant loaded_at{};  // The last time that its log was found on the disk.
     };
@@ -92,17 +98,18 @@ private:
         PartitionChanged state;
         std::size_t isr_at_election{0};
         Epoch unclean_epoch{no_epoch};  // Of the last unclean election.
-        BrokerId leader{no_broker};     // The last broker that took the lead,
-        Epoch epoch{no_epoch};          // and its epoch.
+        BrokerId leader{no_broker};     // The last broker that became leader.
+        Epoch epoch{no_epoch};          // The epoch of that leader.
         Offset committed{0};
         Epoch committed_epoch{no_epoch};
-        BrokerId last_elected{no_broker};  // By the controller; the broker may never have led.
-        bool last_known_elected{false};    // In the last unclean election.
+        BrokerId last_elected{no_broker};  // The controller's choice; it may never have led.
+        bool last_known_elected{false};    // The last unclean election chose the last known leader.
         std::optional<LossyElection> lossy_election;
-        Epoch deposed_epoch{no_epoch};  // Its leader committed records after an unclean election.
-        bool committed_alone{false};    // Only the leader has the last committed records.
-        std::optional<LocatedHit>
-            early_load;  // A coordinator loaded records that were not committed.
+        // The epoch of a leader that committed records after an unclean election had replaced it.
+        Epoch deposed_epoch{no_epoch};
+        bool committed_alone{false};  // Only the leader has the last committed records.
+        // Set if a coordinator loaded records that were not committed.
+        std::optional<LocatedHit> early_load;
 
         Cause election_cause() const;  // Of the last unclean election.
     };
@@ -138,7 +145,7 @@ private:
     std::map<std::string, std::string> min_isr_;  // Dynamic values, by resource.
 };
 
-// Groups that cannot rebalance, and transactions that end wrongly.
+// Detects groups that cannot rebalance, and transactions that end wrongly.
 class ClientIncidents {
 public:
     ClientIncidents(Names const& names, Evidence& evidence) : names_(names), evidence_(evidence) {}
@@ -149,18 +156,20 @@ public:
 private:
     struct Member {
         std::string group;
-        std::optional<sim::Instant> commit_rejected;  // The last time, for an unknown topic.
-        std::optional<sim::Instant> busy_since;  // A pipeline has not committed or aborted since.
+        // When a commit last failed for an unknown topic.
+        std::optional<sim::Instant> commit_rejected;
+        // Since then, the pipeline has not committed or aborted.
+        std::optional<sim::Instant> busy_since;
     };
     struct Transaction {
         TransactionStateChanged state;
-        std::optional<bool> commit_requested;  // Nothing: the application has not ended it.
+        std::optional<bool> commit_requested;  // Empty until the application ends the transaction.
         bool keeps_epoch{false};               // transaction.version is below 2.
         std::set<TopicPartition> unmarked;     // Partitions with data and no marker after it.
     };
 
     bool uses_deleted_topic(Scenario const& scenario, std::string const& pipeline) const;
-    void see_groups(check::Fact const& fact);
+    void track_groups(check::Fact const& fact);
     void on_state(sim::Instant time, TransactionStateChanged const& change);
     void on_append(sim::Instant time, RecordsAppended const& append);
 

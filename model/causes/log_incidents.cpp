@@ -304,7 +304,8 @@ void LogIncidents::on_log_end(TopicPartition id, BrokerId broker, Offset end)
     replica.end = end;
 }
 
-// A rerun cannot confirm this bug in a compacted topic, where the fix does not apply.
+// Detects a recovered log that lacks offsets in its middle. A rerun cannot confirm this bug in a
+// compacted topic, where the fix does not apply.
 void LogIncidents::find_gap(LogRecovered const& recovery)
 {
     TopicPartition const id = recovery.partition;
@@ -331,7 +332,7 @@ void LogIncidents::find_gap(LogRecovered const& recovery)
     add_loss(id, led_last ? unsafe_setting(id).value_or(bug) : bug, evidence, {}, next);
 }
 
-// The records of that replica from `from` on do not survive.
+// Called when the broker's records from offset `from` on are discarded.
 void LogIncidents::on_tail_dropped(TopicPartition id, BrokerId broker, Offset from)
 {
     Partition& partition = partitions_[id];
@@ -353,7 +354,8 @@ void LogIncidents::on_tail_dropped(TopicPartition id, BrokerId broker, Offset fr
     }
 }
 
-// One producer's setting does not explain the loss of another producer's records.
+// Blames a loss on the client's acks=0 or acks=1. One producer's setting does not explain the loss
+// of another producer's records.
 void LogIncidents::add_weak_acks(TopicPartition id, std::uint32_t client,
                                  std::string const& evidence)
 {
@@ -375,7 +377,7 @@ void LogIncidents::reload_producers(TopicPartition id, BrokerId broker)
 
 void LogIncidents::on_refusal(BatchRefused const& refusal)
 {
-    // With the snapshot's batch, this many more refill the five that a partition remembers.
+    // A partition remembers five batches per producer, and a snapshot restores only one.
     constexpr std::int64_t refill = 4;
     Replica& replica = partitions_[refusal.partition].replicas[refusal.broker];
     if (refusal.error != Error::out_of_order_sequence_number ||

@@ -28,8 +28,8 @@ void ServerStateIncidents::see(check::Fact const& fact)
         failed_[failure->broker].insert(failure->replicas.begin(), failure->replicas.end());
     else if (auto const* loaded = get_if<CoordinatorLoaded>(&fact.is))
         on_coordinator(fact.time, *loaded);
-    see_zookeeper(fact);
-    see_quorum(fact);
+    track_zookeeper(fact);
+    track_quorum(fact);
 }
 
 // TransactionStateManager.loadTransactionMetadata only logs a warning if it finds no log.
@@ -48,7 +48,7 @@ void ServerStateIncidents::on_coordinator(sim::Instant time, CoordinatorLoaded c
                            : std::string{broken_by_stale_offset}});
 }
 
-void ServerStateIncidents::see_zookeeper(check::Fact const& fact)
+void ServerStateIncidents::track_zookeeper(check::Fact const& fact)
 {
     if (auto const* commit = get_if<ZnodesCommitted>(&fact.is))
         committed_zxid_ = commit->zxid;
@@ -68,12 +68,12 @@ void ServerStateIncidents::see_zookeeper(check::Fact const& fact)
     add_for_every_partition(std::move(incident));
 }
 
-void ServerStateIncidents::see_quorum(check::Fact const& fact)
+void ServerStateIncidents::track_quorum(check::Fact const& fact)
 {
     if (auto const* commit = get_if<MetadataHighWatermarkAdvanced>(&fact.is)) {
         Offset& stored = stored_metadata_[commit->node.id];
         if (commit->to >= stored)
-            if (auto const voter = forgetful_voters_.extract(commit->node.id))
+            if (auto const voter = voters_with_lost_records_.extract(commit->node.id))
                 voter_losses_[voter.mapped()].until = fact.time;
         stored = std::max(stored, commit->to);
         emptied_voters_.erase(commit->node.id);
@@ -86,7 +86,7 @@ void ServerStateIncidents::see_quorum(check::Fact const& fact)
     if (start == nullptr || !voters_.contains(start->node.id) ||
         start->log_end >= stored_metadata_[start->node.id])
         return;
-    if (forgetful_voters_.emplace(start->node.id, voter_losses_.size()).second)
+    if (voters_with_lost_records_.emplace(start->node.id, voter_losses_.size()).second)
         voter_losses_.push_back(
             {.cause = named_cause("metadata-quorum-data-lost"),
              .evidence = fmt::format("{} restarted at {} with a metadata log that ended at offset "
@@ -98,11 +98,11 @@ void ServerStateIncidents::see_quorum(check::Fact const& fact)
     if (start->log_end <= Offset{0} && start->epoch <= Epoch{0} &&
         emptied_voters_.insert(start->node.id).second &&
         2 * emptied_voters_.size() >= voters_.size())
-        lose_metadata(voter_losses_.back());
+        record_metadata_loss(voter_losses_.back());
 }
 
 // The cluster forgets its topics and reuses its epochs, which can violate any invariant.
-void ServerStateIncidents::lose_metadata(Incident loss)
+void ServerStateIncidents::record_metadata_loss(Incident loss)
 {
     for (Law const& invariant : laws)
         loss.invariants += fmt::format("{} ", invariant.name);
@@ -136,7 +136,7 @@ void ServerStateIncidents::finish(check::ClusterEnd const& end,
         if (std::ranges::any_of(violations, [&](check::Violation const& v) {
                 return lists_name(elections, v.name) && loss.time <= v.time && v.time <= loss.until;
             })) {
-            lose_metadata(loss);
+            record_metadata_loss(loss);
             break;
         }
     if (end.znodes == nullptr)

@@ -1,4 +1,5 @@
-// Detects servers that continue with missing or outdated local state.
+// Detects servers that continue with missing or outdated local state. Adds each case to the
+// Evidence (incidents.h).
 #pragma once
 
 #include <cstdint>
@@ -20,20 +21,22 @@ public:
 
 private:
     void on_coordinator(sim::Instant time, CoordinatorLoaded const& loaded);
-    void see_zookeeper(check::Fact const& fact);
-    void see_quorum(check::Fact const& fact);
-    void lose_metadata(Incident loss);
+    void track_zookeeper(check::Fact const& fact);
+    void track_quorum(check::Fact const& fact);
+    void record_metadata_loss(Incident loss);
     void add_for_every_partition(Incident incident);
 
     Names const& names_;
     Evidence& evidence_;
     std::map<BrokerId, std::set<TopicPartition>> hosted_;
-    std::map<BrokerId, std::set<TopicPartition>> failed_;  // In a failed log directory.
+    // The replicas in failed log directories.
+    std::map<BrokerId, std::set<TopicPartition>> failed_;
     std::int64_t committed_zxid_{0};
     std::set<BrokerId> voters_;
     std::map<BrokerId, Offset> stored_metadata_;  // The highest high watermark of each node.
-    // The voters that restarted without committed records, until they have caught up.
-    std::map<BrokerId, std::size_t> forgetful_voters_;  // With their index in `voter_losses_`.
+    // The voters that restarted without committed records, until they have caught up. The value is
+    // an index into `voter_losses_`.
+    std::map<BrokerId, std::size_t> voters_with_lost_records_;
     std::set<BrokerId> emptied_voters_;
     std::vector<Incident> voter_losses_;
 };

@@ -92,7 +92,7 @@ void SettingIncidents::on_fatal_error(sim::Instant time, ClientError const& erro
          .group = group_of_client_[error.client]});
 }
 
-// For these, the checker's own finding is the evidence.
+// Adds the causes for which the reason in the checker's violation is the only evidence.
 void SettingIncidents::explain_reasons()
 {
     using enum check::ViolationReason;

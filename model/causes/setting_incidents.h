@@ -1,5 +1,5 @@
 // Detects the client and retention settings that make a group skip records, read aborted records or
-// stop, and producers that fence each other.
+// stop, and producers that fence each other. Adds each case to the Evidence (incidents.h).
 #pragma once
 
 #include <cstdint>
@@ -30,11 +30,12 @@ private:
     Evidence& evidence_;
     check::GroupProgress progress_;
     std::map<std::uint32_t, std::string> group_of_client_;
-    std::set<std::string> at_most_once_;                                // Groups.
-    std::set<std::pair<std::string, TopicPartition>> pipeline_inputs_;  // With the group.
-    std::map<std::string, std::set<std::uint32_t>> clients_of_id_;      // By transactional ID.
+    std::set<std::string> at_most_once_;  // Groups.
+    // Pairs of group and partition.
+    std::set<std::pair<std::string, TopicPartition>> pipeline_inputs_;
+    std::map<std::string, std::set<std::uint32_t>> clients_of_id_;  // By transactional ID.
     std::map<ProducerId, std::string> id_of_producer_;
-    // The moments at which a producer was fenced or had a request refused, with its ID.
+    // The time and transactional ID of each producer initialization or refused request.
     std::vector<std::pair<sim::Instant, std::string>> fencings_;
 };
 

@@ -18,12 +18,13 @@ namespace {
 
 constexpr std::size_t max_setting_reruns = 64;
 constexpr std::uint64_t max_setting_events = 20'000'000;
-// Variation 0 is the failed run. The next ones have the lowest other seeds, and the last ones have
-// its seed with later clients, for a failure that needs its random faults.
+// A variation is a seed and timing for a rerun. Variation 0 is the failed run, and the next ones
+// use the lowest other seeds. The last ones use the failed seed and start the clients later, for a
+// failure that needs that seed's random faults.
 constexpr int other_seeds = 4;
 constexpr int other_timings = 4;
 
-// Each violation, expectation and notice that keeps a run from passing. It has no cause yet.
+// The violations, expectations and notices that keep a run from passing, without causes.
 std::vector<Attribution> failures_in(RunResult const& result)
 {
     std::vector<Attribution> failures;
@@ -32,9 +33,10 @@ std::vector<Attribution> failures_in(RunResult const& result)
             failures.push_back({.invariant = result.violations[i].name,
                                 .count = result.violations[i].count,
                                 .violation = i});
-    for (ExpectationResult const& each : result.expectations)
-        if (!each.held && (each.bound || each.kind == ExpectationResult::Kind::final_state))
-            failures.push_back({each.name});
+    for (ExpectationResult const& expectation : result.expectations)
+        if (!expectation.held &&
+            (expectation.bound || expectation.kind == ExpectationResult::Kind::final_state))
+            failures.push_back({expectation.name});
     for (Notice const& notice : result.notices)
         if (notice.untried && !notice.expected)
             failures.push_back({notice.name});
@@ -64,7 +66,7 @@ TrialsBySeed& cached_trials(std::shared_ptr<Scenario const> const& scenario)
 
 class SettingSearch {
 public:
-    // The effect counts as a failure with an empty name.
+    // `has_effect` counts as a failure with an empty name.
     SettingSearch(FailedRun const& run, RunResult const& result,
                   std::function<bool()> const& interrupted,
                   std::function<bool(RunResult const&)> has_effect = {})
@@ -130,7 +132,8 @@ private:
         }
     }
 
-    // Nothing: the budget is spent, or the scenario does not run without these settings.
+    // Returns nothing if the budget is spent, or if the scenario does not run without these
+    // settings.
     std::optional<SettingTrial> const& rerun(SettingSet const& reverted, int variation)
     {
         auto const [known, is_new] = trials_.try_emplace({reverted, variation});
@@ -160,7 +163,8 @@ private:
         return trial && trial->failures.contains(failure_);
     }
 
-    // A rerun that no longer does the work has only avoided the failure.
+    // True if reverting the settings removes the failure. A rerun that completes less than half of
+    // the work has only avoided it.
     bool cures(SettingSet const& reverted, int variation = 0)
     {
         std::optional<SettingTrial> const& before = rerun({}, variation);
@@ -208,8 +212,9 @@ private:
         }
     }
 
-    // Bisects in one variation. Reverting one setting can undo the cure of another, so in the
-    // failed run a half that still fails is split too, but only while nothing has been found.
+    // Bisects the settings to find those that remove the failure alone. Reverting one setting can
+    // undo the effect of reverting another, so in the failed run a half that still fails is split
+    // too, but only while nothing has been found.
     std::vector<Cause> single_causes(SettingSet const& all, int variation)
     {
         std::multimap<std::size_t, SettingSet> found;  // By the number of failures that remain.
@@ -228,7 +233,7 @@ private:
                  {SettingSet(part.begin(), middle), SettingSet(middle, part.end())})
                 (fails(half, variation) ? others : promising).push_back(half);
         }
-        // A setting that cures fewer of the run's failures has only shaped the harm of another.
+        // Keep the settings that remove the most failures. The others only affect the symptoms.
         std::vector<Cause> causes;
         for (auto const& [remaining, part] : found)
             if (remaining == found.begin()->first)

@@ -1,5 +1,5 @@
 // Detects a producer that fails because a replaced transaction coordinator responded from its
-// outdated cache.
+// outdated cache. Adds each case to the Evidence (incidents.h).
 #pragma once
 
 #include <cstdint>
@@ -20,9 +20,10 @@ public:
 
 private:
     struct Transaction {
-        TransactionStateChanged latest;           // By the coordinator with the highest epoch.
+        TransactionStateChanged latest;           // From the coordinator with the highest epoch.
         std::map<Error, std::string> rejections;  // By stale coordinators, in this transaction.
-        std::optional<Incident> if_committed;     // The application was told that it failed.
+        // Applies if the transaction commits although the application was told that it failed.
+        std::optional<Incident> if_committed;
     };
 
     void on_ended(sim::Instant time, TransactionEnded const& ended);

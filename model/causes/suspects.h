@@ -1,4 +1,5 @@
-// The known bugs and pitfalls that a scenario has and that a rerun can fix.
+// Lists a scenario's suspects: the known bugs and configuration pitfalls that it has, each with a
+// fix that a rerun can apply.
 #pragma once
 
 #include <functional>
@@ -14,7 +15,8 @@ struct Suspect {
     Cause cause;
     std::function<void(Scenario&)> fix;
     std::string fix_text;  // "--set /protocol/pre-vote=on"
-    // False if the scenario has chosen it: a pitfall, or a released fix that it switches off.
+    // The bug counts only if its faulty branch took effect (see hit_log.h). False for a pitfall,
+    // and for a released fix that the scenario switches off.
     bool needs_hit{false};
 
     // `failure` is an invariant, a final state, a notice or a metric.

@@ -12,9 +12,9 @@ namespace odradek::kafka::explain {
 struct UserSetting {
     std::string key;  // Kafka's name, or a field of the scenario.
     std::string value;
-    std::string place;  // The first one: "topic orders".
-    // It describes the application, or protects data. Such a setting can cost time or availability,
-    // but is named only if no other one is responsible.
+    std::string place;  // The first place that sets it: "topic orders".
+    // The setting describes the application, or protects data. It can cost time or availability,
+    // but is reported as a cause only if no other setting is responsible.
     bool is_deliberate{false};
 };
 

@@ -109,11 +109,11 @@ void ShareDetector::on_load(SharePartitionChanged const& load, Partition& partit
 
 void ShareDetector::on_last_attempt(SharePartitionChanged const& change, Partition const& partition)
 {
-    auto const range =
-        std::find_if(change.ranges.begin(), change.ranges.end(), [&](ShareStateBatch const& each) {
-            return each.state >= RecordState::archiving &&
-                   each.delivery_count >= change.delivery_limit;
-        });
+    auto const range = std::find_if(change.ranges.begin(), change.ranges.end(),
+                                    [&](ShareStateBatch const& candidate) {
+                                        return candidate.state >= RecordState::archiving &&
+                                               candidate.delivery_count >= change.delivery_limit;
+                                    });
     if (range == change.ranges.end() || change.change == ShareChange::loaded)
         return;
     add(change.partition,

@@ -1,4 +1,5 @@
-// Detects the known ways in which a share group skips records, stalls or drops dead letters.
+// Detects the known ways in which a share group skips records, stalls or drops dead letters. Adds
+// each case to the Evidence (model/causes/incidents.h).
 #pragma once
 
 #include <map>
@@ -29,14 +30,15 @@ private:
         Epoch leader_epoch{no_epoch};
         BrokerId last_source{no_broker};
         Offset start{no_offset};
-        Offset end{no_offset};  // Of the offsets that any leader has tracked.
+        Offset end{no_offset};  // The end of the offsets that any leader has tracked.
         bool filter_failed{false};
-        std::set<Offset> compacted;  // The first offsets of unfinished ranges that it removed.
+        // The first offsets of unfinished ranges that compaction removed.
+        std::set<Offset> compacted;
         Offset log_start{no_offset};
         std::optional<ShareStateStored> stored;
         bool deleted_since_load{false};
         bool deletion_requested{false};
-        bool deletion_overtaken{false};  // An initialization was stored after that request.
+        bool deletion_overtaken{false};  // An initialization was stored after the deletion request.
     };
 
     struct Consumer {
@@ -45,7 +47,7 @@ private:
         // The broker of each acknowledgement without an outcome, by its first offset.
         std::map<std::pair<TopicPartition, Offset>, BrokerId> pending;
         std::map<TopicPartition, BrokerId> sources;
-        std::optional<sim::Instant> lost_group;  // It failed with GROUP_ID_NOT_FOUND.
+        std::optional<sim::Instant> lost_group;  // When it failed with GROUP_ID_NOT_FOUND.
     };
 
     void on_consumer(ShareConsumerEvent const& event);
@@ -60,7 +62,7 @@ private:
     void explain_retried_initialization(ShareStateStored const& last,
                                         ShareStateStored const& stored);
     void on_election(BecameLeader const& leader);
-    // An incident that explains only a violation in the same instant.
+    // Adds an incident that explains only a violation in the same instant.
     Incident& add(TopicPartition id, std::string_view cause, char const* invariants,
                   std::string const& evidence);
     void add_lasting(TopicPartition id, std::string_view cause, char const* invariants,

@@ -93,25 +93,24 @@ void TierDetector::attribute(check::Violation const& violation)
     if (violation.name == "remote-garbage")
         find_abandoned_segments(violation.partition);
     find_final_obstacles(violation);
-    // These two carry the time of the acknowledgement, which precedes the loss.
+    // These violations have the time of the acknowledgement, which precedes the loss.
     bool const is_loss = lists_name("lost-write unseen", violation.name);
-    auto const& sightings = partitions_[violation.partition].sightings;
-    Sighting const* best = nullptr;
+    auto const& pattern_matches = partitions_[violation.partition].pattern_matches;
+    PatternMatch const* best = nullptr;
     TieredPattern const* pattern = nullptr;
     // A matching symptom is the strongest evidence, and a bug is more specific than Kafka's design.
     // Among equals, the latest pattern is chosen.
-    auto const rank = [](Sighting const& sighting, TieredPattern const& known) {
-        return std::pair(sighting.symptom.reason || sighting.symptom.offset,
+    auto const rank = [](PatternMatch const& match, TieredPattern const& known) {
+        return std::pair(match.symptom.reason || match.symptom.offset,
                          find_cause_row(known.name)->category == Cause::Kind::known_bug);
     };
-    for (Sighting const& sighting : sightings)
+    for (PatternMatch const& match : pattern_matches)
         for (TieredPattern const& known : tiered_patterns)
-            if (known.name == sighting.cause && (is_loss || sighting.time <= violation.time) &&
+            if (known.name == match.cause && (is_loss || match.time <= violation.time) &&
                 (known.fix == nullptr || !(switches_.*known.fix)) &&
-                lists_name(known.invariants, violation.name) &&
-                sighting.symptom.matches(violation) &&
-                (best == nullptr || rank(sighting, known) >= rank(*best, *pattern))) {
-                best = &sighting;
+                lists_name(known.invariants, violation.name) && match.symptom.matches(violation) &&
+                (best == nullptr || rank(match, known) >= rank(*best, *pattern))) {
+                best = &match;
                 pattern = &known;
             }
     if (best == nullptr)

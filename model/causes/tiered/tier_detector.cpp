@@ -20,7 +20,7 @@ void TierDetector::add(TopicPartition id, std::string_view cause, std::string ev
                        Symptom symptom)
 {
     record_hit(cause, {id});
-    partitions_[id].sightings.push_back({cause, now_, std::move(evidence), symptom});
+    partitions_[id].pattern_matches.push_back({cause, now_, std::move(evidence), symptom});
 }
 
 void TierDetector::see(check::Fact const& fact)

@@ -1,5 +1,6 @@
-// Attributes violations on tiered partitions. A pattern alone explains nothing: a tiered invariant
-// must fail afterwards, and only then are the partition's client-visible anomalies attributed too.
+// Finds the causes of violations on tiered partitions. A known pattern alone explains nothing: a
+// tiered-storage invariant must fail afterwards, and only then does the pattern also explain the
+// anomalies that clients see in the partition.
 #pragma once
 
 #include <map>
@@ -23,7 +24,7 @@ public:
     void attribute(check::Violation const& violation);
 
 private:
-    // The values that a violation must have to be explained by a sighting.
+    // The values that a violation must have to be explained by a PatternMatch.
     struct Symptom {
         std::optional<check::ViolationReason> reason;
         std::optional<Offset> offset;
@@ -37,7 +38,7 @@ private:
         }
     };
     using enum check::ViolationReason;
-    struct Sighting {
+    struct PatternMatch {
         std::string_view cause;
         sim::Instant time;
         std::string evidence;
@@ -45,7 +46,7 @@ private:
     };
     struct Replica {
         std::optional<TieredLogChanged> state;
-        std::optional<sim::Instant> emptied;  // By a rebuild that has not finished.
+        std::optional<sim::Instant> emptied;  // When an unfinished rebuild emptied the log.
     };
     struct Segment {
         RemoteSegmentRef metadata;
@@ -56,7 +57,7 @@ private:
     struct Partition {
         std::map<BrokerId, Replica> replicas;
         std::map<RemoteSegmentId, Segment> segments;
-        std::vector<Sighting> sightings;
+        std::vector<PatternMatch> pattern_matches;
         std::optional<sim::Instant> disabled;
         std::optional<sim::Instant> unclean_election;
         check::OffsetRanges shadowed;
