@@ -247,12 +247,12 @@ static void notice_dropped_keys(RecordsTransformed const& transformed, Names con
 
 void ClientObserver::forward(Context const& context, Observation observation)
 {
-    partitions_.see(observation);
-    commits_.see(observation);
-    offsets_topic_.see(observation);
+    partitions_.observe(observation);
+    commits_.observe(observation);
+    offsets_topic_.observe(observation);
     if (programs_) {
-        programs_->progress.see(observation, context.now);
-        programs_->flows.see(context, observation);
+        programs_->progress.observe(observation, context.now);
+        programs_->flows.observe(context, observation);
     }
     if (auto const* const leader = get_if<BecameLeader>(&observation))
         produces_.on_elected(*leader);

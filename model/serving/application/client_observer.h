@@ -1,4 +1,5 @@
-// Derives the observations of external clients from their requests and responses.
+// Derives the checkers' observations from the requests and responses of real (external) clients. It
+// also runs the checks of programs: the user's applications that Odradek starts.
 #pragma once
 
 #include <any>
@@ -33,7 +34,8 @@ public:
     // Sets `client` and `first_number` of a batch as it enters the cluster. `topic` is its name.
     void identify(Context const& context, std::string const& topic, std::int32_t partition,
                   std::int16_t acks, ClientBatch& parsed);
-    // A broker passes the request to a role. Unless it has acks=0, one of the next two follows.
+    // A broker passes the request to a role. Unless it has acks=0, on_delivered() or on_abandoned()
+    // follows.
     void on_dispatched(Context const& context, Message const& request);
     // The response has been handed to the client.
     void on_delivered(Context const& context, ResponsePayload const& response);
@@ -42,7 +44,7 @@ public:
     // Requests of the connection that are in flight may still be dispatched.
     void on_closed(Context const& context);
 
-    // These two do not use `context.origin`. The first appends the observation of a simulated
+    // These two do not use `context.origin`. forward() appends the observation of a simulated
     // process to `context.observations`, followed by those that it implies.
     void forward(Context const& context, Observation observation);
     void on_settle(Context const& context);
@@ -54,15 +56,16 @@ public:
     void on_http_call(HttpCall const& call);
     void on_query_result(Context const& context, ExternalInput const& input);
     void on_drain(Context const& context);
-    void on_recovery_inputs(sim::Instant now);  // Repeatedly, while they are being sent.
+    // Called repeatedly while recovery inputs (input_history.h) are being sent.
+    void on_recovery_inputs(sim::Instant now);
     FlowChecker const& flows() const { return programs_->flows; }
-    std::int64_t records_moved(std::uint32_t client) const
+    std::int64_t records_handled(std::uint32_t client) const
     {
-        return programs_->progress.records_moved(client);
+        return programs_->progress.records_handled(client);
     }
     bool has_caught_up(check::ClusterEnd const& cluster, ProgramRules rules,
                        sim::Instant now) const;
-    // Just before the final SIGTERM. Not called if the run is cut short.
+    // Called just before the final SIGTERM. Not called if the run is cut short.
     void on_drain_end(Context const& context);
 
     std::vector<check::Violation> const& violations() const
@@ -70,11 +73,11 @@ public:
         return findings_.verdicts.violations();
     }
 
-    // At the end of the run.
+    // Runs the final checks.
     void check_end(check::ClusterEnd const& end, Names const& names,
                    check::Verdicts& verdicts) const;
     void describe(ExternalResult& external, std::vector<Notice>& notices) const;
-    // After check_end(). Empty unless the run shows too little of its programs to pass.
+    // Call after check_end(). Empty unless the run shows too little of its programs to pass.
     std::string inconclusive_reason() const;
 
 private:

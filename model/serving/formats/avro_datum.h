@@ -26,7 +26,8 @@ struct AvroDatum {
 AvroDatum read_avro_datum(AvroType const& type, std::string_view bytes);
 std::string write_avro_datum(AvroDatum& datum);
 
-// avro_values.cpp. A union's value is plain JSON, and may be wrapped as in Avro's JSON encoding.
+// Defined in avro_values.cpp. A union's value is plain JSON, and may be wrapped as in Avro's JSON
+// encoding.
 AvroDatum avro_datum_from_json(AvroType const& type, Node const& value);
 std::string avro_datum_to_json(AvroDatum const& datum);
 

@@ -152,7 +152,8 @@ bool survives_rounding(std::string const& text)
     return ExactNumber::parse(fmt::format("{}", rounded)) == ExactNumber::parse(text);
 }
 
-// Orders a union's branches by how much they change a number. Only a placeholder fills a string.
+// Orders a union's branches by how much they change a number. Only a template placeholder, such as
+// {id}, also fits a string.
 int avro_number_loss(AvroType const& branch, std::string const& text)
 {
     if (branch.kind == AVRO_DOUBLE)

@@ -56,7 +56,8 @@ struct UncheckedRule {
     auto operator<=>(UncheckedRule const&) const = default;
 };
 
-// It is immutable, and threads may share it. All functions can throw a FormatError.
+// A compiled schema. It is immutable, and threads may share it. All functions can throw a
+// FormatError.
 class RecordSchema {
 public:
     virtual ~RecordSchema() = default;
@@ -69,7 +70,7 @@ public:
     }
     // Returns JSON.
     virtual std::string decode(std::string_view bytes, MessageIndexes const& message) const = 0;
-    // The same for texts that differ only in layout.
+    // A key that is equal for schemas whose texts differ only in layout.
     virtual std::string identity() const = 0;
     // The text that a registry returns. Protobuf also has a serialized form.
     virtual std::string registry_text(bool is_serialized) const = 0;
@@ -90,7 +91,7 @@ bool is_built_in_protobuf_file(std::string const& name);
 char const* format_name(SchemaFormat format);  // "Avro"
 std::optional<std::string> base64_decoded(std::string const& text);
 
-// The implementations of the first two functions.
+// The implementations of compile_schema() and referenced_files() for each format.
 RecordSchemaRef compile_avro(std::vector<SchemaFile> const& files);
 RecordSchemaRef compile_protobuf(std::vector<SchemaFile> const& files);
 RecordSchemaRef compile_json_schema(std::vector<SchemaFile> const& files);

@@ -33,7 +33,7 @@ void normalize_json_numbers(Node& value)
         normalize_json_numbers(member.value);
 }
 
-// The same for equal values.
+// Returns the same text for equal values.
 std::string comparable_json(Node value)
 {
     normalize_json_numbers(value);

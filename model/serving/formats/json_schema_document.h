@@ -11,7 +11,7 @@
 
 namespace odradek::kafka::serving {
 
-// The last one also covers 2020-12, whose keywords do not conflict with those of 2019-09.
+// draft_2019 also covers 2020-12, whose keywords do not conflict with those of 2019-09.
 enum class JsonSchemaDraft : std::uint8_t { draft_4, draft_6, draft_7, draft_2019 };
 
 class JsonSchemaDocument {

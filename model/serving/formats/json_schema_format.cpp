@@ -30,8 +30,9 @@ public:
     {
         JsonSchemaValidator const& schema = validator();
         Node adapted = value;
-        // A placeholder that causes an error gets its other type. If that does not help, the error
-        // about its own type is the useful one.
+        // A template placeholder, such as {key}, can be a string or a number. If it causes an
+        // error, the other type is tried. If that does not help, the error about its own type is
+        // the useful one.
         std::map<std::string, std::string> earlier;
         for (auto errors = schema.validate(adapted); !errors.empty();
              errors = schema.validate(adapted)) {
@@ -66,7 +67,7 @@ public:
     }
 
 private:
-    // Most registered schemas need none, so only a template prepares it.
+    // Builds the validator on first use, because only record templates need it.
     JsonSchemaValidator const& validator() const
     {
         std::scoped_lock const lock(mutex_);

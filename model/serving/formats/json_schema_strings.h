@@ -11,7 +11,7 @@ namespace odradek::kafka::serving {
 // The expression has JavaScript's syntax. If RE2 can read it, the search takes linear time.
 PatternSearch compile_json_schema_pattern(std::string_view expression);
 
-// Checks "date", "time" and "date-time" by RFC 3339. Any text has the other formats.
+// Checks "date", "time" and "date-time" by RFC 3339. Other formats accept any text.
 bool has_json_schema_format(std::string const& text, std::string_view format);
 
 }  // namespace odradek::kafka::serving

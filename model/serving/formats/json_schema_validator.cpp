@@ -35,15 +35,18 @@ JsonSchemaDraft first_draft_with(std::string_view keyword)
 struct SubschemaResult {
     std::vector<JsonMismatch> mismatches;
     std::set<std::size_t> evaluated;  // Indexes of the value's items or members.
-    bool is_uncertain{false};         // It depends on an unchecked rule.
+    bool is_uncertain{false};         // The result depends on an unchecked rule.
     bool has_wrong_type{false};
 
     bool may_fit() const { return mismatches.empty(); }
     bool fits() const { return may_fit() && !is_uncertain; }
+    // Ranks failed alternatives; the smallest is the closest match.
     auto distance() const
     {
-        auto const firm = std::ranges::count(mismatches, false, &JsonMismatch::is_flexible);
-        return std::tuple{firm != 0, has_wrong_type, firm, mismatches.size()};
+        auto const definite_mismatches =
+            std::ranges::count(mismatches, false, &JsonMismatch::is_template_placeholder);
+        return std::tuple{definite_mismatches != 0, has_wrong_type, definite_mismatches,
+                          mismatches.size()};
     }
 };
 

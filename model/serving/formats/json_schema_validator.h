@@ -14,7 +14,9 @@ namespace odradek::kafka::serving {
 struct JsonMismatch {
     std::string pointer;
     std::string problem;
-    bool is_flexible{false};  // The value is a placeholder that could take another type.
+    // The value comes from a placeholder in a record template, such as {key} or {time}, which can
+    // be encoded as another type.
+    bool is_template_placeholder{false};
 };
 
 class JsonSchemaValidator {
@@ -24,7 +26,7 @@ public:
     // If no alternative fits, the mismatches are those of the closest. Throws a FormatError if the
     // value reaches an invalid part of the schema.
     std::vector<JsonMismatch> validate(Node const& value) const;
-    // They never cause a mismatch.
+    // The schema rules that this validator ignores.
     std::vector<UncheckedRule> unchecked_rules() const;
 
 private:

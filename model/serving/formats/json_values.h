@@ -25,8 +25,9 @@ std::optional<std::int64_t> parse_whole_number(std::string_view text);
 std::string percent_decoded(std::string_view text);
 bool is_one_of_words(std::string_view words, std::string_view word);  // `words` is like " a b ".
 
-// A string or number that consists of one placeholder of a template takes the type of its field:
-// {id} also fills a string, and {key} and {time} also fill a number.
+// A placeholder is a name in braces in a producer's record template. A string or number that
+// consists of one placeholder takes the type of its field: {id} also fills a string, and {key} and
+// {time} also fill a number.
 inline void mark_as_placeholder(Node& node) { node.truth = true; }
 inline bool is_placeholder(Node const& node)
 {

@@ -22,7 +22,7 @@ namespace {
 
 namespace protobuf = google::protobuf;
 
-// Serializers expect every registry to know these files, and those of the library itself.
+// Serializers expect every schema registry to know these files, and those of the library itself.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 19> registry_protobuf_files{{
     {"confluent/meta.proto", R"(package confluent; import "google/protobuf/descriptor.proto";
         message Meta { string doc = 1; map<string, string> params = 2; repeated string tags = 3; }

@@ -78,8 +78,8 @@ void adapt_protobuf_any(protobuf::Descriptor const& any, Node& value, std::strin
     }
 }
 
-// Gives placeholders the types of their fields, and finds mistakes that the library would accept
-// or report without their place.
+// Gives template placeholders, such as {id}, the types of their fields, and finds mistakes that the
+// library would accept or report without their place.
 void adapt_protobuf_message(protobuf::Descriptor const& type, Node& value,
                             std::string const& pointer)
 {

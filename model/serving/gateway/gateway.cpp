@@ -216,7 +216,7 @@ bool Gateway::drops(World const& world, Verb verb, Connection& connection,
     return true;
 }
 
-// -- The life of a connection
+// -- Opening and closing connections
 
 void Gateway::schedule(Connection const& connection)
 {
@@ -370,7 +370,7 @@ void Gateway::deliver(World const& world, Connection& connection, ResponsePayloa
         drops(world, Verb::drop_response, connection, request))
         return;
     std::erase_if(connection.dispatched,
-                  [&](auto const& one) { return one->request == response.request; });
+                  [&](auto const& pending) { return pending->request == response.request; });
     observer_.on_delivered(context(world, request.origin), response);
     emit(ExternalOutput::Kind::frame, request.origin.connection, response.bytes);
     if (request.admission.closes)
@@ -384,7 +384,7 @@ void Gateway::finish(RequestPayload const& request)
         return;
     --connection->outstanding_requests;
     connection->outstanding_bytes -= request.size_bytes;
-    auto const belongs = [&](auto const& one) { return one->request.get() == &request; };
+    auto const belongs = [&](auto const& pending) { return pending->request.get() == &request; };
     std::erase_if(connection->dispatched, belongs);
 }
 

@@ -1,4 +1,5 @@
-// The entry point of model/serving.
+// The entry point of model/serving. The gateway connects real clients to the simulated network. Its
+// caller, the transport (tools/cli/serving), owns the sockets.
 #pragma once
 
 #include "model/base/external/setup.h"
@@ -12,7 +13,7 @@ void use_wire_protocol(ExternalSetup& setup);
 // For the transport, which verifies passwords. The gateway must come from such a setup.
 class SaslSession;
 struct SecurityState;
-// A change replaces the object.
+// The current users and ACLs. A change replaces the object.
 std::shared_ptr<SecurityState const> const& security_state_of(ExternalGateway const& gateway);
 // Null if the connection is closed.
 SaslSession const* sasl_session_of(ExternalGateway const& gateway, ConnectionId connection);

@@ -1,4 +1,5 @@
-// The gateway's connections, observer and programs. Only gateway.cpp includes this header.
+// The state of the gateway (see gateway.h): its connections, client observer and programs. Only
+// gateway.cpp includes this header.
 #pragma once
 
 #include <map>
@@ -67,7 +68,8 @@ private:
         std::int32_t outstanding_requests{0};
         std::uint64_t outstanding_bytes{0};
         std::vector<sim::Ref<RequestPayload>> unsent{};
-        std::vector<sim::Ref<DispatchPayload>> dispatched{};  // Their outcome is not reported yet.
+        // The requests whose outcome is not reported yet.
+        std::vector<sim::Ref<DispatchPayload>> dispatched{};
     };
     // One external client's process.
     struct Endpoint {
@@ -77,7 +79,8 @@ private:
         std::uint32_t incarnation{0};
         std::uint16_t next_channel{0};
         std::map<std::uint16_t, ConnectionId> channels{};
-        std::vector<ConnectionId> pending{};  // They need to connect, send or close.
+        // The connections that need to connect, send or close.
+        std::vector<ConnectionId> pending{};
     };
 
     ClientObserver::Context context(World const& world, Origin const& origin)
@@ -118,8 +121,8 @@ private:
     std::optional<ProgramPhases> programs_;
     std::optional<RegistryServer> registry_;
     StreamNetwork streams_;
-    std::vector<Observation> observations_;  // For the next handler call.
-    std::vector<sim::Note> notes_;           // The same.
+    std::vector<Observation> observations_;  // Queued for the next handler call.
+    std::vector<sim::Note> notes_;           // Also queued for the next handler call.
     std::vector<ExternalOutput> outputs_;
 };
 

@@ -77,7 +77,7 @@ private:
 
     std::shared_ptr<Expect const> expect_;
     std::shared_ptr<SecurityState const> state_;
-    // These two are by the number of the step's change.
+    // These two are keyed by the number of the timeline step's change.
     std::map<std::uint32_t, AclChange> temporary_acls_;
     std::map<std::uint32_t, TemporaryPassword> temporary_passwords_;
     std::set<std::string> changed_users_;

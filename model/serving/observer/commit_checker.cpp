@@ -17,7 +17,7 @@ bool CommitChecker::History::allows(Offset offset) const
     if (offset == no_offset && deleted_at >= confirmed_at)
         return true;
     return std::any_of(candidates.rbegin(), candidates.rend(),
-                       [&](auto const& one) { return one.second.offset == offset; });
+                       [&](auto const& candidate) { return candidate.second.offset == offset; });
 }
 
 void CommitChecker::History::decide(std::uint64_t dispatched, bool committed)
@@ -31,7 +31,8 @@ void CommitChecker::History::decide(std::uint64_t dispatched, bool committed)
         return;
     }
     confirmed_at = dispatched;
-    std::erase_if(candidates, [&](auto const& one) { return one.second.ordered_by < dispatched; });
+    std::erase_if(candidates,
+                  [&](auto const& candidate) { return candidate.second.ordered_by < dispatched; });
 }
 
 void CommitChecker::allow_deletion(Key const& key)
@@ -40,7 +41,7 @@ void CommitChecker::allow_deletion(Key const& key)
         known->second.deleted_at = clock_;
 }
 
-void CommitChecker::see(Observation const& observation)
+void CommitChecker::observe(Observation const& observation)
 {
     if (auto const* const deleted = get_if<OffsetDeleted>(&observation)) {
         allow_deletion({deleted->group, deleted->partition});
@@ -105,9 +106,9 @@ std::vector<CommitOffset> CommitChecker::on_response(ObserverContext const& cont
         History& history = histories_[{request.group, partition}];
         if (!written.contains(partition))
             history.candidates.erase(request.dispatched);
-        for (auto [one, last] = history.candidates.equal_range(request.dispatched); one != last;
-             ++one) {
-            Commit& commit = one->second;
+        for (auto [candidate, last] = history.candidates.equal_range(request.dispatched);
+             candidate != last; ++candidate) {
+            Commit& commit = candidate->second;
             commit = {commit.offset, commit.transactional, std::min(commit.ordered_by, clock_),
                       client, context.now};
             if (accepted.contains(partition))
@@ -125,7 +126,7 @@ std::vector<CommitOffset> CommitChecker::on_response(ObserverContext const& cont
 void CommitChecker::on_closed(ConnectionId connection)
 {
     in_flight_.erase(connection);
-    std::erase_if(fetches_, [&](auto const& one) { return one.first.first == connection; });
+    std::erase_if(fetches_, [&](auto const& fetch) { return fetch.first.first == connection; });
 }
 
 void CommitChecker::on_transaction_end(TransactionSerial transaction, bool committed)
@@ -146,9 +147,9 @@ void CommitChecker::on_fetch_dispatched(Origin const& origin,
     else if (!request.require_stable && log.is_catching_up(request.group))
         fetch.excuse = "it had just been elected, and the request did not set require_stable";
     std::set const requested(request.partitions.begin(), request.partitions.end());
-    for (auto one = histories_.lower_bound({request.group, {metadata_topic, 0}});
-         one != histories_.end() && one->first.first == request.group; ++one) {
-        auto const& [key, history] = *one;
+    for (auto entry = histories_.lower_bound({request.group, {metadata_topic, 0}});
+         entry != histories_.end() && entry->first.first == request.group; ++entry) {
+        auto const& [key, history] = *entry;
         // The markers of a transaction are written after the EndTxn response.
         if ((request.all || requested.contains(key.second)) && history.confirmed &&
             (request.require_stable || !history.confirmed->transactional))

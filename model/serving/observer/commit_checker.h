@@ -34,8 +34,9 @@ public:
         sim::Instant now;
     };
 
-    void see(Observation const& observation);
-    // `transaction` is empty for OffsetCommit. Each call is followed by one of the next two.
+    void observe(Observation const& observation);
+    // `transaction` is empty for OffsetCommit. Each call is followed by on_response() or
+    // on_closed().
     void on_dispatched(ObserverContext const& context, std::string const& group,
                        std::vector<OffsetCommitPartition> const& partitions,
                        KnownPartitions const& known, std::optional<TransactionSerial> transaction);
@@ -56,7 +57,8 @@ private:
     struct Commit {
         Offset offset;
         bool transactional{false};
-        std::uint64_t ordered_by{UINT64_MAX};  // If it is in the log, it was by this clock value.
+        // The latest `clock_` value at which the commit can have entered the log.
+        std::uint64_t ordered_by{UINT64_MAX};
         std::uint32_t client{0};
         sim::Instant acknowledged{};
     };
@@ -90,7 +92,8 @@ private:
     std::uint64_t clock_{0};  // Counts requests.
     std::map<Key, History> histories_;
     std::multimap<ConnectionId, Request> in_flight_;
-    std::multimap<std::pair<ConnectionId, std::string>, Fetch> fetches_;  // With the group.
+    // By connection and group.
+    std::multimap<std::pair<ConnectionId, std::string>, Fetch> fetches_;
     std::map<TransactionSerial, std::vector<Request>> undecided_;
     std::set<std::string> simulated_groups_;
     std::set<std::string> deleted_topics_;

@@ -1,4 +1,5 @@
-// The invariants, metrics and final states that do not fully apply to external clients.
+// Lists the invariants, metrics and final states that do not fully apply to real (external)
+// clients.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +12,7 @@ enum class ExternalKind : std::uint8_t { served_clients, programs };
 
 // Adds the list to the result, and a notice that summarizes it.
 void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices, ExternalKind kind);
-// The same for a run in which an external client has used a share group.
+// Adds the further limits of a run in which an external client has used a share group.
 void add_share_coverage_limits(ExternalResult& external, std::vector<Notice>& notices);
 
 }  // namespace odradek::kafka::serving

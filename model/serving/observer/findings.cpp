@@ -6,18 +6,19 @@
 
 namespace odradek::kafka::serving {
 
-void Findings::notice(std::string name, std::string about, std::string what)
+void Findings::notice(std::string name, std::string subject, std::string text)
 {
-    Repeated& known = notices_[{std::move(name), std::move(about)}];
+    Repeated& known = notices_[{std::move(name), std::move(subject)}];
     if (known.count++ == 0)
-        known.first = std::move(what);
+        known.first = std::move(text);
 }
 
 void Findings::add_to(check::Verdicts& all) const
 {
     auto const id_of = [](std::string_view name) {
-        auto const found = std::find_if(std::begin(laws), std::end(laws),
-                                        [&](Law const& one) { return one.name == name; });
+        auto const found =
+            std::find_if(std::begin(laws), std::end(laws),
+                         [&](Law const& invariant) { return invariant.name == name; });
         return LawId{static_cast<std::size_t>(found - std::begin(laws))};
     };
     for (sim::Property const& property : verdicts.properties())
@@ -28,11 +29,11 @@ void Findings::add_to(check::Verdicts& all) const
 
 void Findings::add_to(std::vector<Notice>& all) const
 {
-    for (auto const& [key, one] : notices_)
+    for (auto const& [key, repeated] : notices_)
         all.push_back({key.first, key.second,
-                       one.count == 1
-                           ? one.first
-                           : fmt::format("{} (first of {} occurrences)", one.first, one.count)});
+                       repeated.count == 1 ? repeated.first
+                                           : fmt::format("{} (first of {} occurrences)",
+                                                         repeated.first, repeated.count)});
 }
 
 }  // namespace odradek::kafka::serving

@@ -1,4 +1,4 @@
-// The violations and notices of the observer's own checks, kept until the run ends.
+// Collects the violations and notices (warnings) of the checks on real clients, until the run ends.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ namespace odradek::kafka::serving {
 class Findings {
 public:
     // Notices with the same name and subject are counted, and the first one supplies the text.
-    void notice(std::string name, std::string about, std::string what);
+    void notice(std::string name, std::string subject, std::string text);
 
     void add_to(check::Verdicts& all) const;
     void add_to(std::vector<Notice>& all) const;

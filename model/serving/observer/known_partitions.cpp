@@ -5,7 +5,7 @@
 
 namespace odradek::kafka::serving {
 
-void KnownPartitions::see(Observation const& observation)
+void KnownPartitions::observe(Observation const& observation)
 {
     if (auto const* const created = get_if<TopicCreated>(&observation)) {
         topics_[created->name] = created->topic;

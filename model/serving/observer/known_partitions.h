@@ -13,10 +13,10 @@ namespace odradek::kafka::serving {
 
 class KnownPartitions {
 public:
-    void see(Observation const& observation);
+    void observe(Observation const& observation);
 
     bool contains(TopicPartition id) const { return initial_ends_.contains(id); }
-    // In the topic that has this name now.
+    // Looks in the topic that has this name now.
     std::optional<TopicPartition> find(std::string const& topic, std::int32_t partition) const;
     // The records below this offset were written before the run.
     Offset initial_end(TopicPartition id) const;

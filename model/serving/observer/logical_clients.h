@@ -1,4 +1,4 @@
-// The programs behind the external endpoints, told apart by client.id.
+// Tells apart, by client.id, the real clients that share one simulated process (an endpoint).
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 namespace odradek::kafka::serving {
 
 struct LogicalClient {
-    std::uint32_t index{0};  // In Names.
+    std::uint32_t index{0};  // The client's index in Names.
     std::uint64_t next_transaction{0};
 };
 

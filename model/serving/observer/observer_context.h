@@ -19,7 +19,8 @@ struct ObserverContext {
     Names& names;
     std::vector<Observation>& observations;
     std::uint64_t event{0};
-    SchemaRegistry const* registry{nullptr};  // The built-in one, wherever records are observed.
+    // The built-in schema registry; set wherever records are observed.
+    SchemaRegistry const* registry{nullptr};
 };
 
 }  // namespace odradek::kafka::serving

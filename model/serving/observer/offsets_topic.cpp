@@ -4,7 +4,7 @@
 
 namespace odradek::kafka::serving {
 
-void OffsetsTopic::see(Observation const& observation)
+void OffsetsTopic::observe(Observation const& observation)
 {
     coordinators_.see(observation);
     if (auto const* const created = get_if<TopicCreated>(&observation)) {

@@ -1,4 +1,5 @@
-// Tells when a group's coordinator may legitimately have old state.
+// Follows the elections of __consumer_offsets, to tell when a group's coordinator may legitimately
+// have old state.
 #pragma once
 
 #include <map>
@@ -12,12 +13,12 @@ namespace odradek::kafka::serving {
 
 class OffsetsTopic {
 public:
-    void see(Observation const& observation);
+    void observe(Observation const& observation);
 
     check::GroupCoordinators const& coordinators() const { return coordinators_; }
     std::optional<TopicPartition> partition_of(std::string const& group) const;
     bool had_unclean_election(std::string const& group) const;
-    // The high watermark is below the log end with which the coordinator was elected.
+    // True while the high watermark is below the log end with which the coordinator was elected.
     bool is_catching_up(std::string const& group) const;
 
 private:

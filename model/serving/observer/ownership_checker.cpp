@@ -68,8 +68,8 @@ void OwnershipChecker::on_response(ObserverContext const& context,
                                 context.names.partition(partition), member.epoch,
                                 sim::one_line(other_id)))));
     }
-    std::erase_if(members, [](auto const& one) {
-        return one.second.owned.empty() && one.second.in_flight == 0;
+    std::erase_if(members, [](auto const& entry) {
+        return entry.second.owned.empty() && entry.second.in_flight == 0;
     });
 }
 

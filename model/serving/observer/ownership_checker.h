@@ -29,7 +29,7 @@ private:
     struct Member {
         std::set<TopicPartition> owned;
         std::int32_t epoch{0};
-        ConnectionId connection{0};  // The latest heartbeat used it.
+        ConnectionId connection{0};  // The connection of the latest heartbeat.
         std::int64_t in_flight{0};   // Heartbeats on that connection.
     };
 

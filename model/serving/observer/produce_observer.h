@@ -55,7 +55,7 @@ private:
         std::uint32_t checksum{0};
         std::optional<TopicPartition> partition{};  // As reported in RecordsSent.
         std::int16_t acks{-1};
-        std::int64_t in_flight{0};   // Attempts.
+        std::int64_t in_flight{0};   // The number of attempts in flight.
         bool may_be_written{false};  // An attempt has ended without a definite rejection.
         Error error{Error::network_exception};
         Offset acknowledged{no_offset};

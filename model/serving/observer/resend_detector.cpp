@@ -13,16 +13,17 @@ void ResendDetector::on_acknowledged(Contents const& contents, Offset offset)
 {
     unacknowledged_.erase({contents, offset});
     auto const first = unacknowledged_.lower_bound({contents, no_offset});
-    for (auto one = unacknowledged_.lower_bound({contents, offset});
-         offset != no_offset && one != first && (--one)->second == no_offset;)
-        one->second = offset;
+    for (auto entry = unacknowledged_.lower_bound({contents, offset});
+         offset != no_offset && entry != first && (--entry)->second == no_offset;)
+        entry->second = offset;
 }
 
 void ResendDetector::on_elected(TopicPartition partition, Offset log_end)
 {
-    auto one = unacknowledged_.lower_bound({{partition, 0, 0}, no_offset});
-    while (one != unacknowledged_.end() && std::get<TopicPartition>(one->first.first) == partition)
-        one = one->first.second >= log_end ? unacknowledged_.erase(one) : std::next(one);
+    auto entry = unacknowledged_.lower_bound({{partition, 0, 0}, no_offset});
+    while (entry != unacknowledged_.end() &&
+           std::get<TopicPartition>(entry->first.first) == partition)
+        entry = entry->first.second >= log_end ? unacknowledged_.erase(entry) : std::next(entry);
 }
 
 void ResendDetector::finish(Names const& names, Findings& findings) const

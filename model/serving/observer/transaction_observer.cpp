@@ -98,9 +98,10 @@ TransactionSerial TransactionObserver::on_end_response(ObserverContext const& co
 {
     ProducerAndEpoch const producer{request.producer_id, request.producer_epoch};
     std::vector<PendingEnd>& pending = pending_ends_[context.origin.connection];
-    auto const sent = std::find_if(pending.begin(), pending.end(), [&](PendingEnd const& one) {
-        return one.producer == producer && one.commit == request.committed;
-    });
+    auto const sent =
+        std::find_if(pending.begin(), pending.end(), [&](PendingEnd const& candidate) {
+            return candidate.producer == producer && candidate.commit == request.committed;
+        });
     if (sent == pending.end())
         return 0;
     TransactionSerial const serial = sent->serial;

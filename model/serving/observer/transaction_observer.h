@@ -47,7 +47,7 @@ private:
         std::string transactional_id;  // Empty if no InitProducerId response granted the epoch.
         State state{State::idle};
         TransactionSerial serial{0};
-        std::uint64_t number{0};  // Among the transactions of its program.
+        std::uint64_t number{0};  // Its position among the transactions of its client.
         bool end_sent{false};
         bool commit_sent{false};
     };

@@ -65,7 +65,7 @@ HttpCaller::HttpCaller(Situation const& cluster, std::uint32_t client,
       workload_(&cluster.workload(cluster.roster.plans()[client])),
       spec_(workload_->http()),
       steps_(spec_->setup),
-      ids_(cluster.scenario.template_ids(*workload_, index_in_workload)),
+      call_id_sequence_(cluster.scenario.template_ids(*workload_, index_in_workload)),
       awaited_target_(target()),
       next_call_(sim::Instant{} + workload_->start),
       history_{check::Account::Kind::caller, workload_->name}
@@ -108,11 +108,11 @@ void HttpCaller::advance(ProgramContext const& context, Servers const& servers)
             return;
         }
     if (now < next_call_) {
-        if (!std::exchange(has_wakeup_, true))
+        if (!std::exchange(is_next_call_scheduled_, true))
             context.wake_after(next_call_ - now);
         return;
     }
-    has_wakeup_ = true;
+    is_next_call_scheduled_ = true;
     next_call_ = context.wake_after({spec_->rate->per.ns / spec_->rate->events});
     if (context.cluster.engine().state(node_) == sim::ProcessState::running &&
         (calls_.empty() || !is_in_setup(calls_.rbegin()->second)))
@@ -127,13 +127,14 @@ void HttpCaller::begin_call(ProgramContext const& context, Servers const& server
     HttpCall call{.workload = workload_->name,
                   .at = {context.now(), context.cluster.engine().last().event.seq},
                   .number = number,
-                  .uuid = uuid_of_id(ids_.first_id + number * ids_.id_step),
+                  .uuid =
+                      uuid_of_id(call_id_sequence_.first_id + number * call_id_sequence_.id_step),
                   .captured = session_};
     calls_[number] = {std::move(call), has_session_ ? spec_->setup.size() : 0, number + rotation_};
     send(context, calls_[number], servers);
 }
 
-// It depends only on the call, so a retry has the same bytes.
+// The request depends only on the call, so a retry has the same bytes.
 StepRequest HttpCaller::render(ProgramContext const& context, HttpCall const& call,
                                HttpStep const& step) const
 {
@@ -143,7 +144,7 @@ StepRequest HttpCaller::render(ProgramContext const& context, HttpCall const& ca
         .sender = name_,
         .time_ms = (context.cluster.scenario().start_date().ns + begin.ns) / 1'000'000,
         .seed = sim::Words::at(context.cluster.seed(), client_),
-        .id = ids_.first_id + call.number * ids_.id_step};
+        .id = call_id_sequence_.first_id + call.number * call_id_sequence_.id_step};
     StepRequest request = render_step(step, facts, call.captured);
     if (context.rules() >= ProgramRules::with_failure_shares)
         request.encode_path();
@@ -213,9 +214,9 @@ void HttpCaller::abandon_calls(ProgramContext const& context)
 bool HttpCaller::completes_step(OpenCall& open, HttpResponse const& response)
 {
     HttpStep const& step = steps_[open.step];
-    bool const is_repeated = open.step < sent_steps_;
+    bool const is_repeated = open.step < max_steps_sent_;
     if (!open.route.empty() && response.status / 100 != 4)
-        sent_steps_ = std::max(sent_steps_, open.step + 1);
+        max_steps_sent_ = std::max(max_steps_sent_, open.step + 1);
     // A login form responds with a redirect.
     if (response.status / 100 == 2 || (response.status / 100 == 3 && !step.captures.empty())) {
         std::string const missing = capture_values(step, response, open.call.captured);
@@ -227,8 +228,9 @@ bool HttpCaller::completes_step(OpenCall& open, HttpResponse const& response)
     // A second registration finds that the user exists.
     return is_in_setup(open) && is_repeated && response.status / 100 == 4 &&
            response.status != 401 && !is_retriable_status(response.status) &&
-           std::ranges::all_of(step.captures,
-                               [&](auto const& one) { return session_.contains(one.first); });
+           std::ranges::all_of(step.captures, [&](auto const& capture) {
+               return session_.contains(capture.first);
+           });
 }
 
 void HttpCaller::end_request(ProgramContext const& context, OpenCall& open,
@@ -251,7 +253,8 @@ void HttpCaller::end_request(ProgramContext const& context, OpenCall& open,
         open.retries = 0;
         open.deadline = context.wake_after({});
     } else if (is_retriable_status(response.status) && open.retries++ < spec_->retries) {
-        // Only a lost request fails over, and no recovery input: that would hide a broken instance.
+        // Only a lost request fails over to another instance. A recovery input never does, because
+        // that would hide a broken instance.
         open.turn += response.status == 0 && !call_limit_ ? 1 : 0;
         open.deadline = context.wake_after(spec_->retry_backoff);
     } else {

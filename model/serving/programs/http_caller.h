@@ -1,5 +1,6 @@
-// One client of an HTTP workload. It makes calls at a fixed rate, and reports their outcomes to the
-// flows. A call is a sequence of steps, and each request has a new connection.
+// One client of an HTTP workload. It makes calls at a fixed rate, and records their outcomes for
+// the end-to-end delivery checks (see FlowChecker). A call is a sequence of steps, and each request
+// has a new connection.
 #pragma once
 
 #include <cstdint>
@@ -21,12 +22,13 @@ public:
         std::uint32_t client{0};  // An index into Cluster::clients().
         std::uint16_t port{0};
     };
-    using Servers = std::map<std::string, std::vector<Server>>;  // The ready ones, by workload.
+    using Servers = std::map<std::string, std::vector<Server>>;  // The ready servers, by workload.
 
     HttpCaller(Situation const& cluster, std::uint32_t client, std::int32_t index_in_workload);
 
     std::string const& target() const { return spec_->target; }
-    // The first call waits for a server of each target.
+    // Starts and continues the calls that are due. The first call waits until each target program
+    // has a ready server.
     void advance(ProgramContext const& context, Servers const& servers);
     // Ignores the streams of other callers.
     void on_stream_output(ProgramContext const& context, ExternalOutput const& output);
@@ -52,7 +54,7 @@ private:
         std::uint64_t turn{0};  // Selects the instance.
         std::int32_t retries{0};
         ConnectionId stream{0};   // 0 between two requests.
-        sim::Instant deadline{};  // Of the response, or of the pause.
+        sim::Instant deadline{};  // When the response times out, or the next request is due.
         std::string received{};
         std::string route{};  // The instance that got the last request.
     };
@@ -74,24 +76,25 @@ private:
     std::string name_;
     Workload const* workload_;  // In the scenario, which copies of the cluster share.
     HttpSpec const* spec_;
-    std::vector<HttpStep> steps_;  // Those of the setup come first.
-    TemplateBinding ids_;
-    std::string awaited_target_;  // By the first call.
+    std::vector<HttpStep> steps_;       // The setup steps come first.
+    TemplateBinding call_id_sequence_;  // The first call ID, and the step between IDs.
+    std::string awaited_target_;        // The target whose server the first call is waiting for.
     sim::Instant next_call_;
-    bool has_wakeup_{false};                   // For the next call.
+    bool is_next_call_scheduled_{false};
     std::optional<std::uint64_t> call_limit_;  // Set by resume().
     std::uint64_t rotation_{0};
     std::map<std::uint64_t, OpenCall> calls_;  // By number.
-    CapturedValues session_;                   // From the setup.
+    CapturedValues session_;                   // The values that the setup steps captured.
     bool has_session_{false};
-    std::size_t sent_steps_{0};  // This many steps may have had an effect in some call.
+    // The most steps that any call may have delivered. Steps below this index count as repeated.
+    std::size_t max_steps_sent_{0};
     InputHistory history_;
     bool has_client_error_{false};
     std::string first_failure_;
     bool first_failure_has_response_{false};
 };
 
-// One for each workload.
+// Merges the callers' histories into one for each workload.
 std::vector<InputHistory> call_histories(std::vector<HttpCaller> const& callers);
 
 }  // namespace odradek::kafka::serving

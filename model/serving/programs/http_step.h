@@ -1,4 +1,5 @@
-// Renders the request of a caller's step, and captures values from its response.
+// Renders the request for one step of an HTTP call (see HttpCaller), and captures values from its
+// response.
 #pragma once
 
 #include <cstdint>
@@ -22,10 +23,10 @@ struct StepRequest {
     std::string bytes(std::uint16_t port, ProgramRules rules) const;
 };
 
-// Captured values are escaped for their place. One that is missing is empty.
+// Escapes each captured value as its place in the request requires. A missing value is empty.
 StepRequest render_step(HttpStep const& step, TextTemplate::Facts const& facts,
                         CapturedValues const& captured);
-// Returns the first location without a value, or nothing.
+// Returns the first capture location that has no value in the response, or an empty string.
 std::string capture_values(HttpStep const& step, HttpResponse const& response,
                            CapturedValues& into);
 

@@ -86,7 +86,7 @@ bool ProgramInstance::awaits_readiness() const
 bool ProgramInstance::has_worked(ProgramContext const& context) const
 {
     return is_service() ? is_ready()
-                        : context.observer.records_moved(origin_.client) != records_before_start_;
+                        : context.observer.records_handled(origin_.client) != records_before_start_;
 }
 
 std::string ProgramInstance::readiness_problem() const
@@ -219,7 +219,7 @@ void ProgramInstance::start(ProgramContext const& context)
     incarnation_ = context.cluster.engine().incarnation(plan_.node);
     paused_ = false;
     started_ = context.now();
-    records_before_start_ = context.observer.records_moved(origin_.client);
+    records_before_start_ = context.observer.records_handled(origin_.client);
     next_start_ = sim::Instant::never();
     excerpt_ = {};
     ports_.clear();

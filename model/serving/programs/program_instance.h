@@ -1,5 +1,6 @@
-// Keeps one instance of a program or service in step with its simulated client process. Actions
-// affect that process like any other; this class turns the changes into orders for the runner.
+// Keeps one instance of a user's program, or of a service such as a database, in step with its
+// simulated client process. Actions affect that process like any other; this class turns the
+// changes into orders for the runner, which controls the real process.
 #pragma once
 
 #include <cstdint>
@@ -42,15 +43,16 @@ public:
     // Empty unless it runs and listens on its port, or on that of instance 0.
     std::optional<std::uint16_t> open_port() const;
     bool is_ready() const;
-    // It runs and is not ready, although it has a readyPath or listened after an earlier start.
+    // True if it runs and is not ready, although it has a readyPath or listened after an earlier
+    // start.
     bool awaits_readiness() const;
     ExternalWorkload const& workload() const { return *workload_; }
     bool was_scheduled() const { return was_scheduled_; }
     std::string readiness_problem() const;
     bool was_started() const { return incarnation_ != 0; }
     sim::Instant started() const { return started_; }
-    // Since its last start, a program has fetched, written or committed, or a service has been
-    // ready.
+    // True if, since its last start, a program has fetched, written or committed, or a service has
+    // been ready.
     bool has_worked(ProgramContext const& context) const;
     bool is_retired() const { return retired_; }
     bool is_running() const { return state_ == State::running; }
@@ -89,7 +91,7 @@ private:
     State state_{State::down};
     std::uint32_t incarnation_{0};
     bool paused_{false};
-    std::set<std::uint16_t> ports_;  // On which this incarnation has listened.
+    std::set<std::uint16_t> ports_;  // The ports on which this incarnation has listened.
     bool has_printed_ready_{false};
     ReadinessProbe probe_;
     bool has_ever_listened_{false};
@@ -106,9 +108,9 @@ private:
     std::uint64_t tolerated_failures_{0};
     MessageParts first_failure_;
     MessageParts last_failure_;
-    sim::Duration last_uptime_{};  // Before that failure.
+    sim::Duration last_uptime_{};  // The uptime before the last failure.
     MessageParts crash_loop_;
-    MessageParts final_exit_;  // With status 0, if the user may not expect it.
+    MessageParts final_exit_;  // Describes an exit with status 0 that the user may not expect.
     std::uint64_t stop_timeouts_{0};
 };
 

@@ -27,7 +27,7 @@ bool program_failure_decides(Expect const& expect, std::string_view name)
 {
     return is_checked(expect, name) &&
            std::none_of(expect.allow.begin(), expect.allow.end(),
-                        [&](Allow const& one) { return one.violation == name; });
+                        [&](Allow const& entry) { return entry.violation == name; });
 }
 
 bool all_brokers_serve_topics(Cluster const& cluster)
@@ -194,7 +194,8 @@ void ProgramPhases::drain(ProgramContext const& context)
             instance.stop_permanently(context);
 }
 
-// Empty if all programs are ready. Callers avoid one that is not, so no failure would show it.
+// Empty if all programs are ready. Callers avoid an instance that is not ready, so no failed call
+// would reveal it.
 std::string ProgramPhases::describe_start_problem(ProgramContext const& context) const
 {
     if (context.rules() < ProgramRules::with_failure_shares || !programs_were_started_)
@@ -274,8 +275,8 @@ bool ProgramPhases::is_starting_during_outage(ProgramContext const& context,
         return false;
     std::vector<Deed> steps = context.cluster.deeds();
     sim::Instant const start = instance.started();
-    // A fault of its own processes takes nothing away that it needs, but a pause can cause
-    // timeouts.
+    // A fault in the program's own processes removes none of its dependencies, but a pause can
+    // cause timeouts.
     std::erase_if(steps, [&](Deed const& step) {
         return affects_only_processes_of(step.action, instance.workload_name()) &&
                (step.action.verb != Verb::pause || step.at < start);
@@ -301,7 +302,7 @@ void ProgramPhases::on_exit(ProgramContext const& context, ProgramInstance& inst
                                                      : ExitTime::ordinary);
     if (!failure)
         return;
-    if (instance.is_service()) {  // That says nothing about the programs.
+    if (instance.is_service()) {  // A service's exit says nothing about the programs.
         if (phase_ != Phase::finished)
             interruption_ = failure->parts;
         interrupt(context, "the service " + failure->parts.title);
@@ -424,9 +425,9 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
     if (failed_) {
         // Steps and simulated workloads that did not get their turn are consequences of the
         // failure.
-        std::erase_if(notices, [](Notice const& one) {
-            return one.name == "step-unfinished" || one.name == "step-never-came" ||
-                   one.name == "step-met-nobody" || one.name.starts_with("nothing-");
+        std::erase_if(notices, [](Notice const& notice) {
+            return notice.name == "step-unfinished" || notice.name == "step-never-came" ||
+                   notice.name == "step-met-nobody" || notice.name.starts_with("nothing-");
         });
         return;
     }

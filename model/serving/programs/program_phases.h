@@ -1,4 +1,5 @@
-// The phases of a run with programs, and the invariants program-failed and check-failed.
+// Drives the phases of a run with the user's programs and their services (such as databases), and
+// checks the invariants program-failed and check-failed.
 //
 // The services start once the topics exist, and the programs once the services are ready. After
 // run.duration all faults heal and the programs get time to catch up (drain). They are then
@@ -36,6 +37,7 @@ public:
     // Includes the observer's final checks.
     void check_end(ClientObserver const& observer, check::ClusterEnd const& end, Names const& names,
                    check::Verdicts& verdicts) const;
+    // The counts of input outcomes for each flow and HTTP workload.
     std::vector<check::Account> accounts(ClientObserver const& observer,
                                          FaultPeriods const& faults) const;
     void describe(ClientObserver const& observer, ExternalResult& external,
@@ -64,7 +66,7 @@ private:
     std::map<std::uint32_t, ProgramInstance> instances_;  // By client.
     std::vector<HttpCaller> callers_;
     RecoveryRounds recovery_;
-    std::set<std::uint16_t> ports_;  // Of the programs.
+    std::set<std::uint16_t> ports_;  // The ports of the programs.
     Phase phase_{Phase::faults};
     bool services_were_started_{false};
     bool programs_were_started_{false};
@@ -76,7 +78,7 @@ private:
     Expect const* expect_;  // In the scenario, which copies of the cluster share.
     bool failed_{false};    // A program's failure has ended the run.
     MessageParts interruption_;
-    std::string start_problem_;  // At the end of the drain phase.
+    std::string start_problem_;  // Why a program was not ready at the end of the drain phase.
     bool has_check_result_{false};
     Findings findings_;
     mutable std::vector<InputAssessment> assessments_;  // Set by accounts().

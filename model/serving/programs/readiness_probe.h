@@ -1,5 +1,5 @@
-// Polls the `readyPath` of one incarnation until it responds with 2xx. Like a container's health
-// check, it does not use the network.
+// Polls the `readyPath` of a program's process until it responds with 2xx. Like a container's
+// health check, it does not use the network.
 #pragma once
 
 #include <cstdint>

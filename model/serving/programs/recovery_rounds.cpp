@@ -155,7 +155,7 @@ void RecoveryRounds::begin_round(ProgramContext const& context, Instances const&
 {
     Scenario const& scenario = context.cluster.scenario();
     std::uint64_t const size = recovery_round_size(scenario);
-    // Only a flow shows what becomes of a record.
+    // Without a flow, nothing checks whether a record was processed.
     is_active_ = !scenario.application.flows.empty() && resume_producers(context, instances, size);
     for (HttpCaller& caller : callers)
         if (caller.has_called() &&
@@ -178,31 +178,31 @@ std::string RecoveryRounds::describe(std::vector<InputAssessment> const& assessm
         "that needs an HTTP workload or a producer without \"records\", "
         "a running program, the outputs of all earlier inputs, and time in application.drain";
     std::string reason;
-    for (InputAssessment const& one : assessments) {
-        if (!one.idle_instance.empty() && tests_instances_ && !one.is_failing)
+    for (InputAssessment const& assessment : assessments) {
+        if (!assessment.idle_instance.empty() && tests_instances_ && !assessment.is_failing)
             reason = fmt::format("{} serves none of the calls of \"{}\"; if it is meant to wait "
                                  "for a failover, declare the program's \"standbys\"",
-                                 one.idle_instance, flow_id_text(one.account.name));
-        if (!is_required_ || one.account.inputs.succeeded() == 0)
+                                 assessment.idle_instance, flow_id_text(assessment.account.name));
+        if (!is_required_ || assessment.account.inputs.succeeded() == 0)
             continue;
-        std::string const name = flow_id_text(one.account.name);
-        if (one.lacks_baseline && !one.account.is_degraded) {
+        std::string const name = flow_id_text(assessment.account.name);
+        if (assessment.lacks_baseline && !assessment.account.is_degraded) {
             std::string text =
                 fmt::format("some inputs of \"{}\" kept failing after all faults were healed, and "
                             "too few preceded the faults to show whether that is normal; raise the "
                             "rate, or begin the faults later",
                             name);
             // A dead letter is the normal outcome of an invalid input. A server error is not.
-            if (one.account.kind == check::Account::Kind::caller)
+            if (assessment.account.kind == check::Account::Kind::caller)
                 reason = std::move(text);
             else
                 notices.push_back({"recovery-not-tested", name, std::move(text)});
         }
-        if (one.ends_in_doubt)
+        if (assessment.ends_in_doubt)
             reason = fmt::format("the last inputs of \"{}\" failed, and too few followed the "
                                  "faults to test its recovery; {}",
                                  name, remedy);
-        else if (!one.has_recovery_inputs &&
+        else if (!assessment.has_recovery_inputs &&
                  std::ranges::none_of(assessments, &InputAssessment::is_failing))
             notices.push_back(
                 {"recovery-not-tested", name,

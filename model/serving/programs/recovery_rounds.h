@@ -1,5 +1,6 @@
-// Tests whether the programs work again after the faults. In the drain phase, HTTP callers and
-// simulated producers send rounds of a few more inputs, until they succeed or the time is up.
+// Tests whether the user's programs work again after the faults. In the drain phase, HTTP callers
+// and simulated producers send rounds of a few more inputs (recovery inputs), until they succeed or
+// the time is up.
 //
 // A round waits for the outputs of all earlier inputs. It thus neither overloads a slow program,
 // nor wakes one that would have left an input unfinished.
@@ -40,10 +41,10 @@ private:
 
     ProgramRules rules_{ProgramRules::original};  // Known from the drain phase on.
     bool is_required_{false};
-    bool tests_instances_{false};  // Also without faults.
+    bool tests_instances_{false};  // Each instance is tested, even in a run without faults.
     bool is_active_{false};
     std::uint64_t rounds_{0};
-    sim::Instant start_{sim::Instant::never()};  // Of the first round.
+    sim::Instant start_{sim::Instant::never()};  // The start of the first round.
     sim::Instant last_sent_;
     sim::Instant drain_end_;
     sim::Duration reserve_{};  // The end of the drain phase, which is left for the last outputs.

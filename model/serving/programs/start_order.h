@@ -1,4 +1,4 @@
-// Decides when instances start, and which of them can take calls.
+// Decides when the instances of programs start, and which of them can take HTTP calls.
 #pragma once
 
 #include <string>
@@ -7,8 +7,8 @@
 
 namespace odradek::kafka::serving {
 
-// The first entry of its `dependsOn` that is not ready, or nothing. A program needs one ready
-// instance, or the exit of all of them.
+// The first entry of the instance's `dependsOn` that is not ready, or an empty string. A program
+// counts as ready if one of its instances is, or if all have exited.
 std::string awaited_dependency(RecoveryRounds::Instances const& instances,
                                ProgramInstance const& instance);
 HttpCaller::Servers ready_servers(RecoveryRounds::Instances const& instances);

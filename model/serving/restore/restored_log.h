@@ -1,4 +1,4 @@
-// A decoded log, and the observations that put its records under the checkers.
+// A log decoded from saved state, and the observations that tell the checkers about its records.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ struct RestoredLog {
     Offset start;
     Offset end;
     std::vector<BatchRef> batches{};
-    std::vector<Offset> segments{};  // Their base offsets; at least one.
+    std::vector<Offset> segments{};  // The segments' base offsets; never empty.
 };
 
 // Reports the records as if `client` had sent them with acks=all just before the run.

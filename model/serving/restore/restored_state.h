@@ -11,7 +11,8 @@
 
 namespace odradek::kafka::restore {
 
-// It does not change, and clusters on several threads may read it.
+// Provides a SavedState and its batches. It does not change, and clusters on several threads may
+// read it.
 class StateSource {
 public:
     virtual ~StateSource() = default;

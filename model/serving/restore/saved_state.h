@@ -45,7 +45,7 @@ struct SavedBatch {
     std::int32_t records{0};  // Zero for a marker.
     bool starts_segment{false};
     std::uint32_t size_bytes{0};
-    std::uint64_t position{0};  // Of its bytes, in the file.
+    std::uint64_t position{0};  // The position of its bytes in the file.
 };
 
 struct SavedLog {

@@ -14,7 +14,7 @@ namespace odradek::kafka::restore {
 
 namespace {
 
-// It is below the saved end only if the leader has lost committed records.
+// The result is below the saved end only if the leader has lost committed records.
 Offset end_of_common_prefix(SavedLog const& saved, Log const& log)
 {
     Offset end = std::min(saved.end, log.end());
@@ -142,8 +142,9 @@ void StateCapture::follow_compaction(BrokerId broker, TopicPartition id, Offset 
 void StateCapture::copy_batches(TopicPartition id, Log const& log, Offset from, Offset to)
 {
     std::vector<LogSegment> const& segments = log.segments();
-    auto segment = std::partition_point(segments.begin() + 1, segments.end(),
-                                        [&](LogSegment const& one) { return one.base() <= from; });
+    auto segment =
+        std::partition_point(segments.begin() + 1, segments.end(),
+                             [&](LogSegment const& candidate) { return candidate.base() <= from; });
     for (--segment; segment != segments.end() && segment->base() < to; ++segment) {
         std::size_t i = search_back(segment->batches(), [&](StoredBatch const& stored) {
             return stored.batch->end_offset() <= from;

@@ -28,7 +28,7 @@ public:
 
     // Must be called before the next event, because a leader may crash in that event.
     void see(Observation const& observation);
-    // Afterwards, the entries so far describe a consistent state.
+    // After this call, the entries so far describe a consistent state.
     void write_metadata();
 
 private:

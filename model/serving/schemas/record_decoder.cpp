@@ -42,8 +42,9 @@ DecodedPart decode_unframed(std::vector<DeclaredSchema const*> const& declared,
                             std::string_view bytes)
 {
     DecodedPart result;
-    for (auto one = declared.rbegin(); one != declared.rend() && result.json.empty(); ++one)
-        if (auto const& [spec, sources, schema, message] = **one;
+    for (auto candidate = declared.rbegin(); candidate != declared.rend() && result.json.empty();
+         ++candidate)
+        if (auto const& [spec, sources, schema, message] = **candidate;
             spec.framing == SchemaSpec::Framing::none)
             if (DecodedPart attempt =
                     decode_with_schema(*schema, *spec.format, spec.name, bytes, &message);
@@ -162,9 +163,11 @@ DecodedPart RecordDecoder::decode(Part const& part, std::optional<std::string> c
 DecodedPart RecordDecoder::decode_external(Part const& part, std::int32_t id,
                                            std::string_view bytes) const
 {
-    auto const known = std::ranges::find_if(schemas_->declared, [&](DeclaredSchema const& one) {
-        return one.spec.framing == SchemaSpec::Framing::external && one.spec.id == id;
-    });
+    auto const known =
+        std::ranges::find_if(schemas_->declared, [&](DeclaredSchema const& candidate) {
+            return candidate.spec.framing == SchemaSpec::Framing::external &&
+                   candidate.spec.id == id;
+        });
     bool const is_known = known != schemas_->declared.end();
     DeclaredSchema const& declared = is_known ? *known : *part.declared.back();
     DecodedPart result =

@@ -1,4 +1,5 @@
-// Turns the keys and values of a topic into JSON, for flows, explanations and the check command.
+// Turns the keys and values of a topic into JSON, for the flow checks (see FlowChecker),
+// explanations and the check command.
 #pragma once
 
 #include <memory>
@@ -52,7 +53,8 @@ private:
     struct Part {
         std::string subject;
         std::vector<DeclaredSchema const*> declared;  // The latest is the last.
-        std::vector<std::string> pointers{};          // The IDs and filters of flows.
+        // The JSON pointers that flows use for IDs and filters.
+        std::vector<std::string> pointers{};
     };
 
     void add_pointers(FlowEndpoint const& endpoint, std::string const& topic);

@@ -276,7 +276,8 @@ private:
         Node list = array_node();
         for (auto const& [name, all] : registry_.subjects())
             if (name.starts_with(subject_prefix()) &&
-                std::ranges::any_of(all, [&](auto const& one) { return is_visible(one.second); }))
+                std::ranges::any_of(all,
+                                    [&](auto const& entry) { return is_visible(entry.second); }))
                 list.items.push_back(text_node(name));
         return page(std::move(list));
     }

@@ -39,7 +39,7 @@ private:
     std::map<ConnectionId, Connection> connections_;
 };
 
-// For these, the scenario must have a registry.
+// For these two functions, the scenario must have a registry.
 std::uint32_t registry_client(Situation const& cluster);  // An index into Cluster::clients().
 bool is_registry_listening(Situation const& cluster);
 

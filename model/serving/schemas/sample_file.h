@@ -1,4 +1,5 @@
-// Reads a file of samples, and separates each one into its key, value and headers.
+// Reads a file of sample records for a producer, and separates each into its key, value and
+// headers.
 #pragma once
 
 #include <optional>

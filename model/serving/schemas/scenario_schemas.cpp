@@ -205,8 +205,9 @@ private:
             });
         };
         record_.samples.has_keys =
-            !record_.key &&
-            std::ranges::any_of(patterns, [](auto const& one) { return one.key.has_value(); });
+            !record_.key && std::ranges::any_of(patterns, [](auto const& pattern) {
+                return pattern.key.has_value();
+            });
         if (record_.samples.has_keys && producer_.key.gen != KeySpec::Gen::none)
             throw FormatError(R"(the samples have keys, so remove the producer's "key")");
         if (producer_.key.gen == KeySpec::Gen::none && any_uses(TextTemplate::Fill::key))

@@ -1,4 +1,4 @@
-// The compiled schemas and templates of a scenario.
+// The compiled schemas and record templates of a scenario.
 #pragma once
 
 #include <map>
@@ -20,11 +20,11 @@ struct DeclaredSchema {
 };
 
 struct ScenarioSchemas final : CompiledSchemas {
-    std::vector<DeclaredSchema> declared;  // As Scenario::schemas.
+    std::vector<DeclaredSchema> declared;  // In the order of Scenario::schemas.
     std::map<std::string, std::shared_ptr<std::vector<RecordPattern> const>>
         patterns;                             // By workload.
     SchemaRegistry registry;                  // At the start of a run that restores nothing.
-    std::map<std::string, std::int32_t> ids;  // In that registry, by name.
+    std::map<std::string, std::int32_t> ids;  // The IDs in `registry`, by schema name.
 
     std::shared_ptr<RecordSource const> record_source(Scenario const& scenario,
                                                       Workload const& producer) const override;

@@ -335,9 +335,10 @@ SchemaFormat read_schema_type(Node const& object)
 std::vector<SchemaReference> read_schema_references(Node const& object)
 {
     std::vector<SchemaReference> references;
-    for (Node const& one : registry_list(object, "references"))
-        references.push_back({json_member_text(one, "name"), json_member_text(one, "subject"),
-                              registry_number(one, "version")});
+    for (Node const& reference : registry_list(object, "references"))
+        references.push_back({json_member_text(reference, "name"),
+                              json_member_text(reference, "subject"),
+                              registry_number(reference, "version")});
     if (references.size() >= max_schema_files)
         throw FormatLimitError(
             fmt::format("a schema can consist of at most {} files", max_schema_files));

@@ -48,7 +48,7 @@ public:
 
     struct Version {
         std::int32_t id{0};
-        bool is_deleted{false};  // Softly: it can still be read.
+        bool is_deleted{false};  // A soft deletion: the version can still be read.
     };
     using Versions = std::map<std::int32_t, Version>;
 
@@ -76,7 +76,8 @@ public:
 
     std::string to_json() const;
     static SchemaRegistry from_json(std::string_view text);  // Throws a FormatError.
-    // One line of JSON with all that followed an earlier changes(). Empty if that is too long ago.
+    // One line of JSON with the changes after `earlier`, a value of changes(). Empty if those
+    // changes are no longer kept.
     std::string changes_since(std::uint64_t earlier) const;
     // Ignores a line that is not newer than this state. Throws a FormatError.
     void apply_changes(std::string_view line);

@@ -110,8 +110,8 @@ public:
                     PartEncoder value)
         : patterns_(std::move(patterns)), key_(std::move(key)), value_(std::move(value))
     {
-        for (RecordPattern const& one : *patterns_)
-            has_mixed_keys_ |= one.key.has_value() != patterns_->front().key.has_value();
+        for (RecordPattern const& pattern : *patterns_)
+            has_mixed_keys_ |= pattern.key.has_value() != patterns_->front().key.has_value();
     }
 
     bool has_mixed_keys() const override { return has_mixed_keys_; }

@@ -1,4 +1,5 @@
-// The records of a producer whose template has a schema or a file of samples.
+// Generates the records of a producer whose template has a schema or a file of samples. A template
+// contains placeholders, such as {id}, which are filled for each record.
 #pragma once
 
 #include <cstddef>
@@ -21,14 +22,15 @@ struct JsonTemplate {
     bool truth{false};
     std::string literal{};  // Used if `text` is empty.
     TextTemplate text{};
-    std::vector<JsonTemplate> names{};  // Of an object's parts.
+    std::vector<JsonTemplate> names{};  // An object's member names, one for each part.
     std::vector<JsonTemplate> parts{};
     bool is_encoded{false};      // `literal` has the final bytes.
     bool keeps_defaults{false};  // It uses RecordSchema::encode_with_defaults().
 };
 
+// The template for one whole record.
 struct RecordPattern {
-    std::string place;  // Of its sample, or empty.
+    std::string place;  // The location of its sample, or empty.
     std::optional<JsonTemplate> key;
     std::optional<JsonTemplate> value;  // Empty for a tombstone.
     std::vector<std::pair<std::string, std::optional<JsonTemplate>>> headers;
@@ -39,6 +41,7 @@ struct RecordPattern {
 std::vector<RecordPattern> read_record_patterns(RecordTemplate const& record,
                                                 std::vector<SampleRecord> const& samples);
 
+// Encodes a record's key or value.
 struct PartEncoder {
     RecordSchemaRef schema;  // Null: a string is written as it is, and other JSON compactly.
     MessageIndexes message;

@@ -19,7 +19,7 @@ public:
     std::string record(std::string const& principal, AccessCheck const& check,
                        std::string const& request, sim::Instant now);
     void add_notices(std::vector<Notice>& notices) const;
-    // Without those that another one implies.
+    // The ACLs that the attempted operations need, except those that another ACL implies.
     std::set<std::vector<std::string>> required_acls() const;
 
 private:

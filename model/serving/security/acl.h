@@ -12,7 +12,7 @@
 
 namespace odradek::kafka::serving {
 
-// The values of these two are those of the wire protocol.
+// These two enums have the values of the wire protocol.
 enum class AclPattern : std::uint8_t { unknown, any, match, literal, prefixed };
 enum class AclPermission : std::uint8_t { unknown, any, deny, allow };
 

@@ -96,23 +96,24 @@ void AuthenticationChecker::finish(check::Verdicts& verdicts) const
         if (!is_near_close(failure))
             add(all, failure);
     std::vector<Repeated> failures;
-    for (auto const& [key, one] : all)
-        if (one.first.excuse != Excuse::any_request || !clients_.contains(one.first.client))
-            failures.push_back(one);
+    for (auto const& [key, repeated] : all)
+        if (repeated.first.excuse != Excuse::any_request ||
+            !clients_.contains(repeated.first.client))
+            failures.push_back(repeated);
     verdicts.exercised(invariant, clients_.size() + failures.size());
     if (failures.empty())
         return;
-    std::ranges::stable_sort(failures, {}, [](Repeated const& one) {
-        return std::pair{one.first.excuse >= Excuse::shutdown, one.first.time};
+    std::ranges::stable_sort(failures, {}, [](Repeated const& repeated) {
+        return std::pair{repeated.first.excuse >= Excuse::shutdown, repeated.first.time};
     });
     Failure const& first = failures.front().first;
     check::Violation violation{
         .count = 0, .what = first.message, .events = {first.event}, .time = first.time};
-    for (Repeated const& one : failures) {
-        violation.count += one.count;
-        if (&one.first != &first && violation.because.size() < max_further_messages)
+    for (Repeated const& repeated : failures) {
+        violation.count += repeated.count;
+        if (&repeated.first != &first && violation.because.size() < max_further_messages)
             violation.because.push_back(
-                fmt::format("{}: {}", sim::to_string(one.first.time), one.first.message));
+                fmt::format("{}: {}", sim::to_string(repeated.first.time), repeated.first.message));
     }
     verdicts.enable(Law::Judged::with_security);
     verdicts.violated(invariant, std::move(violation));

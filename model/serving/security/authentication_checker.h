@@ -1,4 +1,4 @@
-// Checks `authentication-failed`.
+// Checks the invariant authentication-failed, which reports the failed logins of real clients.
 #pragma once
 
 #include <cstdint>
@@ -14,11 +14,12 @@ namespace odradek::kafka::serving {
 
 class AuthenticationChecker {
 public:
+    // A reason why a failure may be harmless.
     enum class Excuse : std::uint8_t {
         none,
         later_login,  // The user's password has changed, and the client may still get the new one.
         shutdown,     // A client that closes gives up its TLS handshakes too.
-        any_request,  // It may have been a probe.
+        any_request,  // The connection may have been a probe.
     };
     struct Failure {
         std::uint32_t client{0};
@@ -30,7 +31,7 @@ public:
         std::uint64_t event{0};
     };
 
-    // A connection works from its first request on.
+    // A connection counts as working from its first request on.
     void on_first_request(std::uint32_t client) { clients_.insert(client); }
     void on_close_by_client(std::uint32_t client, sim::Instant time);
     void on_login(std::uint32_t client, std::string const& client_id, std::string const& user);
@@ -41,8 +42,8 @@ public:
         return !failures_.empty() && failures_.begin()->first.first == Excuse::none;
     }
     void finish(check::Verdicts& verdicts) const;
-    // The message of a handshake that was abandoned while its client closed working
-    // connections, which does not tell a shutdown from a rejected certificate. Empty: none.
+    // The message of a handshake that was abandoned while its client closed working connections,
+    // which does not tell a shutdown from a rejected certificate. Empty if there was none.
     std::string ambiguous_failure() const;
 
 private:
@@ -57,10 +58,11 @@ private:
     static bool add(Failures& failures, Failure failure);
 
     Failures failures_;
-    std::deque<Failure> undecided_;  // Recent ones that may yet be part of a shutdown.
+    std::deque<Failure> undecided_;  // Recent failures that may yet be part of a shutdown.
     std::string ambiguous_;
-    std::set<std::uint32_t> clients_;                    // Those that have sent a request.
-    std::map<std::uint32_t, sim::Instant> last_closes_;  // Of a working connection, by its client.
+    std::set<std::uint32_t> clients_;  // The clients that have sent a request.
+    // When each client last closed a working connection.
+    std::map<std::uint32_t, sim::Instant> last_closes_;
 };
 
 }  // namespace odradek::kafka::serving

@@ -19,7 +19,7 @@ struct AccessCheck {
     AclDecision decision{};
 };
 
-// A request carries the one from the moment when it left the client.
+// Each request carries an Authorizer with the ACLs from the time when it left the client.
 struct Authorizer {
     std::shared_ptr<SecurityState const> state;
     std::string user;

@@ -13,8 +13,8 @@
 
 namespace odradek::kafka::serving {
 
-// The transport verifies each token of a client, and replaces it with this result.
-// tools/manual/reference/results.md documents the encoding, which recordings contain.
+// The transport (tools/cli/serving) verifies each token of a client, and replaces it with this
+// result. tools/manual/reference/results.md documents the encoding, which recordings contain.
 struct SaslStep {
     enum class Outcome : std::uint8_t {
         malformed,
@@ -36,7 +36,7 @@ std::string encode_sasl_step(SaslStep const& step);
 // The broker's reaction to a request.
 struct Admission {
     enum class Kind : std::uint8_t {
-        serve,       // The handler responds. Those of SASL use the fields below.
+        serve,       // The handler responds. The SASL handlers use the fields below.
         refuse,      // The response reports `error` for the whole request.
         raw_token,   // The response is `token`, without a header.
         disconnect,  // There is no response.
@@ -55,8 +55,8 @@ class SaslSession {
 public:
     struct Result {
         Admission admission{};
-        std::string problem{};  // It continues a sentence about the client. Empty: there is none.
-        std::string user{};     // Whose password was accepted or rejected.
+        std::string problem{};  // A phrase that follows the client's name; empty if all is well.
+        std::string user{};     // The user whose password was accepted or rejected.
         bool has_expired{false};
     };
 

@@ -14,12 +14,12 @@
 
 namespace odradek::kafka::serving {
 
-// The scenario sets its entries again at every start, so only the others are saved.
+// The scenario sets its users and ACLs again at every start, so only those of clients are saved.
 enum class CreatedBy : std::uint8_t { scenario, client };
 
 inline constexpr std::int32_t min_scram_iterations = 4096;
 
-// Only the transport can interpret it.
+// A user's secret. Only the transport (tools/cli/serving) can interpret it.
 struct Credential {
     CreatedBy creator{};
     std::int32_t iterations{min_scram_iterations};

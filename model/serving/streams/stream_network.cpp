@@ -153,7 +153,7 @@ void StreamNetwork::enqueue(End& end, Segment::Kind kind, std::string const& byt
     pending_.insert(end.id);
 }
 
-// -- The life of an end
+// -- Opening and closing ends
 
 void StreamNetwork::close(End& end)
 {

@@ -1,5 +1,6 @@
-// Carries the TCP connections between programs, services and HTTP callers over the simulated
-// network. It knows no protocol: a request is the data that a client sends before a response.
+// Carries the TCP connections (streams) between programs, services and HTTP callers over the
+// simulated network. It knows no protocol: a request is the data that a client sends before a
+// response.
 #pragma once
 
 #include <cstdint>
@@ -32,7 +33,7 @@ public:
     ConnectionId open_local_stream(std::uint32_t server, std::uint16_t port);
     std::vector<ExternalOutput> take_outputs() { return std::exchange(outputs_, {}); }
 
-    // Returns false if the event, which is of the engine's last process, concerns no stream.
+    // The event belongs to the process that ran last. Returns false if it concerns no stream.
     bool on_event(World const& world, WireEvent const& event,
                   std::vector<Observation>& observations);
     // Closes the ends whose process or connection is gone.
@@ -52,7 +53,8 @@ private:
         std::string bytes;
     };
 
-    // The two ends are independent, because data can outlive the end that sent it.
+    // One end of a stream. The two ends are independent, because data can outlive the end that sent
+    // it.
     struct End {
         enum class State : std::uint8_t { created, connecting, open };
 
@@ -64,12 +66,13 @@ private:
         std::uint16_t port{0};
         State state{};
         bool is_closing{false};
-        bool is_silenced{false};  // By a fault. TCP delivers nothing after a lost segment.
+        // A fault has dropped a segment. TCP delivers nothing after a lost segment.
+        bool is_silenced{false};
         std::vector<sim::Ref<Segment>> unsent{};
         std::vector<sim::Note> notes{};
         // Only at the server end.
         RequestId connection{};
-        std::string request{};  // Its start, until the response begins.
+        std::string request{};  // The start of the request, until the response begins.
         std::optional<ServiceRequest> response{};
     };
 
@@ -86,7 +89,7 @@ private:
 
     std::map<ConnectionId, End> ends_;
     std::map<std::pair<NodeId, std::uint16_t>, ConnectionId> by_channel_;
-    std::set<ConnectionId> pending_;  // They need to connect, send or close.
+    std::set<ConnectionId> pending_;  // The ends that need to connect, send or close.
     std::set<ConnectionId> local_ends_;
     std::uint16_t last_channel_{0};
     ConnectionId next_simulated_{first_simulated_stream};

@@ -30,7 +30,7 @@ struct RequestPayload : WirePayload {
 struct DispatchPayload : WirePayload {
     sim::Ref<RequestPayload> request;
     Message message;
-    bool refused{false};  // By the handler, so no role has seen it.
+    bool refused{false};  // The handler refused it, so no part of the broker has seen it.
 };
 
 struct ResponsePayload : WirePayload {

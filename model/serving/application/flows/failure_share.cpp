@@ -4,7 +4,7 @@
 
 namespace odradek::kafka::serving {
 
-void FailureShare::add(InputResult const& input, Period period)
+void FailureRateTracker::add(InputResult const& input, Period period)
 {
     if (period == Period::recovery) {
         recovery_.push_back(&input);
@@ -21,20 +21,20 @@ void FailureShare::add(InputResult const& input, Period period)
         ++*successes_since_failure_;
 }
 
-std::span<InputResult const* const> FailureShare::late_inputs() const
+std::span<InputResult const* const> FailureRateTracker::late_inputs() const
 {
     return std::span{recovery_}.subspan(recovery_.size() / 2);
 }
 
-FailureShare::Sample FailureShare::late_sample() const
+FailureRateTracker::Sample FailureRateTracker::late_sample() const
 {
     auto const late = late_inputs();
     return {std::ssize(late),
             std::ssize(late) - std::ranges::count_if(late, &InputResult::has_succeeded)};
 }
 
-// A two-proportion z-test. The share must also have doubled.
-bool FailureShare::exceeds_a_baseline(std::int64_t squared_deviations) const
+// A two-proportion z-test. The failure rate must also have doubled.
+bool FailureRateTracker::exceeds_a_baseline(std::int64_t min_z_score_squared) const
 {
     constexpr std::int64_t min_inputs = 10;
     Sample const late = late_sample();
@@ -43,17 +43,17 @@ bool FailureShare::exceeds_a_baseline(std::int64_t squared_deviations) const
         std::int64_t const rise = late.per_mille() - early.per_mille();
         return early.inputs >= min_inputs && rise > early.per_mille() &&
                rise * rise * (early.inputs * late.inputs / both.inputs) >=
-                   squared_deviations * both.per_mille() * (1000 - both.per_mille());
+                   min_z_score_squared * both.per_mille() * (1000 - both.per_mille());
     });
 }
 
-bool FailureShare::began_without_failures() const
+bool FailureRateTracker::began_without_failures() const
 {
     return baselines_.empty() || baselines_.front().failures == 0;
 }
 
-// True if the last successes had a chance below 1 in `odds`, at the share that preceded them.
-bool FailureShare::have_failures_stopped(std::int64_t odds) const
+// True if the latest run of successes has a probability below 1/n at the earlier failure rate.
+bool FailureRateTracker::have_failures_stopped(std::int64_t one_in_n) const
 {
     constexpr std::int64_t certain = 1'000'000'000;
     Sample before = late_sample();
@@ -63,21 +63,21 @@ bool FailureShare::have_failures_stopped(std::int64_t odds) const
     std::int64_t chance = certain;
     for (std::int64_t i = 0; i < *successes_since_failure_; ++i)
         chance = chance * (1000 - before.per_mille()) / 1000;
-    return chance * odds < certain;
+    return chance * one_in_n < certain;
 }
 
-bool FailureShare::has_recent_failure() const
+bool FailureRateTracker::has_recent_failure() const
 {
     constexpr std::int64_t recent_inputs = 20;
     return successes_since_failure_.value_or(recent_inputs) < recent_inputs;
 }
 
-bool FailureShare::may_have_increased() const
+bool FailureRateTracker::may_have_increased() const
 {
     return !have_failures_stopped(100'000) && (began_without_failures() || exceeds_a_baseline(4));
 }
 
-FailureShare::Change FailureShare::change() const
+FailureRateTracker::Change FailureRateTracker::change() const
 {
     constexpr std::int64_t min_failures = 10;
     if (late_sample().failures < min_failures || have_failures_stopped(1000))

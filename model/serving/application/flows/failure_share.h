@@ -1,5 +1,6 @@
-// Finds a program that recovers only in part, such as one with a broken connection in its pool. A
-// program may always fail some inputs, so the share after healing is compared with an earlier one.
+// Detects a program that recovers only in part, such as one with a broken connection in its pool. A
+// program may always fail some inputs, so the failure rate after the faults end is compared with an
+// earlier rate. input_history.h defines recovery inputs.
 #pragma once
 
 #include <cstdint>
@@ -10,13 +11,13 @@
 
 namespace odradek::kafka::serving {
 
-// The inputs of one sender, in order. They must outlive it.
-class FailureShare {
+// Tracks one sender's input results, added in order. The results must outlive this object.
+class FailureRateTracker {
 public:
     enum class Period : std::uint8_t { healthy, disturbed, recovery };
     enum class Change : std::uint8_t {
         none,
-        unknown,  // Inputs keep failing and none did at first, but those were too few.
+        unknown,  // Inputs keep failing, but the failure-free baseline is too small to compare.
         increased,
     };
 
@@ -24,7 +25,7 @@ public:
 
     Change change() const;
     bool has_recent_failure() const;
-    bool may_have_increased() const;  // More recovery inputs can tell.
+    bool may_have_increased() const;  // The result is open until more inputs arrive.
     // The second half of the recovery inputs. The first half may include the recovery itself.
     std::span<InputResult const* const> late_inputs() const;
 
@@ -37,11 +38,12 @@ private:
     };
 
     Sample late_sample() const;
-    bool exceeds_a_baseline(std::int64_t squared_deviations) const;
+    bool exceeds_a_baseline(std::int64_t min_z_score_squared) const;
     bool began_without_failures() const;
-    bool have_failures_stopped(std::int64_t odds) const;
+    bool have_failures_stopped(std::int64_t one_in_n) const;
 
-    // Each has all healthy inputs up to a fault, because any fault may have done the damage.
+    // One cumulative sample of fault-free inputs before each fault, because any fault may have done
+    // the damage.
     std::vector<Sample> baselines_;
     Period last_period_{Period::disturbed};
     std::vector<InputResult const*> recovery_;

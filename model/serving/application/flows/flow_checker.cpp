@@ -22,49 +22,50 @@ constexpr sim::Duration flow_buffer_wait{10'000'000'000};
 constexpr std::uint64_t max_mean_inputs_per_id = 3;
 
 // Returns the number of committed items that have an ID, and reports the others.
-std::uint64_t count_identified_items(FlowReview& review, ItemStream const& stream)
+std::uint64_t count_identified_items(FlowCheckContext& context, ItemStream const& stream)
 {
     std::uint64_t count = 0;
-    FlowReview::Items unreadable;
+    FlowCheckContext::Items unreadable;
     for (FlowItem const& item : stream.items()) {
-        if (!item.is_committed() || (item.fails_filter && &stream != &review.output))
+        if (!item.is_committed() || (item.fails_filter && &stream != &context.output))
             continue;
         if (!item.id.empty())
             ++count;
         else if (!item.is_tombstone)
             unreadable.push_back(&item);
         else
-            review.findings.notice("flow-tombstones", stream.endpoint().topic,
-                                   review.place(item) + " is a tombstone, and has no ID to check");
+            context.findings.notice("flow-tombstones", stream.endpoint().topic,
+                                    context.place(item) +
+                                        " is a tombstone, and has no ID to check");
     }
-    if (&stream != &review.input)
-        review.unreadable_outputs += unreadable.size();
+    if (&stream != &context.input)
+        context.unreadable_outputs += unreadable.size();
     if (!unreadable.empty() && !unreadable.front()->decoding_problem.empty())
-        review.set_inconclusive(fmt::format(
+        context.set_inconclusive(fmt::format(
             "cannot read the ID of {} of {} records: in {}, {}; if some values are malformed on "
             "purpose, put the ID into a header",
-            unreadable.size(), unreadable.size() + count, review.place(*unreadable.front()),
+            unreadable.size(), unreadable.size() + count, context.place(*unreadable.front()),
             unreadable.front()->decoding_problem));
     else if (!unreadable.empty())
-        review.set_inconclusive(fmt::format(
+        context.set_inconclusive(fmt::format(
             "finds no ID at `{}` in {} of {} records: {} has {}; set \"id\" to a location that "
             "every record has, such as a header if some values are malformed on purpose",
             flow_id_text(stream.endpoint().id), unreadable.size(), unreadable.size() + count,
-            review.place(*unreadable.front()), unreadable.front()->sample));
+            context.place(*unreadable.front()), unreadable.front()->sample));
     return count;
 }
 
-void check_flow_inputs(FlowReview& review)
+void check_flow_inputs(FlowCheckContext& context)
 {
-    ItemStream const& input = review.input;
-    if (review.totals.inputs == 0)
-        review.set_inconclusive("has no input: " + (input.by_id().empty() ? input.why_empty()
-                                                    : input.is_topic()
-                                                        ? "no record was committed"
-                                                        : "no call succeeded; the first one " +
-                                                              input.items().front().sample));
-    FlowReview::Items repeated;
-    FlowReview::Items lost;
+    ItemStream const& input = context.input;
+    if (context.totals.inputs == 0)
+        context.set_inconclusive("has no input: " + (input.by_id().empty() ? input.why_empty()
+                                                     : input.is_topic()
+                                                         ? "no record was committed"
+                                                         : "no call succeeded; the first one " +
+                                                               input.items().front().sample));
+    FlowCheckContext::Items repeated;
+    FlowCheckContext::Items lost;
     for (FlowItem const& item : input.items()) {
         FlowItem const* const first = input.first_committed(item.id);
         if (first != nullptr && first != &item && item.is_committed())
@@ -72,46 +73,47 @@ void check_flow_inputs(FlowReview& review)
         else if (first == nullptr && !item.id.empty() && item.is_record() && item.permits_output())
             lost.push_back(&item);
     }
-    review.notice("flow-inputs-repeated",
-                  "an ID with several inputs needs one output, and may have one for each input",
-                  repeated);
-    review.notice("flow-inputs-lost", "inputs that Kafka lost need no output", lost);
-    std::uint64_t const distinct = review.totals.inputs - repeated.size();
-    if (review.totals.inputs > max_mean_inputs_per_id * distinct)
-        review.set_inconclusive(fmt::format(
+    context.notice("flow-inputs-repeated",
+                   "an ID with several inputs needs one output, and may have one for each input",
+                   repeated);
+    context.notice("flow-inputs-lost", "inputs that Kafka lost need no output", lost);
+    std::uint64_t const distinct = context.totals.inputs - repeated.size();
+    if (context.totals.inputs > max_mean_inputs_per_id * distinct)
+        context.set_inconclusive(fmt::format(
             "cannot tell its {} inputs apart (distinct IDs: {}, such as `{}`); use a unique ID",
-            review.totals.inputs, distinct, flow_id_text(repeated.front()->id)));
+            context.totals.inputs, distinct, flow_id_text(repeated.front()->id)));
 }
 
-void review_flow(FlowReview& review)
+void run_flow_checks(FlowCheckContext& context)
 {
-    review.totals.name = review.flow.name;
-    if (review.output.is_full() || std::any_of(review.sources.begin(), review.sources.end(),
-                                               [](auto const* one) { return one->is_full(); }))
-        return review.set_inconclusive(
+    context.totals.name = context.flow.name;
+    if (context.output.is_full() ||
+        std::any_of(context.sources.begin(), context.sources.end(),
+                    [](auto const* source) { return source->is_full(); }))
+        return context.set_inconclusive(
             fmt::format("has reached the limit of {} items; shorten the run or lower the rate",
                         ItemStream::max_items));
-    std::vector<ItemStream const*> streams = review.sources;
-    streams.insert(streams.end(), {&review.output, review.dead_letters});
+    std::vector<ItemStream const*> streams = context.sources;
+    streams.insert(streams.end(), {&context.output, context.dead_letters});
     for (ItemStream const* const stream : streams)
         if (stream != nullptr && !stream->query_problem().empty())
-            return review.set_inconclusive(stream->query_problem());
-    if (review.dead_letters != nullptr)
-        count_identified_items(review, *review.dead_letters);
-    review.totals.inputs = count_identified_items(review, review.input);
-    review.totals.outputs = count_identified_items(review, review.output);
-    check_undecodable_outputs(review);
-    check_flow_inputs(review);
-    check_missing_outputs(review);
-    check_duplicated_outputs(review);
-    check_duplicated_dead_letters(review);
-    check_outputs_without_input(review);
-    if (std::string const hint = review.mismatch_hint(); !hint.empty())
-        review.set_inconclusive("has no output for any input: " + hint);
-    else if (review.totals.outputs == 0)
-        review.set_inconclusive("has no committed output");
-    if (review.flow.in_key_order)
-        check_output_order(review);
+            return context.set_inconclusive(stream->query_problem());
+    if (context.dead_letters != nullptr)
+        count_identified_items(context, *context.dead_letters);
+    context.totals.inputs = count_identified_items(context, context.input);
+    context.totals.outputs = count_identified_items(context, context.output);
+    check_undecodable_outputs(context);
+    check_flow_inputs(context);
+    check_missing_outputs(context);
+    check_duplicated_outputs(context);
+    check_duplicated_dead_letters(context);
+    check_outputs_without_input(context);
+    if (std::string const hint = context.mismatch_hint(); !hint.empty())
+        context.set_inconclusive("has no output for any input: " + hint);
+    else if (context.totals.outputs == 0)
+        context.set_inconclusive("has no committed output");
+    if (context.flow.in_key_order)
+        check_output_order(context);
 }
 
 }  // namespace
@@ -137,11 +139,11 @@ FlowChecker::FlowChecker(Scenario const& scenario) : drain_(scenario.application
         query_streams_.push_back(stream_of(query));
 }
 
-void FlowChecker::see(Context const& context, Observation const& observation)
+void FlowChecker::observe(Context const& context, Observation const& observation)
 {
     for (ItemStream& stream : streams_)
-        stream.see(context, observation);
-    programs_.commits.see(context, observation);
+        stream.observe(context, observation);
+    programs_.commits.observe(context, observation);
 }
 
 void FlowChecker::on_batch(Context const& context, std::string const& topic,
@@ -207,8 +209,8 @@ void FlowChecker::on_drain_end(Context const& context)
 
 bool FlowChecker::expects_outputs() const
 {
-    return std::any_of(flows_.begin(), flows_.end(), [](TrackedFlow const& one) {
-        return one.flow.delivery != Flow::Delivery::at_most_once;
+    return std::any_of(flows_.begin(), flows_.end(), [](TrackedFlow const& tracked) {
+        return tracked.flow.delivery != Flow::Delivery::at_most_once;
     });
 }
 
@@ -276,7 +278,7 @@ bool FlowChecker::has_stages() const
     return std::any_of(flows_.begin(), flows_.end(), [&](TrackedFlow const& tracked) {
         using enum FlowEndpoint::Kind;
         return (tracked.flow.input.kind() == record || tracked.flow.input.kind() == line) &&
-               !programs_.third_topic(tracked.flow).empty();
+               !programs_.topic_outside_flow(tracked.flow).empty();
     });
 }
 
@@ -318,26 +320,26 @@ std::vector<ItemStream const*> FlowChecker::related_streams(TrackedFlow const& t
     return related;
 }
 
-FlowReview FlowChecker::new_review(TrackedFlow const& tracked, Names const& names,
-                                   Findings& findings) const
+FlowCheckContext FlowChecker::new_check_context(TrackedFlow const& tracked, Names const& names,
+                                                Findings& findings) const
 {
-    FlowReview review{tracked.flow,
-                      streams_[tracked.input],
-                      streams_[tracked.output],
-                      {},
-                      tracked.dead_letters ? &streams_[*tracked.dead_letters] : nullptr,
-                      related_streams(tracked),
-                      programs_,
-                      names,
-                      findings};
+    FlowCheckContext context{tracked.flow,
+                             streams_[tracked.input],
+                             streams_[tracked.output],
+                             {},
+                             tracked.dead_letters ? &streams_[*tracked.dead_letters] : nullptr,
+                             related_streams(tracked),
+                             programs_,
+                             names,
+                             findings};
     for (TrackedFlow const& other : flows_) {
         ItemStream const* const input = &streams_[other.input];
-        if (other.output == tracked.output && std::ranges::count(review.sources, input) == 0)
-            review.sources.push_back(input);
+        if (other.output == tracked.output && std::ranges::count(context.sources, input) == 0)
+            context.sources.push_back(input);
         if (other.output != tracked.output && other.dead_letters == tracked.dead_letters)
-            review.dead_letter_sharers.emplace_back(input, &streams_[other.output]);
+            context.dead_letter_sharers.emplace_back(input, &streams_[other.output]);
     }
-    return review;
+    return context;
 }
 
 std::vector<InputHistory> FlowChecker::current_histories(Names const& names) const
@@ -346,7 +348,8 @@ std::vector<InputHistory> FlowChecker::current_histories(Names const& names) con
     std::vector<InputHistory> histories;
     histories.reserve(flows_.size());
     for (TrackedFlow const& tracked : flows_)
-        histories.push_back(new_review(tracked, names, unused).history(check::InputOutcome::lost));
+        histories.push_back(
+            new_check_context(tracked, names, unused).history(check::InputOutcome::lost));
     return histories;
 }
 
@@ -355,23 +358,23 @@ void FlowChecker::finish(Names const& names, Findings& findings) const
     totals_.clear();
     histories_.clear();
     inconclusive_reason_.clear();
-    decltype(FlowReview::missing_inputs) missing_inputs;
+    decltype(FlowCheckContext::missing_inputs) missing_inputs;
     for (TrackedFlow const& tracked : flows_) {
-        FlowReview review = new_review(tracked, names, findings);
-        review.missing_inputs.swap(missing_inputs);
-        review_flow(review);
-        review.missing_inputs.swap(missing_inputs);
+        FlowCheckContext context = new_check_context(tracked, names, findings);
+        context.missing_inputs.swap(missing_inputs);
+        run_flow_checks(context);
+        context.missing_inputs.swap(missing_inputs);
         InputHistory& history =
-            histories_.emplace_back(review.history(check::InputOutcome::unknown));
-        if (!review.inconclusive_reason.empty())
+            histories_.emplace_back(context.history(check::InputOutcome::unknown));
+        if (!context.inconclusive_reason.empty())
             history.discard_evidence();
         check::OutcomeCounts const counts = history.counts();
-        review.totals.inputs = counts.total();
-        review.totals.missing = counts[check::InputOutcome::lost];
-        review.totals.duplicated = counts[check::InputOutcome::repeated];
-        totals_.push_back(review.totals);
+        context.totals.inputs = counts.total();
+        context.totals.missing = counts[check::InputOutcome::lost];
+        context.totals.duplicated = counts[check::InputOutcome::repeated];
+        totals_.push_back(context.totals);
         if (inconclusive_reason_.empty())
-            inconclusive_reason_ = review.inconclusive_reason;
+            inconclusive_reason_ = context.inconclusive_reason;
     }
 }
 

@@ -1,4 +1,5 @@
-// Checks the scenario's flows: each input yields its output as often as declared, and in key order.
+// Checks the scenario's flows. A flow requires each input to yield an output with the same ID, as
+// often as declared and optionally in key order.
 #pragma once
 
 #include <cstdint>
@@ -26,8 +27,8 @@ public:
 
     explicit FlowChecker(Scenario const& scenario);
 
-    void see(Context const& context, Observation const& observation);
-    // After the batch has been identified.
+    void observe(Context const& context, Observation const& observation);
+    // Call after ClientObserver::identify().
     void on_batch(Context const& context, std::string const& topic, ClientBatch const& parsed);
     void on_dispatched(Context const& context, Message const& request);
     void on_response(Context const& context, Message const& request, Message const& response);
@@ -43,20 +44,21 @@ public:
 
     // False if every flow is at-most-once: then has_caught_up() says nothing about the programs.
     bool expects_outputs() const;
-    // Every required output exists, except for the latest inputs of a source that keeps running.
+    // True if every required output exists, except for the latest inputs of a source that keeps
+    // running.
     bool has_caught_up(sim::Instant now) const;
-    // Some outputs are required, and none is known to be overdue.
+    // True if some outputs are required, and none is known to be overdue.
     bool is_complete(sim::Instant now) const;
-    bool has_stages() const;  // A flow has a ProgramActivity::third_topic().
-    // The latest line or row for a record, or any output for a call or row. A consumer's requests
-    // do not show this progress.
+    bool has_stages() const;  // Programs also write to a topic outside some flow.
+    // The time of the latest output that a consumer's requests do not show: a line or row for an
+    // input record, or any output for a call or row.
     sim::Instant last_output_line() const;
     std::set<std::string> input_topics() const;
     bool is_consumer(std::uint32_t client) const { return programs_.consumers.contains(client); }
     std::vector<InputHistory> current_histories(Names const& names) const;
 
     void finish(Names const& names, Findings& findings) const;
-    // These three follow finish().
+    // These three are valid after finish().
     std::vector<InputHistory> const& histories() const { return histories_; }
     void describe(ExternalResult& external) const { external.flows = totals_; }
     std::string inconclusive_reason() const { return inconclusive_reason_; }
@@ -67,7 +69,7 @@ private:
         std::size_t input{0};  // These three are indexes into streams_.
         std::size_t output{0};
         std::optional<std::size_t> dead_letters{};
-        // The number of leading inputs that wait for nothing, valid until the next election.
+        // The number of leading inputs that need no further output, valid until the next election.
         mutable std::size_t settled_inputs{0};
         mutable std::uint64_t elections{0};
         mutable sim::Instant buffer_expected_until{};
@@ -75,7 +77,8 @@ private:
 
     FlowItem const* oldest_waiting_input(TrackedFlow const& tracked) const;
     std::vector<ItemStream const*> related_streams(TrackedFlow const& tracked) const;
-    FlowReview new_review(TrackedFlow const& tracked, Names const& names, Findings& findings) const;
+    FlowCheckContext new_check_context(TrackedFlow const& tracked, Names const& names,
+                                       Findings& findings) const;
     bool has_caught_up(TrackedFlow const& tracked, sim::Instant now) const;
 
     sim::Duration drain_;

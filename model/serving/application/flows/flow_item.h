@@ -1,4 +1,5 @@
-// One record, printed line, HTTP call or row at an end of a flow.
+// An item is one input or output of a flow (see flow_checker.h): a record, a printed line, an HTTP
+// call or a database row.
 #pragma once
 
 #include <cstdint>
@@ -32,19 +33,20 @@ struct FlowItem {
     // These four describe a record with a schema.
     std::string decoded{};  // Its key and value, printable.
     std::string decoding_problem{};
-    bool is_invalid{false};    // It contradicts a declared schema.
-    bool fails_filter{false};  // It is kept, without an ID, only because it is invalid.
-    bool was_fetched{false};   // By a program.
+    bool is_invalid{false};  // It contradicts a declared schema.
+    // The flow's filter excludes it. It is kept, without an ID, only because it is invalid.
+    bool fails_filter{false};
+    bool was_fetched{false};  // By a program.
     bool was_compacted{false};
     sim::Instant readable{sim::Instant::never()};  // When the last stable offset first passed it.
-    sim::Instant removed{sim::Instant::never()};   // From any replica, by deletion or compaction.
+    sim::Instant removed{sim::Instant::never()};   // When any replica deleted or compacted it.
 
     bool is_record() const { return kind == FlowEndpoint::Kind::record; }
     bool is_line() const { return kind == FlowEndpoint::Kind::line; }
     bool is_call() const { return kind == FlowEndpoint::Kind::call; }
     bool is_row() const { return kind == FlowEndpoint::Kind::row; }
     bool is_committed() const { return state == State::committed; }
-    // A correct consumer may have processed it, even if Kafka has lost it since.
+    // True if a correct consumer may have processed it, even if Kafka has lost it since.
     bool permits_output() const
     {
         return is_committed() || readable != sim::Instant::never() ||

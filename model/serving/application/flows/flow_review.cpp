@@ -11,7 +11,7 @@ namespace odradek::kafka::serving {
 std::string flow_time_text(sim::Instant time) { return check::to_ms(time - sim::Instant{}); }
 std::string flow_id_text(std::string const& id) { return printable_line(id, 64); }
 
-InputHistory FlowReview::history(check::InputOutcome pending) const
+InputHistory FlowCheckContext::history(check::InputOutcome pending) const
 {
     using check::InputOutcome;
     InputHistory found{check::Account::Kind::flow, flow.name};
@@ -49,7 +49,7 @@ InputHistory FlowReview::history(check::InputOutcome pending) const
     return found;
 }
 
-check::Moment FlowReview::moment(FlowItem const& item) const
+check::Moment FlowCheckContext::write_time(FlowItem const& item) const
 {
     std::vector<ItemStream const*> streams{&input, &output};
     streams.insert(streams.end(), related.begin(), related.end());
@@ -59,12 +59,12 @@ check::Moment FlowReview::moment(FlowItem const& item) const
     return item.written;
 }
 
-std::string FlowReview::name(FlowItem const& item) const
+std::string FlowCheckContext::name(FlowItem const& item) const
 {
     return flow_id_text(flow.name) + " " + flow_id_text(item.id);
 }
 
-std::string FlowReview::place(FlowItem const& item) const
+std::string FlowCheckContext::place(FlowItem const& item) const
 {
     if (item.is_row())
         return "a row";
@@ -75,7 +75,7 @@ std::string FlowReview::place(FlowItem const& item) const
                : fmt::format("{} offset {}", names.partition(item.partition), item.offset.value);
 }
 
-std::string FlowReview::origin(FlowItem const& item) const
+std::string FlowCheckContext::origin(FlowItem const& item) const
 {
     if (item.is_row())
         return place(item);
@@ -83,7 +83,7 @@ std::string FlowReview::origin(FlowItem const& item) const
                        names.client(item.client));
 }
 
-std::string FlowReview::list(Items const& items) const
+std::string FlowCheckContext::list(Items const& items) const
 {
     std::size_t const shown = std::min<std::size_t>(items.size(), 5);
     std::string text = name(*items.front());
@@ -92,14 +92,14 @@ std::string FlowReview::list(Items const& items) const
     return shown == items.size() ? text : fmt::format("{} and {} more", text, items.size() - shown);
 }
 
-std::string FlowReview::output_verb() const
+std::string FlowCheckContext::output_verb() const
 {
     std::string const& line = flow.output.line;
     std::string const word = line.substr(0, line.find_first_not_of("abcdefghijklmnopqrstuvwxyz"));
     return word.ends_with("ed") && line.starts_with(word + " {id}") ? word : "";
 }
 
-std::string FlowReview::mismatch_hint() const
+std::string FlowCheckContext::mismatch_hint() const
 {
     if (output.by_id().empty())
         return output.why_empty();
@@ -122,8 +122,8 @@ void add_clause(check::Violation& violation, std::string const& clause)
     violation.parts.detail += (violation.parts.detail.empty() ? "" : "; ") + clause;
 }
 
-check::Violation FlowReview::violation(Items const& items, check::Moment at,
-                                       MessageParts parts) const
+check::Violation FlowCheckContext::violation(Items const& items, check::Moment at,
+                                             MessageParts parts) const
 {
     FlowItem const& first = *items.front();
     check::Violation found =
@@ -141,7 +141,7 @@ check::Violation FlowReview::violation(Items const& items, check::Moment at,
 }
 
 // Verdicts keeps one violation per invariant and partition, which must name every failed flow.
-void FlowReview::report(LawId invariant, check::Violation found) const
+void FlowCheckContext::report(LawId invariant, check::Violation found) const
 {
     found.signature = flow.name;
     if (check::Violation* const earlier = findings.verdicts.find(invariant, found.partition)) {
@@ -151,14 +151,14 @@ void FlowReview::report(LawId invariant, check::Violation found) const
     findings.verdicts.violated(invariant, std::move(found));
 }
 
-void FlowReview::notice(char const* notice_name, char const* what, Items const& items) const
+void FlowCheckContext::notice(char const* notice_name, char const* what, Items const& items) const
 {
     if (!items.empty())
         findings.notice(notice_name, flow_id_text(flow.name),
                         fmt::format("{}: {}", what, list(items)));
 }
 
-void FlowReview::set_inconclusive(std::string const& reason)
+void FlowCheckContext::set_inconclusive(std::string const& reason)
 {
     if (inconclusive_reason.empty())
         inconclusive_reason = fmt::format("the flow \"{}\" {}", flow_id_text(flow.name), reason);

@@ -1,4 +1,5 @@
-// The evidence and the results of one flow at the end of a run, and the wording of its messages.
+// The data for checking one flow at the end of a run, and the formatting of its violations. A flow
+// requires each input to yield an output with the same ID.
 #pragma once
 
 #include <map>
@@ -14,7 +15,7 @@
 
 namespace odradek::kafka::serving {
 
-struct FlowReview {
+struct FlowCheckContext {
     using Items = std::vector<FlowItem const*>;
 
     Flow const& flow;
@@ -22,7 +23,8 @@ struct FlowReview {
     ItemStream const& output;
     std::vector<ItemStream const*> sources;  // The distinct inputs of all flows with this output.
     ItemStream const* dead_letters;          // Or null.
-    std::vector<ItemStream const*> related;  // The other ends of the flows that share one of ours.
+    // For each flow that shares an endpoint with this one, its other endpoint.
+    std::vector<ItemStream const*> related;
     ProgramActivity const& programs;
     Names const& names;
     Findings& findings;
@@ -30,31 +32,34 @@ struct FlowReview {
     std::vector<std::pair<ItemStream const*, ItemStream const*>> dead_letter_sharers{};
     // By ID, for the inputs that the checks have found to be repeated, skipped or lost.
     std::map<std::string, check::InputOutcome> outcomes{};
-    // By event and ID, including those of the earlier flows.
+    // The event number of the write and the ID of each input without an output, including those of
+    // the flows that were checked earlier.
     std::set<std::pair<std::uint64_t, std::string>> missing_inputs{};
     FlowTotals totals{};
     std::uint64_t unreadable_outputs{0};  // Committed, but without an ID.
     std::string inconclusive_reason{};
 
-    // `pending` is the outcome of an input that has no output, no dead letter and none in
+    // `pending` is the outcome of an input that has no output, no dead letter and no entry in
     // `outcomes`.
     InputHistory history(check::InputOutcome pending) const;
 
-    // A row is seen late, so this prefers that of another item with its ID.
-    check::Moment moment(FlowItem const& item) const;
+    // Database rows are only seen when queried, so a row uses the write time of another kind of
+    // item with the same ID, if there is one.
+    check::Moment write_time(FlowItem const& item) const;
     std::string name(FlowItem const& item) const;    // "order 412"
     std::string place(FlowItem const& item) const;   // "orders-1 offset 137", "the line `...`"
     std::string origin(FlowItem const& item) const;  // The place, the time and the writer.
     std::string list(Items const& items) const;      // "order 412, 413, 414, 415, 416 and 3 more"
     // "billed" for the output "billed {id}". Empty if the output suggests no verb.
     std::string output_verb() const;
-    // Empty if an output matches an input, or if no mistake in the flow is apparent.
+    // A hint that the flow is declared wrongly. Empty if an output matches an input, or if no
+    // mistake is apparent.
     std::string mismatch_hint() const;
 
     // `parts` describes the first of the items.
     check::Violation violation(Items const& items, check::Moment at, MessageParts parts) const;
     void report(LawId invariant, check::Violation found) const;
-    // Does nothing if there are no items.
+    // Reports a notice that lists the items, unless there are none.
     void notice(char const* notice_name, char const* what, Items const& items) const;
     void set_inconclusive(std::string const& reason);  // The first reason is kept.
 };

@@ -13,10 +13,10 @@ namespace odradek::kafka::serving {
 
 struct HttpCall {
     std::string workload;
-    std::string title;                      // "POST /orders"
-    RecordInFile request;                   // The key is the call's {id}, and the value its body.
-    check::Moment at;                       // Of its outcome, or of its start if it timed out.
-    std::uint64_t number{0};                // Among the calls of its caller.
+    std::string title;        // "POST /orders"
+    RecordInFile request;     // The key is the call's {id}, and the value its body.
+    check::Moment at;         // The time of the outcome, or of the start after a timeout.
+    std::uint64_t number{0};  // Its position among the calls of its caller.
     std::optional<std::uint32_t> server{};  // An index into Cluster::clients().
     unsigned status{0};                     // 0 without a response.
     std::string response{};

@@ -1,4 +1,5 @@
-// Reads the ID of a flow's item from a record. IDs are text, so 412 and "412" are the same ID.
+// Reads a record's ID, by which a flow (see flow_checker.h) matches outputs to inputs. IDs are
+// text, so 412 and "412" are the same ID.
 #pragma once
 
 #include <string>

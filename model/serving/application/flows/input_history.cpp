@@ -40,7 +40,7 @@ struct InputSample {
     std::string main_error() const
     {
         auto const most =
-            std::ranges::max_element(errors, {}, [](auto const& one) { return one.second; });
+            std::ranges::max_element(errors, {}, [](auto const& entry) { return entry.second; });
         return most != errors.end() ? std::string{most->first} : "";
     }
 };
@@ -66,7 +66,7 @@ struct RouteEvidence {
         if (input.key && keys.size() <= few_route_keys)
             keys.insert(*input.key);
         if (!last_begin)
-            is_recovering = !faults.empty();  // Or else its start would dominate a small sample.
+            is_recovering = !faults.empty();  // Otherwise startup would dominate a small sample.
         else if (*last_begin < recovery_start)
             is_recovering |= faults.overlaps(*last_begin, input.end);
         last_begin = input.begin;
@@ -117,15 +117,15 @@ struct InputEvidence {
     RouteEvidence all;
     std::map<std::string_view, RouteEvidence> routes;
     InputSample without_faults;
-    InputSample resumed;                           // The recovery inputs among them.
-    std::map<std::uint32_t, FailureShare> shares;  // By sender.
+    InputSample resumed;  // The recovery inputs in `without_faults`.
+    std::map<std::uint32_t, FailureRateTracker> failure_rates;  // By sender.
     bool has_failover;
 
     InputEvidence(InputHistory const& history, FaultPeriods const& faults,
                   sim::Instant recovery_start)
         : has_failover(shows_failover(history, faults, recovery_start))
     {
-        // The other senders may exist to send invalid inputs.
+        // Only senders with a success count. The others may send invalid inputs on purpose.
         std::set<std::uint32_t> senders;
         for (InputResult const& input : history.inputs)
             if (input.has_succeeded())
@@ -142,7 +142,7 @@ struct InputEvidence {
                 bool const is_standby =
                     input.may_be_standby && (history.standbys != 0 || has_failover);
                 if (!is_standby && !input.is_deliberate)
-                    add_to_share(input, is_disturbed, recovery_start);
+                    add_to_failure_rate(input, is_disturbed, recovery_start);
                 is_disturbed |= input.may_be_standby && history.standbys != 0;
             } else {
                 // A round has equal numbers from all senders, whatever their rates.
@@ -158,14 +158,15 @@ struct InputEvidence {
         });
     }
 
-    void add_to_share(InputResult const& input, bool is_disturbed, sim::Instant recovery_start)
+    void add_to_failure_rate(InputResult const& input, bool is_disturbed,
+                             sim::Instant recovery_start)
     {
-        using Period = FailureShare::Period;
-        // A route that has never worked has no share to compare with.
+        using Period = FailureRateTracker::Period;
+        // A route that has never worked has no failure rate to compare with.
         if (input.route.empty() || routes[input.route].has_succeeded)
-            shares[input.sender].add(input, input.begin >= recovery_start ? Period::recovery
-                                            : is_disturbed                ? Period::disturbed
-                                                                          : Period::healthy);
+            failure_rates[input.sender].add(input, input.begin >= recovery_start ? Period::recovery
+                                                   : is_disturbed                ? Period::disturbed
+                                                                                 : Period::healthy);
     }
 
     // A failover changes which instances are standbys, but not their number.
@@ -176,17 +177,17 @@ struct InputEvidence {
     }
 };
 
-void assess_failure_shares(InputEvidence const& evidence, InputAssessment& result)
+void assess_failure_rates(InputEvidence const& evidence, InputAssessment& result)
 {
     check::Account& account = result.account;
-    for (auto const& [sender, share] : evidence.shares) {
-        result.has_recent_failure |= share.has_recent_failure();
-        result.may_be_degraded |= share.may_have_increased();
-        result.lacks_baseline |= share.change() == FailureShare::Change::unknown;
-        if (share.change() != FailureShare::Change::increased)
+    for (auto const& [sender, rate] : evidence.failure_rates) {
+        result.has_recent_failure |= rate.has_recent_failure();
+        result.may_be_degraded |= rate.may_have_increased();
+        result.lacks_baseline |= rate.change() == FailureRateTracker::Change::unknown;
+        if (rate.change() != FailureRateTracker::Change::increased)
             continue;
         InputSample late;
-        for (InputResult const* const input : share.late_inputs())
+        for (InputResult const* const input : rate.late_inputs())
             late.add(*input);
         account.after_healing = late.counts;
         account.main_failure = late.main_error();
@@ -228,7 +229,7 @@ void InputHistory::discard_evidence()
 InputAssessment assess_inputs(InputHistory const& history, FaultPeriods const& faults,
                               sim::Instant recovery_start, ProgramRules rules)
 {
-    bool const compares_shares = rules >= ProgramRules::with_failure_shares;
+    bool const compares_rates = rules >= ProgramRules::with_failure_shares;
     InputEvidence const evidence(history, faults, recovery_start);
     InputSample const& recovery = evidence.all.recovery;
     // Successes before a fault must not outweigh the failures after it.
@@ -271,13 +272,13 @@ InputAssessment assess_inputs(InputHistory const& history, FaultPeriods const& f
     } else if (recovery.counts.succeeded() != 0) {
         account.after_healing = recovery.counts;
         result.ends_in_doubt = doubtful > standbys;
-        if (compares_shares)
-            assess_failure_shares(evidence, result);
+        if (compares_rates)
+            assess_failure_rates(evidence, result);
     } else {
         result.ends_in_doubt =
             doubtful > standbys || evidence.all.last_failures >= suspicious_failures;
     }
-    if (compares_shares && history.kind == check::Account::Kind::caller)
+    if (compares_rates && history.kind == check::Account::Kind::caller)
         result.idle_instance = find_idle_instance(history, evidence);
     return result;
 }

@@ -1,5 +1,6 @@
-// The outcome of each input of a flow or an HTTP workload. It yields their account, and shows
-// whether they work again after the faults.
+// The outcome of each input of a flow (see flow_checker.h) or an HTTP workload. The outcomes are
+// summed up in a check::Account, and show whether the programs work again after the faults.
+// Recovery inputs are the extra inputs that are sent to test this once the faults have ended.
 //
 // A route is the partition of a record, or the instance that received a call. Each route must
 // recover, because a healthy instance would otherwise hide a broken one.
@@ -39,7 +40,7 @@ struct InputHistory {
     check::Account::Kind kind{};
     std::string name;
     std::vector<InputResult> inputs{};  // In the order of their beginning.
-    std::int32_t standbys{0};           // As declared for the called program.
+    std::int32_t standbys{0};  // The number of standby instances that the called program declares.
 
     check::OutcomeCounts counts() const;
     void discard_evidence();
@@ -48,13 +49,14 @@ struct InputHistory {
 struct InputAssessment {
     check::Account account;
     bool has_recovery_inputs{false};
-    // All recovery inputs have failed, or all those of a route.
+    // All recovery inputs have failed, overall or on one route.
     bool is_failing{false};
-    // A route has had no recovery input, or the share of failures is not clear yet.
+    // A route has had no recovery input, or the failure rate is not clear yet.
     bool needs_more_inputs{false};
     // The last inputs failed, but too few of them were recovery inputs for a violation.
     bool ends_in_doubt{false};
-    // These two ask for more inputs, because the program may have recovered only in part.
+    // Either of these two makes more inputs necessary, because the program may have recovered only
+    // in part.
     bool has_recent_failure{false};
     bool may_be_degraded{false};
     bool lacks_baseline{false};  // Some inputs keep failing, and too few preceded the faults.

@@ -212,7 +212,7 @@ void ItemStream::on_appended(ObserverContext const& context, RecordsAppended con
     history.on_leader_append({items_, context.now}, appended, first);
 }
 
-void ItemStream::see(ObserverContext const& context, Observation const& observation)
+void ItemStream::observe(ObserverContext const& context, Observation const& observation)
 {
     if (!is_topic() || is_full())
         return;

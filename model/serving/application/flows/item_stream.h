@@ -1,4 +1,5 @@
-// Collects the items at one end of a flow: records, printed lines, HTTP calls or rows.
+// Collects the inputs or the outputs of a flow (see flow_checker.h): records, printed lines, HTTP
+// calls or database rows.
 #pragma once
 
 #include <map>
@@ -33,11 +34,11 @@ public:
 
     ItemStream(FlowEndpoint const& endpoint, RecordDecoder decoder, ProgramRules rules);
 
-    void see(ObserverContext const& context, Observation const& observation);
+    void observe(ObserverContext const& context, Observation const& observation);
     void on_line(ObserverContext const& context, std::string_view line);
     void on_call(HttpCall const& call);
-    // Replaces the rows. Each counts as written when it was first seen, and those of the first
-    // result at `drain_start`.
+    // Replaces the rows. Each counts as written when it was first seen, but the rows of the first
+    // result count as written at `drain_start`.
     void on_query_result(ObserverContext const& context, sim::Instant drain_start,
                          std::int32_t status, std::string_view output);
     void on_sent(ObserverContext const& context, RecordBatch const& batch);
@@ -59,7 +60,8 @@ public:
     FlowItem const* first_committed(std::string const& id) const;  // Or null.
     Send const* last_send(std::string const& id) const;            // Or null.
     bool is_full() const { return items_.size() >= max_items; }
-    // Only an election can undo a commit, an abort or a loss. A query result counts as one.
+    // The number of leader elections and query results. Only these can undo a commit, an abort or a
+    // loss.
     std::uint64_t elections() const { return elections_; }
     // The likely reason why no item has an ID.
     std::string why_empty() const;
@@ -94,7 +96,7 @@ private:
     std::string unmatched_line_;
     std::string filtered_sample_;
     std::string query_problem_;
-    std::optional<sim::Instant> last_query_;  // That succeeded.
+    std::optional<sim::Instant> last_query_;  // The time of the last successful query.
 };
 
 }  // namespace odradek::kafka::serving

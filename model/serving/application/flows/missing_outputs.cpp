@@ -28,17 +28,17 @@ enum class InputFate : std::uint8_t {
 // Decides why an input has no output.
 class InputClassifier {
 public:
-    explicit InputClassifier(FlowReview const& review) : review_(review)
+    explicit InputClassifier(FlowCheckContext const& context) : context_(context)
     {
-        ProgramActivity const& programs = review.programs;
+        ProgramActivity const& programs = context.programs;
         late_after_ =
             programs.drain_end -
             std::min(flow_in_flight_time, (programs.drain_end - programs.drain_start) / 2);
         bool has_queue = false;  // Such as an inbox in a file.
         sim::Instant progress = programs.drain_start;
-        for (auto const& [id, indexes] : review.input.by_id()) {
-            FlowItem const* const input = review.input.first_committed(id);
-            FlowItem const* const output = review.output.first_committed(id);
+        for (auto const& [id, indexes] : context.input.by_id()) {
+            FlowItem const* const input = context.input.first_committed(id);
+            FlowItem const* const output = context.output.first_committed(id);
             if (input == nullptr || output == nullptr)
                 continue;
             has_resumed_ |= input->written.time >= programs.recovery_start;
@@ -48,27 +48,27 @@ public:
                              output->written.time;
             // Keeping up with new inputs is no progress on the old ones.
             if (input->written.time <= programs.drain_start ||
-                !review.names.is_external(input->client) ||
+                !context.names.is_external(input->client) ||
                 input->written.time + flow_in_flight_time < output->written.time)
                 progress = std::max(progress, output->written.time);
         }
         needs_time_ = programs.were_stopped && progress + flow_stall_time > programs.drain_end;
         may_follow_commit_ =
-            (has_queue && needs_time_) || !programs.third_topic(review.flow).empty();
+            (has_queue && needs_time_) || !programs.topic_outside_flow(context.flow).empty();
     }
 
     InputFate fate_of(FlowItem const& input) const
     {
-        ProgramActivity const& programs = review_.programs;
+        ProgramActivity const& programs = context_.programs;
         auto const passing = programs.commits.passing(input);
         bool const is_passed = passing.commit != nullptr && passing.by_all_groups;
         if (input.removed <= (is_passed ? passing.commit->at.time : programs.drain_end))
             return input.was_compacted ? InputFate::compacted : InputFate::deleted;
         // Nothing would deliver these inputs again, so they are due even during the shutdown.
-        bool const is_own_promise = input.is_line() && !crosses_instances_ &&
-                                    !programs.has_services && !review_.output.is_query() &&
-                                    !programs.consumers.contains(input.client) &&
-                                    programs.third_topic(review_.flow, input.client).empty();
+        bool const is_own_promise =
+            input.is_line() && !crosses_instances_ && !programs.has_services &&
+            !context_.output.is_query() && !programs.consumers.contains(input.client) &&
+            programs.topic_outside_flow(context_.flow, input.client).empty();
         if (is_own_promise || (is_passed && !may_follow_commit_))
             return InputFate::missing;
         if (!programs.were_stopped)
@@ -83,7 +83,7 @@ public:
     }
 
 private:
-    FlowReview const& review_;
+    FlowCheckContext const& context_;
     sim::Instant late_after_;
     bool may_follow_commit_{false};  // An output may still come after its input was committed.
     bool crosses_instances_{false};
@@ -91,38 +91,38 @@ private:
     bool needs_time_{false};
 };
 
-// The moment is empty if no program tried to write the output.
-check::Proof describe_absent_output(FlowReview const& review, std::string const& id)
+// Explains why the output is absent. The time is unset if no program tried to write the output.
+check::Proof describe_absent_output(FlowCheckContext const& context, std::string const& id)
 {
     using State = FlowItem::State;
     // The row may exist, and only fail the query's condition.
-    if (std::string const& query = review.flow.output.query;
+    if (std::string const& query = context.flow.output.query;
         lower(query).find(" where ") != std::string::npos || query.ends_with('}'))
         return {{},
                 fmt::format("`{}` in {} does not return this ID", printable_line(query, 80),
-                            review.output.query_name())};
-    if (review.output.is_query())
-        return {{}, fmt::format("{} has no row with this ID", review.output.query_name())};
-    if (!review.output.is_topic())
+                            context.output.query_name())};
+    if (context.output.is_query())
+        return {{}, fmt::format("{} has no row with this ID", context.output.query_name())};
+    if (!context.output.is_topic())
         return {{},
                 fmt::format("no program printed `{}` with this ID",
-                            flow_id_text(review.flow.output.line))};
-    ItemStream::Send const* const send = review.output.last_send(id);
-    if (auto const written = review.output.with_id(id); !written.empty()) {
+                            flow_id_text(context.flow.output.line))};
+    ItemStream::Send const* const send = context.output.last_send(id);
+    if (auto const written = context.output.with_id(id); !written.empty()) {
         FlowItem const& last = *written.back();
         if (last.state == State::lost && send != nullptr && send->response != Error::none)
             return {last.written,
                     fmt::format("its output, {}, was never acknowledged, and a new leader does not "
                                 "have it; the program did not wait for an acknowledgement",
-                                review.origin(last))};
+                                context.origin(last))};
         char const* const fate =
             last.state == State::aborted          ? "is in an aborted transaction"
             : last.state == State::in_transaction ? "is in a transaction that is still open"
             : last.state == State::lost           ? "was lost by Kafka when the log was truncated"
                                                   : "is still above the high watermark";
-        return {last.written, fmt::format("its output, {}, {}", review.origin(last), fate)};
+        return {last.written, fmt::format("its output, {}, {}", context.origin(last), fate)};
     }
-    std::string const& topic = review.flow.output.topic;
+    std::string const& topic = context.flow.output.topic;
     if (send == nullptr)
         return {{}, fmt::format("{} has no record with this ID", topic)};
     std::string fate = "was sent without reaching the log";
@@ -132,14 +132,14 @@ check::Proof describe_absent_output(FlowReview const& review, std::string const&
         fate = fmt::format("was refused with {}", to_string(*send->response));
     return {send->at,
             fmt::format("its output to {} {} at {} ({}) and was not sent again", topic, fate,
-                        flow_time_text(send->at.time), review.names.client(send->client))};
+                        flow_time_text(send->at.time), context.names.client(send->client))};
 }
 
 // "got HTTP 201 at 3.200 s (app[0]) and is in db", from the calls and rows with this ID.
-std::string describe_call_and_rows(FlowReview const& review, std::string const& id)
+std::string describe_call_and_rows(FlowCheckContext const& context, std::string const& id)
 {
-    std::vector<ItemStream const*> streams = review.related;
-    streams.insert(streams.begin(), &review.input);
+    std::vector<ItemStream const*> streams = context.related;
+    streams.insert(streams.begin(), &context.input);
     std::string call;
     std::string rows;
     for (ItemStream const* const stream : streams) {
@@ -149,7 +149,7 @@ std::string describe_call_and_rows(FlowReview const& review, std::string const& 
         FlowItem const& item = committed != nullptr ? *committed : *stream->with_id(id).front();
         if (item.is_call() && call.empty())
             call = fmt::format("{} at {} ({})", item.sample, flow_time_text(item.written.time),
-                               review.names.client(item.client));
+                               context.names.client(item.client));
         else if (item.is_row() && rows.empty())
             rows = "is in " + stream->query_name();
     }
@@ -157,131 +157,133 @@ std::string describe_call_and_rows(FlowReview const& review, std::string const& 
 }
 
 // The last thing that happened to the input, and the message without its subject.
-std::pair<check::Moment, MessageParts> describe_unanswered_input(FlowReview const& review,
-                                                                 FlowItem const& input)
+std::pair<check::Moment, MessageParts>
+describe_input_without_output(FlowCheckContext const& context, FlowItem const& input)
 {
     if (input.is_call() || input.is_row())
-        return {review.moment(input), {describe_call_and_rows(review, input.id)}};
-    std::string const verb = review.output_verb();
-    if (auto const* const commit = review.programs.commits.passing(input).commit)
-        return {
-            commit->at,
-            {"was committed " + (verb.empty() ? "without an output" : "and never " + verb),
-             fmt::format("group {} committed {} offset {} at {}{}", flow_id_text(commit->group),
-                         review.names.partition(input.partition), commit->offset.value,
-                         flow_time_text(commit->at.time),
-                         commit->client ? " (" + review.names.client(*commit->client) + ")" : "")}};
+        return {context.write_time(input), {describe_call_and_rows(context, input.id)}};
+    std::string const verb = context.output_verb();
+    if (auto const* const commit = context.programs.commits.passing(input).commit)
+        return {commit->at,
+                {"was committed " + (verb.empty() ? "without an output" : "and never " + verb),
+                 fmt::format("group {} committed {} offset {} at {}{}", flow_id_text(commit->group),
+                             context.names.partition(input.partition), commit->offset.value,
+                             flow_time_text(commit->at.time),
+                             commit->client ? " (" + context.names.client(*commit->client) + ")"
+                                            : "")}};
     std::string const lacks = verb.empty() ? "has no output" : "was never " + verb;
     if (input.is_line())
-        return {input.written, {lacks, "its input is " + review.origin(input)}};
+        return {input.written, {lacks, "its input is " + context.origin(input)}};
     return {input.written,
             {input.was_fetched ? lacks : "was never reached",
-             fmt::format("{} was readable from {} and {} when {} at {}", review.place(input),
+             fmt::format("{} was readable from {} and {} when {} at {}", context.place(input),
                          flow_time_text(input.readable),
                          input.was_fetched ? "fetched, though not committed," : "still unfetched",
-                         review.programs.were_stopped ? "the drain phase ended"
-                                                      : "the last program exited",
-                         flow_time_text(review.programs.drain_end))}};
+                         context.programs.were_stopped ? "the drain phase ended"
+                                                       : "the last program exited",
+                         flow_time_text(context.programs.drain_end))}};
 }
 
 // Names a way in which a correct program may differ from the declared flow, if one is apparent.
-std::string missing_output_hint(FlowReview const& review, FlowReview::Items const& inputs)
+std::string missing_output_hint(FlowCheckContext const& context,
+                                FlowCheckContext::Items const& inputs)
 {
     constexpr std::uint64_t inputs_per_filtered_input = 5;
     if (!inputs.front()->was_fetched)
         return "hint: no program fetched it, so check auto.offset.reset and any seek";
-    // Only the consumer can have moved the input, and a declared stage is no detour.
-    std::string const topic = review.programs.third_topic(
-        review.flow, review.programs.commits.passing(*inputs.front()).commit->client);
-    if (!topic.empty() && std::ranges::none_of(review.related, [&](ItemStream const* stage) {
+    // Only the consumer can have moved the input to another topic. The topics of related flows need
+    // no hint.
+    std::string const topic = context.programs.topic_outside_flow(
+        context.flow, context.programs.commits.passing(*inputs.front()).commit->client);
+    if (!topic.empty() && std::ranges::none_of(context.related, [&](ItemStream const* stage) {
             return stage->endpoint().topic == topic;
         }))
         return fmt::format("hint: if inputs wait in {}, increase application.drain; if it is a "
                            "dead-letter topic, declare it as the flow's \"deadLetter\"",
                            flow_id_text(topic));
-    if (inputs.size() * inputs_per_filtered_input >= review.totals.inputs)
+    if (inputs.size() * inputs_per_filtered_input >= context.totals.inputs)
         return "hint: if the program filters on purpose, give the flow's input a \"filter\"";
     return {};
 }
 
-void report_missing_outputs(FlowReview& review, FlowReview::Items const& inputs)
+void report_missing_outputs(FlowCheckContext& context, FlowCheckContext::Items const& inputs)
 {
     FlowItem const& first = *inputs.front();
-    auto [last_seen, parts] = describe_unanswered_input(review, first);
-    check::Proof const output = describe_absent_output(review, first.id);
-    bool const is_passed = review.programs.commits.passing(first).commit != nullptr;
-    parts.title.insert(0, review.name(first) + " ");
+    auto [last_seen, parts] = describe_input_without_output(context, first);
+    check::Proof const output = describe_absent_output(context, first.id);
+    bool const is_passed = context.programs.commits.passing(first).commit != nullptr;
+    parts.title.insert(0, context.name(first) + " ");
     (parts.detail.empty() ? parts.title : parts.detail) +=
         fmt::format(", {} {}", is_passed || !first.is_record() ? "but" : "and", output.what);
     // An input that misses several outputs is counted and listed once.
-    std::size_t const known = review.missing_inputs.size();
+    std::size_t const known = context.missing_inputs.size();
     for (FlowItem const* const input : inputs)
-        review.missing_inputs.emplace(input->written.event, input->id);
+        context.missing_inputs.emplace(input->written.event, input->id);
     bool const is_merged =
-        review.findings.verdicts.find(law("output-missing"), first.partition) != nullptr;
-    std::size_t const count = is_merged ? review.missing_inputs.size() - known : inputs.size();
+        context.findings.verdicts.find(law("output-missing"), first.partition) != nullptr;
+    std::size_t const count = is_merged ? context.missing_inputs.size() - known : inputs.size();
     check::Violation violation =
-        review.violation(count == 0 ? FlowReview::Items{&first} : inputs,
-                         output.at.time != sim::Instant{} ? output.at : last_seen, parts);
+        context.violation(count == 0 ? FlowCheckContext::Items{&first} : inputs,
+                          output.at.time != sim::Instant{} ? output.at : last_seen, parts);
     violation.count = count;
-    if (is_passed && output.at.time == sim::Instant{} && review.mismatch_hint().empty())
-        add_clause(violation, missing_output_hint(review, inputs));
-    if (review.unreadable_outputs != 0)
+    if (is_passed && output.at.time == sim::Instant{} && context.mismatch_hint().empty())
+        add_clause(violation, missing_output_hint(context, inputs));
+    if (context.unreadable_outputs != 0)
         add_clause(violation, fmt::format("outputs without an ID can explain at most {} of them",
-                                          review.unreadable_outputs));
+                                          context.unreadable_outputs));
     if (first.is_record() && count != 0)
         violation.missing.push_back(
-            {review.name(first), first.offset,
+            {context.name(first), first.offset,
              first.key ? std::optional{flow_id_text(*first.key)} : std::nullopt});
-    review.report(law("output-missing"), std::move(violation));
+    context.report(law("output-missing"), std::move(violation));
 }
 
 }  // namespace
 
-void check_missing_outputs(FlowReview& review)
+void check_missing_outputs(FlowCheckContext& context)
 {
-    if (review.programs.drain_end == sim::Instant::never())
+    if (context.programs.drain_end == sim::Instant::never())
         return;
-    InputClassifier const classifier(review);
-    std::map<InputFate, FlowReview::Items> inputs;
+    InputClassifier const classifier(context);
+    std::map<InputFate, FlowCheckContext::Items> inputs;
     std::set<std::pair<InputFate, std::string_view>> listed;
-    for (FlowItem const& input : review.input.items()) {
+    for (FlowItem const& input : context.input.items()) {
         if (!input.is_committed() || input.id.empty() ||
-            review.output.first_committed(input.id) != nullptr)
+            context.output.first_committed(input.id) != nullptr)
             continue;
-        bool const is_dead = review.dead_letters != nullptr &&
-                             review.dead_letters->first_committed(input.id) != nullptr;
+        bool const is_dead = context.dead_letters != nullptr &&
+                             context.dead_letters->first_committed(input.id) != nullptr;
         if (InputFate const fate = is_dead ? InputFate::dead_letter : classifier.fate_of(input);
             listed.emplace(fate, input.id).second)
             inputs[fate].push_back(&input);
     }
-    // Any of these may be the output of any input. The flow is inconclusive already.
-    if (inputs[InputFate::missing].size() <= review.unreadable_outputs)
+    // An output without an ID may belong to any input. The flow is inconclusive already.
+    if (inputs[InputFate::missing].size() <= context.unreadable_outputs)
         inputs[InputFate::missing].clear();
     for (FlowItem const* const input : inputs[InputFate::compacted])
-        review.outcomes[input->id] = check::InputOutcome::skipped;
+        context.outcomes[input->id] = check::InputOutcome::skipped;
     for (FlowItem const* const input : inputs[InputFate::missing])
-        review.outcomes[input->id] = check::InputOutcome::lost;
-    review.notice("flow-dead-letters", "inputs have a dead letter instead of an output",
-                  inputs[InputFate::dead_letter]);
-    if (review.flow.delivery == Flow::Delivery::at_most_once)
-        return review.notice("flow-inputs-dropped",
-                             "inputs have no output, which at-most-once allows",
-                             inputs[InputFate::missing]);
-    review.findings.verdicts.exercised(law("output-missing"), review.totals.inputs);
+        context.outcomes[input->id] = check::InputOutcome::lost;
+    context.notice("flow-dead-letters", "inputs have a dead letter instead of an output",
+                   inputs[InputFate::dead_letter]);
+    if (context.flow.delivery == Flow::Delivery::at_most_once)
+        return context.notice("flow-inputs-dropped",
+                              "inputs have no output, which at-most-once allows",
+                              inputs[InputFate::missing]);
+    context.findings.verdicts.exercised(law("output-missing"), context.totals.inputs);
     if (!inputs[InputFate::missing].empty())
-        report_missing_outputs(review, inputs[InputFate::missing]);
-    review.notice("flow-inputs-late",
-                  "inputs that appeared around the final shutdown need no output",
-                  inputs[InputFate::late]);
-    review.notice("flow-inputs-compacted", "inputs that compaction removed need no output",
-                  inputs[InputFate::compacted]);
+        report_missing_outputs(context, inputs[InputFate::missing]);
+    context.notice("flow-inputs-late",
+                   "inputs that appeared around the final shutdown need no output",
+                   inputs[InputFate::late]);
+    context.notice("flow-inputs-compacted", "inputs that compaction removed need no output",
+                   inputs[InputFate::compacted]);
     auto const undecided = [&](InputFate fate, char const* problem, char const* remedy) {
         if (inputs[fate].empty())
             return;
-        std::string const hint = review.mismatch_hint();
-        review.set_inconclusive(fmt::format("{} ({}); {}{}", problem, review.list(inputs[fate]),
-                                            remedy, hint.empty() ? "" : "; hint: " + hint));
+        std::string const hint = context.mismatch_hint();
+        context.set_inconclusive(fmt::format("{} ({}); {}{}", problem, context.list(inputs[fate]),
+                                             remedy, hint.empty() ? "" : "; hint: " + hint));
     };
     undecided(InputFate::behind,
               "was still behind at the end of the drain phase, and had not stalled for 60 s",

@@ -1,4 +1,5 @@
-// Follows the log of one partition across leaders, and keeps the state of its items current.
+// Follows the log of one partition across leaders, and keeps the state of its records
+// (FlowItem::state) current.
 //
 // The batches form a tree, because replicas diverge. An election selects the new leader's branch,
 // which after unclean elections can also bring back records that an earlier leader lacked.

@@ -18,7 +18,7 @@ void GroupCommits::on_dispatched(ObserverContext const& context, Message const& 
         note(*transactional);
 }
 
-void GroupCommits::see(ObserverContext const& context, Observation const& observation)
+void GroupCommits::observe(ObserverContext const& context, Observation const& observation)
 {
     auto const* const committed = get_if<OffsetCommitted>(&observation);
     if (committed == nullptr)
@@ -60,8 +60,8 @@ GroupCommits::Passing GroupCommits::passing(FlowItem const& record) const
     return {last, passed != 0 && passed == groups->second.size()};
 }
 
-std::string ProgramActivity::third_topic(Flow const& flow,
-                                         std::optional<std::uint32_t> writer) const
+std::string ProgramActivity::topic_outside_flow(Flow const& flow,
+                                                std::optional<std::uint32_t> writer) const
 {
     for (auto const& [topic, instances] : writers)
         if (topic != flow.input.topic && topic != flow.output.topic &&

@@ -1,4 +1,5 @@
-// The commits, reads and writes of the programs, which tell a lost input from an unfinished one.
+// Tracks the commits, reads and writes of the user's programs, so that the flow checks
+// (flow_checker.h) can tell a lost input from an unfinished one.
 #pragma once
 
 #include <cstdint>
@@ -23,14 +24,15 @@ public:
         check::Moment at;
         std::optional<std::uint32_t> client;  // Empty if no program requested it.
     };
-    // Considers the groups for which programs commit offsets of the record's topic.
+    // Whether committed offsets have moved past a record. Only groups for which programs commit
+    // offsets of the record's topic count.
     struct Passing {
-        Commit const* commit{nullptr};  // That moved the last of them past the record.
+        Commit const* commit{nullptr};  // The commit of the last group to pass the record.
         bool by_all_groups{false};
     };
 
     void on_dispatched(ObserverContext const& context, Message const& request);
-    void see(ObserverContext const& context, Observation const& observation);
+    void observe(ObserverContext const& context, Observation const& observation);
     Passing passing(FlowItem const& record) const;
 
 private:
@@ -48,13 +50,14 @@ struct ProgramActivity {
     std::map<std::string, std::set<std::uint32_t>> writers;  // The instances, by topic.
     sim::Instant drain_start{sim::Instant::never()};
     sim::Instant drain_end{sim::Instant::never()};       // Never, if the run was cut short.
-    sim::Instant recovery_start{sim::Instant::never()};  // Of the recovery inputs.
-    bool were_stopped{false};                            // Otherwise they had all exited by then.
-    bool has_services{false};  // They may keep an input beyond the life of an instance.
+    sim::Instant recovery_start{sim::Instant::never()};  // When the first recovery input was sent.
+    bool were_stopped{false};  // False if all programs had exited before `drain_end`.
+    bool has_services{false};  // A service may keep an input after an instance has exited.
 
     // A topic outside the flow that this instance (or any) writes, or an empty string. An item may
     // be waiting there for a later stage, or in a changelog.
-    std::string third_topic(Flow const& flow, std::optional<std::uint32_t> writer = {}) const;
+    std::string topic_outside_flow(Flow const& flow,
+                                   std::optional<std::uint32_t> writer = {}) const;
 };
 
 }  // namespace odradek::kafka::serving

@@ -1,4 +1,4 @@
-// The result of a database query is recorded with one ID on each line.
+// Escapes the IDs in the result of a database query, which is recorded with one ID on each line.
 #pragma once
 
 #include <string>

@@ -11,11 +11,11 @@ namespace odradek::kafka::serving {
 
 namespace {
 
-std::size_t permitted_outputs(FlowReview const& review, std::string const& id)
+std::size_t permitted_outputs(FlowCheckContext const& context, std::string const& id)
 {
     // Not the sum: the sources may be successive stages of one item.
     std::size_t most = 0;
-    for (ItemStream const* const source : review.sources) {
+    for (ItemStream const* const source : context.sources) {
         std::size_t count = 0;
         for (FlowItem const* const input : source->with_id(id))
             count += input->permits_output() ? 1 : 0;
@@ -24,26 +24,26 @@ std::size_t permitted_outputs(FlowReview const& review, std::string const& id)
     return most;
 }
 
-FlowReview::Items committed_outputs(FlowReview const& review, std::string const& id)
+FlowCheckContext::Items committed_outputs(FlowCheckContext const& context, std::string const& id)
 {
-    FlowReview::Items outputs = review.output.with_id(id);
+    FlowCheckContext::Items outputs = context.output.with_id(id);
     std::erase_if(outputs, [](FlowItem const* item) { return !item->is_committed(); });
     return outputs;
 }
 
 // Omits the dead letters that are the outcome of this ID in another flow, and those that are
 // outputs themselves, because only a filter tells them apart.
-FlowReview::Items own_dead_letters(FlowReview const& review, std::string const& id)
+FlowCheckContext::Items own_dead_letters(FlowCheckContext const& context, std::string const& id)
 {
-    FlowReview::Items letters = review.dead_letters->with_id(id);
+    FlowCheckContext::Items letters = context.dead_letters->with_id(id);
     std::erase_if(letters, [&](FlowItem const* letter) {
         return !letter->is_committed() ||
-               std::ranges::any_of(review.output.with_id(id), [&](FlowItem const* output) {
+               std::ranges::any_of(context.output.with_id(id), [&](FlowItem const* output) {
                    return letter->is_record() && output->partition == letter->partition &&
                           output->offset == letter->offset;
                });
     });
-    for (auto const& [input, output] : review.dead_letter_sharers)
+    for (auto const& [input, output] : context.dead_letter_sharers)
         for (std::size_t i = output->first_committed(id) != nullptr ? 1 : 0;
              i < input->with_id(id).size() && !letters.empty(); ++i)
             letters.pop_back();
@@ -51,110 +51,112 @@ FlowReview::Items own_dead_letters(FlowReview const& review, std::string const& 
 }
 
 // Empty unless a program has fetched an uncommitted input with this ID.
-std::string dirty_read_clause(FlowReview const& review, std::string const& id)
+std::string dirty_read_clause(FlowCheckContext const& context, std::string const& id)
 {
-    for (FlowItem const* const input : review.input.with_id(id))
+    for (FlowItem const* const input : context.input.with_id(id))
         if (input->was_fetched && !input->permits_output())
             return fmt::format("; {} has this ID in an {} transaction, which only "
                                "isolation.level=read_committed hides",
-                               review.place(*input),
+                               context.place(*input),
                                input->state == FlowItem::State::aborted ? "aborted" : "open");
     return {};
 }
 
 // The items must belong to one stream, whose vector has them in this order.
-void sort_as_written(FlowReview::Items& items) { std::sort(items.begin(), items.end()); }
+void sort_as_written(FlowCheckContext::Items& items) { std::sort(items.begin(), items.end()); }
 
 }  // namespace
 
-void check_duplicated_outputs(FlowReview& review)
+void check_duplicated_outputs(FlowCheckContext& context)
 {
-    FlowReview::Items excess;
-    for (auto const& [id, indexes] : review.output.by_id()) {
-        FlowReview::Items const outputs = committed_outputs(review, id);
-        std::size_t const permitted = permitted_outputs(review, id);
+    FlowCheckContext::Items excess;
+    for (auto const& [id, indexes] : context.output.by_id()) {
+        FlowCheckContext::Items const outputs = committed_outputs(context, id);
+        std::size_t const permitted = permitted_outputs(context, id);
         // The ID may belong to another flow with this output, or violate output-without-input.
         bool const is_own =
-            permitted == 0 ? !review.input.is_topic() : review.input.by_id().contains(id);
+            permitted == 0 ? !context.input.is_topic() : context.input.by_id().contains(id);
         if (std::size_t const limit = std::max<std::size_t>(permitted, 1);
             is_own && outputs.size() > limit)
             excess.push_back(outputs[limit]);
     }
     for (FlowItem const* const output : excess)
-        review.outcomes[output->id] = check::InputOutcome::repeated;
-    if (review.flow.delivery == Flow::Delivery::at_least_once)
+        context.outcomes[output->id] = check::InputOutcome::repeated;
+    if (context.flow.delivery == Flow::Delivery::at_least_once)
         return;
-    review.findings.verdicts.exercised(law("output-duplicated"), review.totals.outputs);
+    context.findings.verdicts.exercised(law("output-duplicated"), context.totals.outputs);
     if (excess.empty())
         return;
     sort_as_written(excess);
     FlowItem const& first = *excess.front();
-    FlowReview::Items const outputs = committed_outputs(review, first.id);
-    std::size_t const inputs = permitted_outputs(review, first.id);
-    std::string const verb = review.output_verb();
+    FlowCheckContext::Items const outputs = committed_outputs(context, first.id);
+    std::size_t const inputs = permitted_outputs(context, first.id);
+    std::string const verb = context.output_verb();
     std::string const times =
         (outputs.size() == 2 ? "twice" : fmt::format("{} times", outputs.size())) +
         (inputs > 1 ? fmt::format(" for {} inputs", inputs) : "");
     MessageParts what =
         first.is_row()
-            ? MessageParts{fmt::format("{} is in {} {}", review.name(first),
-                                       review.output.query_name(), times)}
-            : MessageParts{fmt::format("{} was {} {}", review.name(first),
+            ? MessageParts{fmt::format("{} is in {} {}", context.name(first),
+                                       context.output.query_name(), times)}
+            : MessageParts{fmt::format("{} was {} {}", context.name(first),
                                        verb.empty() ? "output" : verb, times),
-                           fmt::format("{}, and again {}", review.origin(*outputs.front()),
-                                       review.origin(first))};
-    if (FlowItem const* const input = review.input.first_committed(first.id);
+                           fmt::format("{}, and again {}", context.origin(*outputs.front()),
+                                       context.origin(first))};
+    if (FlowItem const* const input = context.input.first_committed(first.id);
         input != nullptr && first.is_row() && !input->is_row())
-        what.detail = "its input is " + review.origin(*input);
-    (what.detail.empty() ? what.title : what.detail) += dirty_read_clause(review, first.id);
-    review.report(law("output-duplicated"), review.violation(excess, review.moment(first), what));
+        what.detail = "its input is " + context.origin(*input);
+    (what.detail.empty() ? what.title : what.detail) += dirty_read_clause(context, first.id);
+    context.report(law("output-duplicated"),
+                   context.violation(excess, context.write_time(first), what));
 }
 
-void check_duplicated_dead_letters(FlowReview& review)
+void check_duplicated_dead_letters(FlowCheckContext& context)
 {
-    if (review.dead_letters == nullptr || review.flow.delivery != Flow::Delivery::exactly_once)
+    if (context.dead_letters == nullptr || context.flow.delivery != Flow::Delivery::exactly_once)
         return;
-    FlowReview::Items excess;
-    for (auto const& [id, indexes] : review.dead_letters->by_id()) {
-        FlowReview::Items const letters = own_dead_letters(review, id);
-        if (!letters.empty() && review.input.by_id().contains(id) &&
-            letters.size() + committed_outputs(review, id).size() >
-                std::max<std::size_t>(permitted_outputs(review, id), 1) &&
-            review.outcomes.emplace(id, check::InputOutcome::repeated).second)
+    FlowCheckContext::Items excess;
+    for (auto const& [id, indexes] : context.dead_letters->by_id()) {
+        FlowCheckContext::Items const letters = own_dead_letters(context, id);
+        if (!letters.empty() && context.input.by_id().contains(id) &&
+            letters.size() + committed_outputs(context, id).size() >
+                std::max<std::size_t>(permitted_outputs(context, id), 1) &&
+            context.outcomes.emplace(id, check::InputOutcome::repeated).second)
             excess.push_back(letters.back());
     }
     if (excess.empty())
         return;
     sort_as_written(excess);
     FlowItem const& letter = *excess.front();
-    FlowItem const* const output = review.output.first_committed(letter.id);
+    FlowItem const* const output = context.output.first_committed(letter.id);
     MessageParts const what{
-        fmt::format("{} has {}, but exactly-once allows one outcome", review.name(letter),
+        fmt::format("{} has {}, but exactly-once allows one outcome", context.name(letter),
                     output != nullptr ? "both an output and a dead letter"
                                       : "several dead letters"),
         fmt::format("{}, and {}",
-                    review.origin(output != nullptr
-                                      ? *output
-                                      : *review.dead_letters->first_committed(letter.id)),
-                    review.origin(letter))};
-    review.report(law("output-duplicated"), review.violation(excess, review.moment(letter), what));
+                    context.origin(output != nullptr
+                                       ? *output
+                                       : *context.dead_letters->first_committed(letter.id)),
+                    context.origin(letter))};
+    context.report(law("output-duplicated"),
+                   context.violation(excess, context.write_time(letter), what));
 }
 
-void check_output_order(FlowReview& review)
+void check_output_order(FlowCheckContext& context)
 {
     struct Pair {
         FlowItem const* input;
         FlowItem const* output;
     };
     std::map<std::tuple<TopicPartition, std::uint32_t, std::string>, Pair> latest;
-    FlowReview::Items early;
+    FlowCheckContext::Items early;
     MessageParts what;
     std::uint64_t compared = 0;
-    for (FlowItem const& input : review.input.items()) {
-        FlowItem const* const output = review.output.first_committed(input.id);
+    for (FlowItem const& input : context.input.items()) {
+        FlowItem const* const output = context.output.first_committed(input.id);
         // The output of a repeated input could stem from either copy.
-        if (output == nullptr || review.input.first_committed(input.id) != &input ||
-            permitted_outputs(review, input.id) != 1)
+        if (output == nullptr || context.input.first_committed(input.id) != &input ||
+            permitted_outputs(context, input.id) != 1)
             continue;
         auto const& key = input.key ? input.key : output->key;
         if (!key)
@@ -168,31 +170,31 @@ void check_output_order(FlowReview& review)
             continue;
         }
         if (early.empty())
-            what = {review.name(input) + " overtook " + review.name(*before.input),
+            what = {context.name(input) + " overtook " + context.name(*before.input),
                     fmt::format("for the key `{}`, the inputs are {} and then {}, "
                                 "but the first outputs are {} and then {}",
-                                flow_id_text(*key), review.place(*before.input),
-                                review.place(input), review.origin(*output),
-                                review.origin(*before.output))};
+                                flow_id_text(*key), context.place(*before.input),
+                                context.place(input), context.origin(*output),
+                                context.origin(*before.output))};
         early.push_back(output);
     }
-    review.findings.verdicts.exercised(law("output-reordered"), compared);
+    context.findings.verdicts.exercised(law("output-reordered"), compared);
     if (!early.empty())
-        review.report(law("output-reordered"),
-                      review.violation(early, early.front()->written, what));
+        context.report(law("output-reordered"),
+                       context.violation(early, early.front()->written, what));
     if (compared == 0)
-        review.set_inconclusive("has keyOrder, but no two processed inputs share a key; use {key} "
-                                "in the template or the line pattern, or remove keyOrder");
+        context.set_inconclusive("has keyOrder, but no two processed inputs share a key; use {key} "
+                                 "in the template or the line pattern, or remove keyOrder");
 }
 
-void check_undecodable_outputs(FlowReview& review)
+void check_undecodable_outputs(FlowCheckContext& context)
 {
-    if (review.sources.front() != &review.input)
+    if (context.sources.front() != &context.input)
         return;  // An earlier flow has checked this output.
-    FlowReview::Items invalid;
-    FlowReview::Items unchecked;
+    FlowCheckContext::Items invalid;
+    FlowCheckContext::Items unchecked;
     std::uint64_t checked = 0;
-    for (FlowItem const& item : review.output.items())
+    for (FlowItem const& item : context.output.items())
         if (item.is_committed() && (item.is_invalid || item.decoding_problem.empty())) {
             ++checked;
             if (item.is_invalid)
@@ -201,29 +203,29 @@ void check_undecodable_outputs(FlowReview& review)
             unchecked.push_back(&item);
         }
     if (!unchecked.empty())
-        review.set_inconclusive(fmt::format("cannot check {} of its outputs: in {}, {}",
-                                            unchecked.size(), review.origin(*unchecked.front()),
-                                            unchecked.front()->decoding_problem));
-    if (review.output.has_declared_schema())
-        review.findings.verdicts.exercised(law("output-undecodable"), checked);
+        context.set_inconclusive(fmt::format("cannot check {} of its outputs: in {}, {}",
+                                             unchecked.size(), context.origin(*unchecked.front()),
+                                             unchecked.front()->decoding_problem));
+    if (context.output.has_declared_schema())
+        context.findings.verdicts.exercised(law("output-undecodable"), checked);
     if (invalid.empty())
         return;
     FlowItem const& first = *invalid.front();
-    review.report(
+    context.report(
         law("output-undecodable"),
         check::violation_of(first.partition, first.written, invalid.size(),
-                            fmt::format("{} is an output, but {}; it has {}", review.origin(first),
+                            fmt::format("{} is an output, but {}; it has {}", context.origin(first),
                                         first.decoding_problem, first.decoded)));
 }
 
-void check_outputs_without_input(FlowReview& review)
+void check_outputs_without_input(FlowCheckContext& context)
 {
-    if (review.sources.front() != &review.input)
+    if (context.sources.front() != &context.input)
         return;  // An earlier flow has checked this output.
-    FlowReview::Items unmatched;
-    for (auto const& [id, indexes] : review.output.by_id())
-        if (FlowItem const* const output = review.output.first_committed(id);
-            output != nullptr && permitted_outputs(review, id) == 0)
+    FlowCheckContext::Items unmatched;
+    for (auto const& [id, indexes] : context.output.by_id())
+        if (FlowItem const* const output = context.output.first_committed(id);
+            output != nullptr && permitted_outputs(context, id) == 0)
             unmatched.push_back(output);
     sort_as_written(unmatched);
     auto const may_lack_inputs = [](ItemStream const* source) {
@@ -237,24 +239,25 @@ void check_outputs_without_input(FlowReview& review)
                           !item.is_tombstone;
                });
     };
-    if (std::any_of(review.sources.begin(), review.sources.end(), may_lack_inputs))
-        return review.notice("flow-outputs-unmatched", "no input is known for some outputs",
-                             unmatched);
-    review.findings.verdicts.exercised(law("output-without-input"), review.totals.outputs);
+    if (std::any_of(context.sources.begin(), context.sources.end(), may_lack_inputs))
+        return context.notice("flow-outputs-unmatched", "no input is known for some outputs",
+                              unmatched);
+    context.findings.verdicts.exercised(law("output-without-input"), context.totals.outputs);
     if (unmatched.empty())
         return;
     FlowItem const& first = *unmatched.front();
-    FlowEndpoint const& input = review.flow.input;
+    FlowEndpoint const& input = context.flow.input;
     std::string const what = fmt::format(
         "{} matches no {}{}{}",
-        first.is_row() ? "its row in " + review.output.query_name() : review.origin(first),
-        review.input.is_query() ? "row in " + review.input.query_name()
-        : input.http.empty()    ? "committed record of " + input.topic
-                                : "call of " + input.http,
-        input.filter.empty() ? "" : " that passes the filter", dirty_read_clause(review, first.id));
-    review.report(law("output-without-input"),
-                  review.violation(unmatched, review.moment(first),
-                                   {review.name(first) + " has an output but no input", what}));
+        first.is_row() ? "its row in " + context.output.query_name() : context.origin(first),
+        context.input.is_query() ? "row in " + context.input.query_name()
+        : input.http.empty()     ? "committed record of " + input.topic
+                                 : "call of " + input.http,
+        input.filter.empty() ? "" : " that passes the filter",
+        dirty_read_clause(context, first.id));
+    context.report(law("output-without-input"),
+                   context.violation(unmatched, context.write_time(first),
+                                     {context.name(first) + " has an output but no input", what}));
 }
 
 }  // namespace odradek::kafka::serving

@@ -35,10 +35,10 @@ ConsumingProcess const* Consumption::process_of(std::uint32_t client) const
     return known != latest_.end() ? &processes_[known->second] : nullptr;
 }
 
-std::int64_t Consumption::records_moved(std::uint32_t client) const
+std::int64_t Consumption::records_handled(std::uint32_t client) const
 {
-    auto const known = moved_.find(client);
-    return known != moved_.end() ? known->second : 0;
+    auto const known = records_handled_.find(client);
+    return known != records_handled_.end() ? known->second : 0;
 }
 
 // A retry topic is also written by its reader, but is not compacted. ZooKeeper mode reports no
@@ -64,10 +64,10 @@ bool Consumption::is_changelog(ConsumingGroup const& group, TopicId topic) const
            is_written_by(group, topic);
 }
 
-void Consumption::see(Observation const& observation, sim::Instant now)
+void Consumption::observe(Observation const& observation, sim::Instant now)
 {
-    records_.see(observation, now);
-    partitions_.see(observation);
+    records_.observe(observation, now);
+    partitions_.observe(observation);
     if (auto const* const commit = get_if<OffsetCommitted>(&observation)) {
         on_committed(commit->group, commit->partition, commit->offset, now);
     } else if (auto const* const created = get_if<TopicCreated>(&observation)) {
@@ -153,19 +153,20 @@ void Consumption::on_response(ObserverContext const& context, Message const& req
     } else if (auto const* const shared = get_if<kafka::ShareFetchResponse>(&response)) {
         for (ShareFetchPartitionResponse const& part : shared->partitions)
             for (AcquiredRecords const& range : part.acquired) {
-                moved_[context.origin.client] += range.last_offset - range.first_offset + 1;
+                records_handled_[context.origin.client] +=
+                    range.last_offset - range.first_offset + 1;
                 last_activity_ = context.now;
             }
     } else if (auto const* const done = get_if<kafka::ShareAcknowledgeResponse>(&response)) {
         for (ShareAcknowledgePartitionResponse const& part : done->partitions)
             if (part.error == Error::none) {
-                ++moved_[context.origin.client];
+                ++records_handled_[context.origin.client];
                 last_activity_ = context.now;
             }
     } else if (auto const* const produced = get_if<kafka::ProduceResponse>(&response)) {
         for (auto const& part : produced->partitions)
             if (part.error == Error::none) {
-                ++moved_[context.origin.client];
+                ++records_handled_[context.origin.client];
                 sender(context).last_write = context.now;
                 written_.emplace(sender(context).workload, part.partition.topic);
             }
@@ -221,7 +222,7 @@ void Consumption::on_batches(ObserverContext const& context, FetchPartitionRespo
     if (records.count != 0)
         last_activity_ = context.now;
     if (std::int64_t const added = to.value - from.value - repeated; added != 0) {
-        moved_[process.client] += added;
+        records_handled_[process.client] += added;
         reading.advanced = context.now;
         if (records.count != 0 && !process.owes_commit_since)
             process.owes_commit_since = context.now;
@@ -327,7 +328,7 @@ void Consumption::on_committed(std::string const& name, TopicPartition partition
         state.first_appended = records.first_appended;
     state.advanced_records += records.count;
     state.advanced = last_activity_ = now;
-    moved_[request->second] += records.count;
+    records_handled_[request->second] += records.count;
     if (records.first_appended + consumer_grace_period < now)
         group.worked_on_backlog = now;
 }

@@ -1,4 +1,5 @@
-// The fetches, group memberships and commits of the programs. The progress checks read this state.
+// Tracks the fetches, group memberships and commits of the user's programs. The progress checks
+// read this state.
 #pragma once
 
 #include <array>
@@ -33,6 +34,7 @@ struct RecentTimes {
 
 // One instance of a program, from its start to its exit.
 struct ConsumingProcess {
+    // The process's fetches from one partition.
     struct Reading {
         std::optional<Offset> first;  // The first fetch offset that a broker accepted.
         Offset position{0};
@@ -43,7 +45,7 @@ struct ConsumingProcess {
         sim::Duration session_timeout{consumer_grace_period};
         std::optional<sim::Instant> left;
         std::set<std::string> topics;         // Subscribed or assigned.
-        std::set<TopicPartition> partitions;  // It has committed or looked up their offsets.
+        std::set<TopicPartition> partitions;  // Those whose offsets it has committed or looked up.
         sim::Instant last_heartbeat{sim::Instant::never()};
     };
 
@@ -53,10 +55,11 @@ struct ConsumingProcess {
     std::optional<sim::Instant> ended{};
     std::optional<sim::Instant> first_request{};
     std::map<TopicPartition, Reading> readings{};
-    std::set<TopicPartition> listed{};  // ListOffsets, for the latest offset or a timestamp.
+    // Those for which it asked ListOffsets for the latest offset or a timestamp.
+    std::set<TopicPartition> listed{};
     std::map<std::string, GroupUse> groups{};
     sim::Instant worked_on_backlog{};
-    sim::Instant last_write{};  // That was acknowledged.
+    sim::Instant last_write{};  // The time of its last acknowledged write.
     // When it first received records after its last attempt to commit or to find a coordinator.
     std::optional<sim::Instant> owes_commit_since{};
 };
@@ -72,21 +75,22 @@ struct ConsumingGroup {
     };
     struct Partition {
         std::optional<Offset> committed;
-        Offset passed{0};                           // The highest commit so far.
-        std::map<Offset, std::uint32_t> requested;  // By programs; with the instance.
+        Offset passed{0};  // The highest commit so far.
+        // The offsets that programs asked to commit, each with its instance.
+        std::map<Offset, std::uint32_t> requested;
         std::vector<Skip> skips;
-        // The commits of programs that passed records.
+        // These four describe the commits by programs that moved past records.
         std::int64_t advances{0};
         std::int64_t advanced_records{0};
-        sim::Instant first_appended{};  // Of those records.
+        sim::Instant first_appended{};  // When the first of those records was appended.
         sim::Instant advanced{};
-        RecentTimes commit_attempts;  // For an offset above the committed one.
-        RecentTimes refetches;        // Of the committed offset.
+        RecentTimes commit_attempts;  // Attempts to commit a higher offset.
+        RecentTimes refetches;        // Repeated fetches at or below the committed offset.
     };
 
     std::set<std::string> workloads;  // Empty if no program uses the group.
     std::map<TopicPartition, Partition> partitions;
-    bool commits{false};  // A program has tried to.
+    bool commits{false};  // A program has tried to commit.
     bool has_simulated_members{false};
     bool is_rebalancing{false};
     sim::Instant state_changed{};
@@ -98,7 +102,7 @@ class Consumption {
 public:
     void on_started(ObserverContext const& context);
     void on_ended(ObserverContext const& context);
-    void see(Observation const& observation, sim::Instant now);
+    void observe(Observation const& observation, sim::Instant now);
     // These three require that the sender is a program.
     void on_received(ObserverContext const& context, bool tries_to_commit);
     void on_dispatched(ObserverContext const& context, Message const& request);
@@ -114,12 +118,13 @@ public:
     // Removes the offsets that were sent to any workload of the group.
     check::OffsetRanges never_sent(ConsumingGroup const& group, TopicPartition partition,
                                    check::OffsetRanges offsets) const;
-    // The records that an instance has fetched for the first time, written or committed.
-    std::int64_t records_moved(std::uint32_t client) const;
-    bool is_written_by(ConsumingGroup const& group, TopicId topic) const;  // By its workloads.
+    // The number of records that an instance has fetched for the first time, written or committed.
+    std::int64_t records_handled(std::uint32_t client) const;
+    // By any workload of the group.
+    bool is_written_by(ConsumingGroup const& group, TopicId topic) const;
     // A member reads its changelog only to restore its state, and never commits it.
     bool is_changelog(ConsumingGroup const& group, TopicId topic) const;
-    sim::Instant last_activity() const { return last_activity_; }  // Of fetches and commits.
+    sim::Instant last_activity() const { return last_activity_; }  // The latest fetch or commit.
 
 private:
     ConsumingProcess& sender(ObserverContext const& context)
@@ -141,8 +146,8 @@ private:
     ReadableRecords records_;
     KnownPartitions partitions_;
     std::vector<ConsumingProcess> processes_;
-    std::map<std::uint32_t, std::size_t> latest_;  // By client.
-    std::map<std::uint32_t, std::int64_t> moved_;  // By client.
+    std::map<std::uint32_t, std::size_t> latest_;            // By client.
+    std::map<std::uint32_t, std::int64_t> records_handled_;  // By client.
     std::map<std::string, ConsumingGroup> groups_;
     std::map<std::pair<std::string, TopicPartition>, check::OffsetRanges> sent_;  // By workload.
     std::set<std::pair<std::string, TopicId>> written_;                           // By workload.

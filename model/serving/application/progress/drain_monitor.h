@@ -1,4 +1,5 @@
-// Decides when the programs have caught up, which ends the drain phase early.
+// Decides when the user's programs have caught up. That ends the drain phase, the time that they
+// get after the faults to finish their work.
 //
 // The weaker the evidence that they are done, the longer they must have been quiet.
 #pragma once
@@ -13,7 +14,7 @@
 
 namespace odradek::kafka::serving {
 
-// The state of the declared flows.
+// The state of the outputs that the scenario's flows require (see FlowChecker).
 struct ExpectedOutputs {
     enum class State : std::uint8_t { undeclared, complete, missing } state{};
     sim::Instant last_line{};  // See FlowChecker::last_output_line().
@@ -33,7 +34,8 @@ public:
         sim::Instant now;
     };
 
-    // For Produce requests. One without a response may be retried later, and write a duplicate.
+    // These track Produce requests. A request without a response may be retried later, and write a
+    // duplicate.
     void on_write(ObserverContext const& context, bool expects_response);
     void on_write_response(ObserverContext const& context, bool has_failed);
     void on_closed(ObserverContext const& context);

@@ -11,7 +11,7 @@ namespace odradek::kafka::serving {
 
 namespace {
 
-// A member answers for whole topics, including partitions that it has not discovered yet.
+// A member is responsible for whole topics, including partitions that it has not discovered yet.
 std::set<TopicPartition> consumed_partitions(ConsumingProcess const& process,
                                              ConsumingProcess::GroupUse const& use,
                                              KnownPartitions const& known)
@@ -45,7 +45,7 @@ struct PartitionConsumers {
             known != process.readings.end() ? known->second : ConsumingProcess::Reading{};
         last_progress = std::max({last_progress, reading.advanced, process.worked_on_backlog});
         has_members |= use.has_joined;
-        // A restarted instance answers for its earlier groups until it uses any group.
+        // A restarted instance is responsible for its earlier groups until it uses any group.
         if (!latest_of_instance.ended && latest_of_instance.groups.empty()) {
             consumed_until = sim::Instant::never();
             last_progress = std::max(last_progress, latest_of_instance.started);

@@ -62,10 +62,10 @@ void ProgressChecker::on_delivered(Context const& context, ResponsePayload const
     storms_.on_delivered(context, response, consumption_, findings);
 }
 
-void ProgressChecker::see(Observation const& observation, sim::Instant now)
+void ProgressChecker::observe(Observation const& observation, sim::Instant now)
 {
-    consumption_.see(observation, now);
-    usage_.see(observation);
+    consumption_.observe(observation, now);
+    usage_.observe(observation);
 }
 
 void ProgressChecker::on_drain_end(Context const& context, FlowProgress flows, Findings& findings)

@@ -1,4 +1,4 @@
-// The checks of programs that need only their requests and responses. See
+// Checks the progress of the user's programs, using only their requests and responses. See
 // tools/manual/reference/judging.md.
 #pragma once
 
@@ -30,16 +30,16 @@ public:
     void on_dispatched(Context const& context, Message const& request);
     void on_delivered(Context const& context, ResponsePayload const& response, Findings& findings);
     void on_closed(Context const& context) { drain_.on_closed(context); }
-    void see(Observation const& observation, sim::Instant now);
+    void observe(Observation const& observation, sim::Instant now);
     void on_drain(Context const& context) { drain_start_ = context.now; }
     void on_recovery_inputs(sim::Instant now) { last_recovery_input_ = now; }
     void on_drain_end(Context const& context, FlowProgress flows, Findings& findings);
 
     bool has_caught_up(check::ClusterEnd const& cluster, ExpectedOutputs const& outputs,
                        sim::Instant now) const;
-    std::int64_t records_moved(std::uint32_t client) const
+    std::int64_t records_handled(std::uint32_t client) const
     {
-        return consumption_.records_moved(client);
+        return consumption_.records_handled(client);
     }
     void finish(Names const& names, Findings& findings) const;
     void add_notices(std::vector<Notice>& notices) const;

@@ -20,15 +20,15 @@ void add_offsets_except(check::OffsetRanges& target, std::int64_t from, std::int
 
 std::size_t ReadableRecords::Partition::index_of(Offset offset) const
 {
-    auto const found = std::partition_point(batches.begin(), batches.end(),
-                                            [&](Batch const& one) { return one.end <= offset; });
+    auto const found = std::partition_point(
+        batches.begin(), batches.end(), [&](Batch const& batch) { return batch.end <= offset; });
     return static_cast<std::size_t>(found - batches.begin());
 }
 
 void ReadableRecords::Partition::truncate(Offset end)
 {
     batches.resize(index_of(end));
-    std::erase_if(open_transactions, [&](auto const& one) { return one.second >= end; });
+    std::erase_if(open_transactions, [&](auto const& entry) { return entry.second >= end; });
     high_watermark = std::min(high_watermark, end);
 }
 
@@ -58,7 +58,7 @@ void ReadableRecords::Partition::compact(LogCompacted const& compacted)
     add_offsets_except(removed, compacted.from.value, compacted.to.value, kept);
 }
 
-void ReadableRecords::see(Observation const& observation, sim::Instant now)
+void ReadableRecords::observe(Observation const& observation, sim::Instant now)
 {
     if (auto const* const changed = get_if<PartitionChanged>(&observation)) {
         last_change_ = now;
@@ -68,13 +68,13 @@ void ReadableRecords::see(Observation const& observation, sim::Instant now)
             degraded_.erase(changed->partition);
     } else if (auto const* const deleted = get_if<TopicDeleted>(&observation)) {
         deleted_topics_.insert(deleted->topic);
-        std::erase_if(degraded_, [&](TopicPartition one) { return one.topic == deleted->topic; });
+        std::erase_if(degraded_, [&](TopicPartition id) { return id.topic == deleted->topic; });
     } else {
-        see_log(observation, now);
+        observe_log(observation, now);
     }
 }
 
-void ReadableRecords::see_log(Observation const& observation, sim::Instant now)
+void ReadableRecords::observe_log(Observation const& observation, sim::Instant now)
 {
     if (auto const* const appended = get_if<RecordsAppended>(&observation)) {
         if (appended->as_leader)

@@ -22,7 +22,7 @@ public:
         sim::Instant first_appended{sim::Instant::never()};
     };
 
-    void see(Observation const& observation, sim::Instant now);
+    void observe(Observation const& observation, sim::Instant now);
 
     // Excludes markers, aborted records, and records that any replica has deleted or compacted.
     Selection select(TopicPartition partition, Offset from, Offset to = Offset{INT64_MAX}) const;
@@ -30,7 +30,8 @@ public:
     std::int64_t count_aborted(TopicPartition partition, check::OffsetRanges const& among) const;
     // When the oldest record beyond a last stable offset was appended; never if there is none.
     sim::Instant oldest_unstable() const;
-    // Since when every partition has had the same leader and a full ISR; never if one has not.
+    // Since when every partition has had the same leader and a full ISR; never() if one is
+    // degraded.
     sim::Instant healthy_since() const
     {
         return degraded_.empty() ? last_change_ : sim::Instant::never();
@@ -57,7 +58,7 @@ private:
         void compact(LogCompacted const& compacted);
     };
 
-    void see_log(Observation const& observation, sim::Instant now);
+    void observe_log(Observation const& observation, sim::Instant now);
 
     std::map<TopicPartition, Partition> partitions_;
     std::set<TopicId> deleted_topics_;

@@ -1,5 +1,5 @@
-// commit-past-unfetched: a program's commit must not pass readable records that were never sent to
-// a workload of its group, neither before nor after the commit.
+// Checks the invariant commit-past-unfetched: a program's commit must not pass readable records
+// that were never sent to a workload of its group, neither before nor after the commit.
 #pragma once
 
 #include "model/serving/application/progress/consumption.h"

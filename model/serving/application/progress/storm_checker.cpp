@@ -21,22 +21,23 @@ constexpr std::int64_t storm_notice_seconds = 3;
 constexpr std::int64_t storm_healthy_seconds = 10;
 constexpr std::int64_t storm_degraded_seconds = 30;
 
-// The rate of these depends only on the client's fetch.max.wait.ms.
+// The rate of empty Fetch responses depends only on the client's fetch.max.wait.ms.
 bool is_idle_fetch_response(ResponsePayload const& response)
 {
     for (ResponsePayload::Exchange const& exchange : response.exchanges)
         if (auto const* const shared = get_if<kafka::ShareFetchResponse>(&exchange.response))
             return shared->error == Error::none &&
                    std::all_of(shared->partitions.begin(), shared->partitions.end(),
-                               [](auto const& one) { return one.error == Error::none; });
+                               [](auto const& part) { return part.error == Error::none; });
     auto const* const fetched = response.exchanges.empty()
                                     ? nullptr
                                     : get_if<kafka::FetchResponse>(&response.exchanges[0].response);
     return fetched != nullptr && fetched->error == Error::none &&
-           std::all_of(fetched->partitions.begin(), fetched->partitions.end(), [](auto const& one) {
-               return one.error == Error::none && one.batches.empty() &&
-                      one.preferred_read_replica == no_broker;
-           });
+           std::all_of(fetched->partitions.begin(), fetched->partitions.end(),
+                       [](auto const& part) {
+                           return part.error == Error::none && part.batches.empty() &&
+                                  part.preferred_read_replica == no_broker;
+                       });
 }
 
 }  // namespace
@@ -54,7 +55,7 @@ void StormChecker::on_delivered(ObserverContext const& context, ResponsePayload 
         close(context, api->name, window, consumption, findings);
         bool const is_adjacent = context.now < window.start + 2 * storm_window;
         window = {is_adjacent ? window.start + storm_window : context.now,
-                  consumption.records_moved(context.origin.client),
+                  consumption.records_handled(context.origin.client),
                   {},
                   is_adjacent ? window.storm : Storm{}};
     }
@@ -72,7 +73,7 @@ void StormChecker::close(ObserverContext const& context, std::string_view api, W
     for (auto const& [hash, count] : window.responses)
         repeated += count > std::min(storm_min_repeats, max_per_second_) ? count : 0;
     std::int64_t const moved =
-        consumption.records_moved(context.origin.client) - window.records_moved;
+        consumption.records_handled(context.origin.client) - window.records_handled;
     Storm& storm = window.storm;
     if (repeated - storm_requests_per_record * moved <= max_per_second_) {
         storm = {};

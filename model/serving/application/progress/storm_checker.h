@@ -1,4 +1,5 @@
-// request-storm: an instance must not repeat a request at a high rate without progress.
+// Checks the invariant request-storm: an instance of a program must not repeat a request at a high
+// rate without progress.
 //
 // Requests are compared by their responses, because a retry differs from its original in fields
 // such as the fetch session epoch.
@@ -32,7 +33,7 @@ private:
     // The current second of one instance and API.
     struct Window {
         sim::Instant start{};
-        std::int64_t records_moved{0};                      // At its start.
+        std::int64_t records_handled{0};                    // The count at the start of the window.
         std::map<std::uint64_t, std::int64_t> responses{};  // Counts, by hash.
         Storm storm{};
     };

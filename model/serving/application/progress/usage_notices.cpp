@@ -19,12 +19,12 @@ void UsageNotices::on_batch(std::string const& workload, std::string const& topi
         unwritten_[check::BatchIdentity(*parsed.batch)] = {topic, *parsed.contents_hash};
 }
 
-void UsageNotices::see(Observation const& observation)
+void UsageNotices::observe(Observation const& observation)
 {
     auto const* const appended = get_if<RecordsAppended>(&observation);
     if (appended == nullptr || !appended->as_leader || !appended->batch->external())
         return;
-    has_moved_records_ = true;
+    has_handled_records_ = true;
     if (auto const known = unwritten_.extract(check::BatchIdentity(*appended->batch)))
         written_.insert(known.mapped());
 }
@@ -47,11 +47,11 @@ void UsageNotices::on_response(std::string const& workload, Message const& reque
 {
     if (auto const* const shared = get_if<kafka::ShareFetchResponse>(&response))
         for (ShareFetchPartitionResponse const& part : shared->partitions)
-            has_moved_records_ |= !part.acquired.empty();
+            has_handled_records_ |= !part.acquired.empty();
     auto const* const fetched = get_if<kafka::FetchResponse>(&response);
     if (fetched != nullptr)
         for (FetchPartitionResponse const& part : fetched->partitions)
-            has_moved_records_ |= !part.batches.empty();
+            has_handled_records_ |= !part.batches.empty();
     if (auto const* const produced = get_if<kafka::ProduceResponse>(&response)) {
         on_produced(workload, get<kafka::ProduceRequest>(request), *produced);
     } else if (auto const* const commit = get_if<kafka::OffsetCommitRequest>(&request)) {
@@ -67,7 +67,7 @@ void UsageNotices::on_response(std::string const& workload, Message const& reque
 
 void UsageNotices::add_idle_notice(std::vector<Notice>& notices) const
 {
-    if (has_moved_records_)
+    if (has_handled_records_)
         return;
     if (has_sent_records_)
         notices.push_back({"nothing-acknowledged", "",

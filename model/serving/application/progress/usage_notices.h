@@ -1,4 +1,5 @@
-// Notices for requests that suggest an application bug, which only a flow could prove.
+// Reports notices (warnings) for requests that suggest an application bug. Only a check of the
+// application's outputs could prove the bug.
 #pragma once
 
 #include <cstdint>
@@ -21,9 +22,9 @@ public:
     void on_consumer_request() { has_consumer_ = true; }
     void on_batch(std::string const& workload, std::string const& topic, ClientBatch const& parsed);
     void on_response(std::string const& workload, Message const& request, Message const& response);
-    void see(Observation const& observation);
+    void observe(Observation const& observation);
     void finish(ReadableRecords const& records, Names const& names, Findings& findings) const;
-    // If no program has written or fetched a record.
+    // Adds a notice if no program has written or fetched a record.
     void add_idle_notice(std::vector<Notice>& notices) const;
 
 private:
@@ -38,13 +39,14 @@ private:
 
     bool has_sent_records_{false};
     bool has_consumer_{false};
-    bool has_moved_records_{false};
+    bool has_handled_records_{false};
     std::map<check::BatchIdentity, Contents> unwritten_;
     std::set<Contents> written_;
     std::map<Contents, Refusal> refused_;
     // These three are keyed by workload.
     std::set<std::string> transactional_;
-    std::map<std::string, std::set<std::string>> plain_commits_;  // Their groups.
+    // The groups to which it commits outside transactions.
+    std::map<std::string, std::set<std::string>> plain_commits_;
     std::map<std::pair<std::string, TopicPartition>, check::OffsetRanges> read_uncommitted_;
 };
 

@@ -1,6 +1,6 @@
 // One external request at a broker. Its handler, a handle() overload in
-// model/serving/wire/handlers, translates it into model requests for the broker's roles or the
-// controller, and translates their responses back.
+// model/serving/wire/handlers, translates it into model requests for the broker's roles (replica
+// manager, coordinators) or the controller, and translates their responses back.
 //
 // A handler or continuation must end with exactly one of respond(), finish(), reject(), ask() or
 // forward(). A cluster can be copied while a call waits, so continuations capture by value. Only
@@ -66,22 +66,23 @@ public:
     std::string const& host() const;
     std::int32_t port(BrokerId broker) const;
 
-    // -- Authorization. These return Error::none, or the denial for that type of resource.
-    // The ACL counts as one that the client needs.
+    // -- Authorization. These return Error::none, or the denial for that type of resource. Also
+    // reports the ACL as one that the client needs.
     Error authorize(AclOperation operation, AclResource resource, std::string_view name) const;
     Error authorize_topic(AclOperation operation, std::string_view name) const;
     Error authorize_cluster(AclOperation operation) const;
     Error authorize_idempotence() const;
-    // A filter: it reports nothing.
+    // For filtering results; it reports neither a needed ACL nor a denial.
     bool permits(AclOperation operation, AclResource resource, std::string_view name) const;
-    std::vector<TopicId> denied_topics(AclOperation operation) const;  // The same. Ascending.
+    // Also reports nothing. Sorted.
+    std::vector<TopicId> denied_topics(AclOperation operation) const;
     // For an ACL on the cluster that replaces those on single resources. It is false for clients
     // that may do everything, so that the narrower ACLs are reported.
     bool is_granted_on_cluster(AclOperation operation) const;
     // Bit n stands for AclOperation n (KIP-430).
     std::int32_t authorized_operations(AclResource resource, std::string_view name) const;
     SecurityState const& security() const { return *payload().authorizer.state; }
-    // It takes effect with the response.
+    // The change takes effect with the response.
     void change_security(std::function<void(SecurityState&)> change);
 
     template <class Response>
@@ -116,7 +117,8 @@ public:
     {
         dispatch_each(CallState::Next::ask, std::move(requests), std::move(then));
     }
-    // The same for the active controller (KIP-590). In ZooKeeper mode this server handles them.
+    // Like ask(), but for the active controller (KIP-590). In ZooKeeper mode this server handles
+    // the request.
     template <class Request, class Then>
     void forward(Request request, Then then)
     {

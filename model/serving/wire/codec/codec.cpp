@@ -79,8 +79,9 @@ void Codec::read_tagged_fields(std::initializer_list<TaggedField> fields)
     for (std::uint64_t count = input_->unsigned_varint(); count > 0 && input_->good(); --count) {
         std::uint64_t const tag = input_->unsigned_varint();
         std::uint64_t const size = input_->unsigned_varint();
-        auto const* const known = std::find_if(
-            fields.begin(), fields.end(), [&](TaggedField const& one) { return one.tag == tag; });
+        auto const* const known =
+            std::find_if(fields.begin(), fields.end(),
+                         [&](TaggedField const& candidate) { return candidate.tag == tag; });
         if (known == fields.end())
             input_->take(size, "a tagged field");
         else if (known->in_version)
@@ -92,7 +93,9 @@ void Codec::read_tagged_fields(std::initializer_list<TaggedField> fields)
 
 void Codec::write_tagged_fields(std::initializer_list<TaggedField> fields)
 {
-    auto const is_written = [](TaggedField const& one) { return one.in_version && one.is_set; };
+    auto const is_written = [](TaggedField const& candidate) {
+        return candidate.in_version && candidate.is_set;
+    };
     put_unsigned_varint(*output_, static_cast<std::uint64_t>(
                                       std::count_if(fields.begin(), fields.end(), is_written)));
     for (TaggedField const& field : fields) {

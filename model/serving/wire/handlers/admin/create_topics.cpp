@@ -76,11 +76,12 @@ Problem translate_creatable_topic(Call const& call, CreatableTopic const& topic,
     for (auto const& [key, value] : creation_configs_of(topic))
         creation.configs.push_back({key, value});
     std::map<std::int32_t, std::vector<BrokerId>> replicas;
-    for (auto const& one : topic.assignments)
-        if (!replicas.emplace(one.partition_index, to_broker_ids(one.broker_ids)).second)
+    for (auto const& assignment : topic.assignments)
+        if (!replicas.emplace(assignment.partition_index, to_broker_ids(assignment.broker_ids))
+                 .second)
             return {Error::invalid_replica_assignment,
                     fmt::format("Found multiple manual partition assignments for partition {}",
-                                one.partition_index)};
+                                assignment.partition_index)};
     for (auto& [index, brokers] : replicas) {
         if (index != std::ssize(creation.assignment))
             return {Error::invalid_replica_assignment,

@@ -131,8 +131,9 @@ void respond_with_configs(Call& call, DescribeConfigsRequest const& request,
                           std::map<std::string, ConfigMap> const& stored)
 {
     bool const has_unknown_type =
-        std::any_of(request.resources.begin(), request.resources.end(), [&](auto const& one) {
-            return config_resource_type(call, one.resource_type) == ConfigResourceType::unknown;
+        std::any_of(request.resources.begin(), request.resources.end(), [&](auto const& resource) {
+            return config_resource_type(call, resource.resource_type) ==
+                   ConfigResourceType::unknown;
         });
     ConfigDescriber describer{call, stored, request.include_synonyms};
     DescribeConfigsResponse response;

@@ -57,8 +57,8 @@ public:
 
     void operator()(Call& call, kafka::ElectLeadersResponse const& elected)
     {
-        for (ElectLeadersPartitionResponse const& one : elected.partitions)
-            errors_[one.partition] = one.error;
+        for (ElectLeadersPartitionResponse const& outcome : elected.partitions)
+            errors_[outcome.partition] = outcome.error;
         ElectLeadersResponse response;
         for (auto const& topic : wanted_) {
             auto& results = response.replica_election_results.emplace_back();

@@ -47,10 +47,10 @@ void respond_with_quorum(Call& call, kafka::DescribeQuorumResponse const& quorum
     auto const timestamp = [&](Instant time) {
         return time == Instant{} ? -1 : (call.env().wall - (quorum.now - time)).ms();
     };
-    auto const state_of = [&](QuorumReplicaState const& one) {
-        return DescribeQuorumResponse::ReplicaState{one.replica.id.value, one.replica.directory,
-                                                    one.log_end.value, timestamp(one.last_fetch),
-                                                    timestamp(one.last_caught_up)};
+    auto const state_of = [&](QuorumReplicaState const& state) {
+        return DescribeQuorumResponse::ReplicaState{
+            state.replica.id.value, state.replica.directory, state.log_end.value,
+            timestamp(state.last_fetch), timestamp(state.last_caught_up)};
     };
     DescribeQuorumResponse response;
     DescribeQuorumResponse::PartitionData partition;

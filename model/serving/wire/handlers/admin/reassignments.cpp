@@ -13,8 +13,8 @@ void respond_with_reassignments(Call& call, AlterPartitionReassignmentsRequest c
                                 kafka::AlterPartitionReassignmentsResponse const& altered)
 {
     std::map<TopicPartition, Problem> outcomes;
-    for (ReassignmentPartitionResponse const& one : altered.partitions)
-        outcomes[one.partition] = {one.error, one.message};
+    for (ReassignmentPartitionResponse const& outcome : altered.partitions)
+        outcomes[outcome.partition] = {outcome.error, outcome.message};
     auto const outcome_of = [&](std::string const& topic, std::int32_t index) -> Problem {
         if (altered.error != Error::none)
             return {altered.error, {}};
@@ -44,10 +44,11 @@ translate_reassignments(AlterPartitionReassignmentsRequest const& request,
 {
     std::map<TopicPartition, std::optional<std::vector<BrokerId>>> targets;
     for (auto const& topic : request.topics)
-        for (auto const& one : topic.partitions)
-            if (auto const partition = topics.partition(topic.name, one.partition_index))
-                targets[*partition] =
-                    one.replicas ? std::optional{to_broker_ids(*one.replicas)} : std::nullopt;
+        for (auto const& requested : topic.partitions)
+            if (auto const partition = topics.partition(topic.name, requested.partition_index))
+                targets[*partition] = requested.replicas
+                                          ? std::optional{to_broker_ids(*requested.replicas)}
+                                          : std::nullopt;
     kafka::AlterPartitionReassignmentsRequest translated;
     for (auto const& [partition, replicas] : targets)
         translated.partitions.push_back(
@@ -67,9 +68,10 @@ void respond_with_ongoing_reassignments(Call& call, ControllerTopics const& topi
     };
     using Ongoing = ListPartitionReassignmentsResponse::OngoingPartitionReassignment;
     std::map<TopicId, std::vector<Ongoing>> ongoing;
-    for (OngoingReassignment const& one : listed.partitions)
-        ongoing[one.partition.topic].push_back({one.partition.partition, numbers(one.replicas),
-                                                numbers(one.adding), numbers(one.removing)});
+    for (OngoingReassignment const& reassignment : listed.partitions)
+        ongoing[reassignment.partition.topic].push_back(
+            {reassignment.partition.partition, numbers(reassignment.replicas),
+             numbers(reassignment.adding), numbers(reassignment.removing)});
     ListPartitionReassignmentsResponse response{0, listed.error, std::nullopt};
     for (auto const& [name, topic] : topics.by_name)
         if (ongoing.contains(topic.id))

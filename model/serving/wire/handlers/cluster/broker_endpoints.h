@@ -28,7 +28,9 @@ Endpoint broker_endpoint(Call const& call, BrokerRegistration const& broker)
 template <class Endpoint>
 void add_leader_endpoint(Call const& call, BrokerId leader, std::vector<Endpoint>& endpoints)
 {
-    auto const is_leader = [&](Endpoint const& one) { return one.node_id == leader.value; };
+    auto const is_leader = [&](Endpoint const& endpoint) {
+        return endpoint.node_id == leader.value;
+    };
     if (has_live_endpoint(call, leader) &&
         std::none_of(endpoints.begin(), endpoints.end(), is_leader))
         endpoints.push_back(broker_endpoint<Endpoint>(call, *call.image().broker(leader)));

@@ -102,17 +102,18 @@ MetadataTopicResult metadata_of_topic(Call const& call, std::string const& name)
         PartitionRegistration const* const partition = call.image().partition({topic->id(), i});
         if (partition == nullptr)
             continue;  // With ZooKeeper, the controller has not sent it yet.
-        auto one =
+        auto described =
             partition_metadata<MetadataResponse::MetadataResponsePartition>(call, *partition, i);
-        if (call.version() == 0 &&
-            std::erase_if(one.replica_nodes, is_down) + std::erase_if(one.isr_nodes, is_down) != 0)
-            one.error_code = Error::replica_not_available;
-        if (one.leader_id == no_broker.value)
-            one.error_code =
+        if (call.version() == 0 && std::erase_if(described.replica_nodes, is_down) +
+                                           std::erase_if(described.isr_nodes, is_down) !=
+                                       0)
+            described.error_code = Error::replica_not_available;
+        if (described.leader_id == no_broker.value)
+            described.error_code =
                 call.version() >= 6 && call.image().broker(partition->leader) != nullptr
                     ? Error::listener_not_found
                     : Error::leader_not_available;
-        result.partitions.push_back(std::move(one));
+        result.partitions.push_back(std::move(described));
     }
     return result;
 }
@@ -236,11 +237,11 @@ page_of_partitions(Call const& call, std::set<std::string> const& names,
                 return response;
             }
             PartitionRegistration const& partition = topic->partition(index);
-            auto& one = result.partitions.emplace_back(
+            auto& described = result.partitions.emplace_back(
                 partition_metadata<Response::DescribeTopicPartitionsResponsePartition>(
                     call, partition, index));
-            one.eligible_leader_replicas = replica_node_ids(partition.elr);
-            one.last_known_elr = replica_node_ids(partition.last_known_elr);
+            described.eligible_leader_replicas = replica_node_ids(partition.elr);
+            described.last_known_elr = replica_node_ids(partition.last_known_elr);
         }
     }
     return response;

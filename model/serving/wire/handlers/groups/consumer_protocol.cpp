@@ -88,11 +88,11 @@ void read_sticky_user_data(MetadataImage const& image, std::string_view protocol
 TopicNames keep_named_partitions(MetadataImage const& image,
                                  std::vector<TopicPartition>& partitions)
 {
-    std::erase_if(partitions, [&image](TopicPartition one) { return !image.topic(one.topic); });
+    std::erase_if(partitions, [&image](TopicPartition id) { return !image.topic(id.topic); });
     TopicNames names;
-    for (TopicPartition const one : partitions)
-        if (names.empty() || names.back().first != one.topic)
-            names.emplace_back(one.topic, image.topic(one.topic)->name());
+    for (TopicPartition const id : partitions)
+        if (names.empty() || names.back().first != id.topic)
+            names.emplace_back(id.topic, image.topic(id.topic)->name());
     return names;
 }
 

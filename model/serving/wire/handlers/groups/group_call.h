@@ -79,15 +79,16 @@ WireAssignment assignment_by_topic(std::vector<TopicPartition> const& partitions
 {
     WireAssignment assignment;
     auto& topics = assignment.topic_partitions;
-    for (TopicPartition const one : partitions) {
-        if (topics.empty() || topics.back().topic_id != uuid_of(one.topic))
-            topics.emplace_back().topic_id = uuid_of(one.topic);
-        topics.back().partitions.push_back(one.partition);
+    for (TopicPartition const id : partitions) {
+        if (topics.empty() || topics.back().topic_id != uuid_of(id.topic))
+            topics.emplace_back().topic_id = uuid_of(id.topic);
+        topics.back().partitions.push_back(id.partition);
     }
     return assignment;
 }
 
-// The same with topic names, and without the topics that the broker does not know.
+// Like assignment_by_topic(), but with topic names, and without the topics that the broker does not
+// know.
 template <class WireAssignment>
 WireAssignment named_assignment(Call const& call, std::vector<TopicPartition> const& partitions)
 {

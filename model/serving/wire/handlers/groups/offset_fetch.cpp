@@ -68,21 +68,21 @@ public:
 private:
     using Topics = std::vector<OffsetFetchResponse::OffsetFetchResponseTopics>;
 
-    static OffsetFetchResponse::OffsetFetchResponsePartitions on_wire(FetchedOffset const& one)
+    static OffsetFetchResponse::OffsetFetchResponsePartitions on_wire(FetchedOffset const& fetched)
     {
-        return {one.partition.partition, one.offset.value, one.leader_epoch.value, one.metadata,
-                one.error};
+        return {fetched.partition.partition, fetched.offset.value, fetched.leader_epoch.value,
+                fetched.metadata, fetched.error};
     }
 
     static Topics all_topics(Call const& call, kafka::OffsetFetchResponse const& result)
     {
         Topics topics;
-        for (FetchedOffset const& one : result.partitions)
-            if (auto const topic = call.image().topic(one.partition.topic);
+        for (FetchedOffset const& fetched : result.partitions)
+            if (auto const topic = call.image().topic(fetched.partition.topic);
                 topic && call.permits(AclOperation::describe, AclResource::topic, topic->name())) {
                 if (topics.empty() || topics.back().name != topic->name())
                     topics.push_back({topic->name(), uuid_of(topic->id())});
-                topics.back().partitions.push_back(on_wire(one));
+                topics.back().partitions.push_back(on_wire(fetched));
             }
         return topics;
     }
@@ -90,8 +90,8 @@ private:
     Topics requested_topics(kafka::OffsetFetchResponse const& result) const
     {
         std::map<TopicPartition, FetchedOffset const*> offsets;
-        for (FetchedOffset const& one : result.partitions)
-            offsets[one.partition] = &one;
+        for (FetchedOffset const& fetched : result.partitions)
+            offsets[fetched.partition] = &fetched;
         Topics topics;
         Topics failed;
         for (std::size_t i = 0; i < ids_.size(); ++i) {

@@ -117,11 +117,12 @@ void handle(Call& call, AlterShareGroupOffsetsRequest const& request)
                 call, change.offsets.size() + denied.size() + topic.partitions.size(),
                 topic.topic_name))
             return;
-        for (auto const& one : topic.partitions) {
-            if (one.start_offset < -1 || one.start_offset > groups::max_share_offset)
+        for (auto const& requested : topic.partitions) {
+            if (requested.start_offset < -1 || requested.start_offset > groups::max_share_offset)
                 return call.reject(fmt::format("the start offset {} is not simulated; use -1 to {}",
-                                               one.start_offset, groups::max_share_offset));
-            ShareGroupOffset row{topic.topic_name, one.partition_index, Offset{one.start_offset}};
+                                               requested.start_offset, groups::max_share_offset));
+            ShareGroupOffset row{topic.topic_name, requested.partition_index,
+                                 Offset{requested.start_offset}};
             row.error = call.authorize_topic(AclOperation::read, row.topic);
             (row.error == Error::none ? change.offsets : denied).push_back(std::move(row));
         }

@@ -32,11 +32,12 @@ describe_partition_producers(Call const& call, std::string const& topic, std::in
     if (!id)
         result.error_message = default_message(local.error);
     if (local.replica != nullptr)
-        for (ProducerEntry const& one : local.replica->log().producers().producers())
+        for (ProducerEntry const& producer : local.replica->log().producers().producers())
             result.active_producers.push_back(
-                {one.producer_id.value, one.epoch,
-                 one.last() != nullptr ? one.last()->last_sequence : -1, one.last_timestamp.ms(),
-                 one.coordinator_epoch, one.txn_first_offset.value});
+                {producer.producer_id.value, producer.epoch,
+                 producer.last() != nullptr ? producer.last()->last_sequence : -1,
+                 producer.last_timestamp.ms(), producer.coordinator_epoch,
+                 producer.txn_first_offset.value});
     return result;
 }
 

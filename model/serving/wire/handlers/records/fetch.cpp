@@ -131,8 +131,8 @@ FetchResult FetchResponder::result_of(Call const& call, FetchPartitionResponse c
     } else if (read_committed && read.error == Error::none &&
                read.preferred_read_replica == no_broker) {
         auto& aborted = result.aborted_transactions.emplace();
-        for (AbortedTransaction const& one : read.aborted_transactions.value)
-            aborted.push_back({one.producer_id.value, one.first_offset.value});
+        for (AbortedTransaction const& transaction : read.aborted_transactions.value)
+            aborted.push_back({transaction.producer_id.value, transaction.first_offset.value});
     }
     result.records =
         Bytes{converted.empty() ? fetched_batch_bytes(call, read)

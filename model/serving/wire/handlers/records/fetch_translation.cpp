@@ -101,7 +101,7 @@ void FetchTranslator::add_created_partitions()
         if (auto const topic = find_topic(key)) {
             unknown.name = topic->name();
             std::erase_if(unknown.partitions,
-                          [&](auto const& one) { return add_if_known(*topic, one.second); });
+                          [&](auto const& entry) { return add_if_known(*topic, entry.second); });
         }
 }
 
@@ -110,23 +110,23 @@ void FetchTranslator::add(FetchRequest::FetchTopic const& topic)
     FetchTopicKey const key{topic.topic_id, topic.topic};
     auto const known = find_topic(key);
     FetchTopics::Unknown* unknown = nullptr;
-    for (auto const& one : topic.partitions) {
+    for (auto const& requested : topic.partitions) {
         FetchPartition const wanted{
-            .partition = {{}, one.partition},
-            .current_leader_epoch = std::max(Epoch{one.current_leader_epoch}, no_epoch),
-            .fetch_offset = Offset{one.fetch_offset},
-            .last_fetched_epoch = std::max(Epoch{one.last_fetched_epoch}, no_epoch),
-            .max_bytes = one.partition_max_bytes,
+            .partition = {{}, requested.partition},
+            .current_leader_epoch = std::max(Epoch{requested.current_leader_epoch}, no_epoch),
+            .fetch_offset = Offset{requested.fetch_offset},
+            .last_fetched_epoch = std::max(Epoch{requested.last_fetched_epoch}, no_epoch),
+            .max_bytes = requested.partition_max_bytes,
             .high_watermark = {}};
         if (known && add_if_known(*known, wanted))
             continue;
         if (unknown == nullptr)
             unknown = &sim::own(topics_).unknown[key];
-        unknown->partitions[one.partition] = wanted;
+        unknown->partitions[requested.partition] = wanted;
         if (known) {
             unknown->name = known->name();
             // With ZooKeeper, the partitions of a deleted topic can disappear one by one.
-            fetch_.forgotten.push_back({known->id(), one.partition});
+            fetch_.forgotten.push_back({known->id(), requested.partition});
         }
     }
 }
@@ -152,7 +152,7 @@ TranslatedFetch FetchTranslator::finish()
         topics_->leader_only != leader_only) {
         FetchTopics& topics = sim::own(topics_);
         std::erase_if(topics.unknown,
-                      [](auto const& one) { return one.second.partitions.empty(); });
+                      [](auto const& entry) { return entry.second.partitions.empty(); });
         topics.has_unknown_partitions = !topics.unknown.empty();
         topics.uses_topic_ids = uses_topic_ids;
         topics.leader_only = leader_only;

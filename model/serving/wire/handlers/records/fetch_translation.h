@@ -20,6 +20,7 @@ using FetchTopicKey = std::pair<Uuid, std::string>;
 
 // The topics of a request and of its session.
 struct FetchTopics : FetchTraits {
+    // A requested topic's partitions that the broker's metadata lacks.
     struct Unknown {
         std::string name;  // Empty if the broker has not known the topic during this session.
         std::map<std::int32_t, FetchPartition> partitions;

@@ -18,7 +18,7 @@ struct LocalReplica {
     Error error{Error::none};           // UNKNOWN_TOPIC_OR_PARTITION if the metadata lacks it.
 };
 LocalReplica find_local_replica(Call const& call, std::optional<TopicId> topic, std::int32_t index);
-// The same, if the client may perform the operation on the topic.
+// Also checks that the client may perform the operation on the topic.
 LocalReplica find_local_replica(Call const& call, AclOperation operation, std::string const& topic,
                                 std::int32_t index);
 

@@ -67,8 +67,8 @@ bool produce_error_has_log_start(Error error)
 void copy_record_errors(ClientBatch const& rejected, ProduceResult& result)
 {
     result.error_message = rejected.error_message;
-    for (ClientBatch::RecordError const& one : rejected.record_errors)
-        result.record_errors.push_back({one.index, one.message});
+    for (ClientBatch::RecordError const& record_error : rejected.record_errors)
+        result.record_errors.push_back({record_error.index, record_error.message});
 }
 
 // The retry of a stored batch needs no space, and must not be reported as failed.

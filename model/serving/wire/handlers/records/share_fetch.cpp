@@ -54,15 +54,15 @@ bool translate_share_request(Call& call, Request const& request, ModelRequest& t
     };
     std::map<TopicPartition, std::size_t> positions;
     for (auto const& topic : request.topics)
-        for (auto const& one : topic.partitions) {
-            auto const id = possible_share_partition(topic.topic_id, one.partition_index);
+        for (auto const& requested : topic.partitions) {
+            auto const id = possible_share_partition(topic.topic_id, requested.partition_index);
             if (!id)
                 continue;
             if (positions.emplace(*id, to.partitions.size()).second)
                 to.partitions.push_back({*id});
             auto& batches = to.partitions[positions[*id]].acknowledgements;
             batches.clear();  // A repeated partition replaces the earlier one.
-            for (auto const& batch : one.acknowledgement_batches) {
+            for (auto const& batch : requested.acknowledgement_batches) {
                 batches.push_back({bounded(batch.first_offset), bounded(batch.last_offset), {}});
                 for (std::int8_t const type : batch.acknowledge_types)
                     batches.back().types.push_back(AcknowledgeType{type});
@@ -98,9 +98,9 @@ void respond_to_share_request(Call& call, Request const& request, Result const& 
         fill(from, to);
     }
     for (auto const& topic : request.topics)
-        for (auto const& one : topic.partitions)
-            if (!possible_share_partition(topic.topic_id, one.partition_index))
-                add(topic.topic_id, one.partition_index,
+        for (auto const& requested : topic.partitions)
+            if (!possible_share_partition(topic.topic_id, requested.partition_index))
+                add(topic.topic_id, requested.partition_index,
                     call.topic_id(topic.topic_id) ? Error::unknown_topic_or_partition
                                                   : Error::unknown_topic_id);
     for (auto& [topic, partitions] : topics)
@@ -113,9 +113,9 @@ template <class ModelRequest>
 std::optional<std::string> acknowledge_message(ModelRequest const& request, TopicPartition id,
                                                Error error)
 {
-    auto const is_malformed = [&](ShareRequestPartition const& one) {
-        return one.partition == id &&
-               !share::are_well_formed(one.acknowledgements, request.is_renew_ack);
+    auto const is_malformed = [&](ShareRequestPartition const& requested) {
+        return requested.partition == id &&
+               !share::are_well_formed(requested.acknowledgements, request.is_renew_ack);
     };
     if (error == Error::none || error == Error::topic_authorization_failed ||
         std::any_of(request.partitions.begin(), request.partitions.end(), is_malformed))
@@ -128,11 +128,11 @@ void add_empty_share_partitions(kafka::ShareFetchRequest const& fetch,
                                 kafka::ShareFetchResponse& result)
 {
     std::set<TopicPartition> listed;
-    for (ShareFetchPartitionResponse const& one : result.partitions)
-        listed.insert(one.partition);
-    for (ShareRequestPartition const& one : fetch.partitions)
-        if (!listed.contains(one.partition))
-            result.partitions.push_back({one.partition});
+    for (ShareFetchPartitionResponse const& fetched : result.partitions)
+        listed.insert(fetched.partition);
+    for (ShareRequestPartition const& requested : fetch.partitions)
+        if (!listed.contains(requested.partition))
+            result.partitions.push_back({requested.partition});
 }
 
 void copy_acquired_records(ShareFetchPartitionResponse const& from,

@@ -52,7 +52,7 @@ bool has_zero_code(Fields const& fields)
 template <class Entries>
 bool accept_acl_request(Call& call, Entries const& entries, char const* disabled_message)
 {
-    if (std::ranges::any_of(entries, [](auto const& one) { return has_zero_code(one); }))
+    if (std::ranges::any_of(entries, [](auto const& entry) { return has_zero_code(entry); }))
         call.reject("an ACL has the code 0 (UNKNOWN), which Kafka cannot parse");
     else if (!call.security().spec.has_authorizer)
         respond_with_error(call, Error::security_disabled, disabled_message);
@@ -136,14 +136,14 @@ void handle(Call& call, CreateAclsRequest const& request)
         return;
     CreateAclsResponse response;
     std::map<Acl, CreatedBy> created;
-    for (auto const& one : request.creations) {
-        Acl const acl{acl_code(one.resource_type, AclResource::user),
-                      one.resource_name,
-                      acl_code(one.resource_pattern_type, AclPattern::prefixed),
-                      one.principal,
-                      one.host,
-                      acl_code(one.operation, AclOperation::two_phase_commit),
-                      acl_code(one.permission_type, AclPermission::allow)};
+    for (auto const& creation : request.creations) {
+        Acl const acl{acl_code(creation.resource_type, AclResource::user),
+                      creation.resource_name,
+                      acl_code(creation.resource_pattern_type, AclPattern::prefixed),
+                      creation.principal,
+                      creation.host,
+                      acl_code(creation.operation, AclOperation::two_phase_commit),
+                      acl_code(creation.permission_type, AclPermission::allow)};
         if (acl.resource == AclResource::any || acl.pattern == AclPattern::any ||
             acl.pattern == AclPattern::match || acl.operation == AclOperation::any ||
             acl.permission == AclPermission::any)
@@ -169,11 +169,11 @@ void handle(Call& call, DeleteAclsRequest const& request)
         return;
     DeleteAclsResponse response;
     std::vector<Acl> deleted;
-    for (auto const& one : request.filters) {
+    for (auto const& wire_filter : request.filters) {
         if (request.filters.size() > max_acl_filters || deleted.size() > SecurityState::max_acls)
             return respond_with_error(call, Error::policy_violation,
                                       "Odradek does not delete so many ACLs; use fewer filters.");
-        AclFilter const filter = acl_filter_of(one);
+        AclFilter const filter = acl_filter_of(wire_filter);
         auto& result = response.filter_results.emplace_back();
         result.error_message.reset();
         if (filter.resource == AclResource::unknown || filter.pattern == AclPattern::unknown)

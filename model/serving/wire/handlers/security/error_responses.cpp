@@ -216,10 +216,10 @@ void adjust_error_response(ErrorEcho const& echo, std::int16_t version, Request 
         response.entries.reset();
     } else if constexpr (api == alter_user_scram_credentials) {
         std::set<std::string> users;
-        for (auto const& one : request.deletions)
-            users.insert(one.name);
-        for (auto const& one : request.upsertions)
-            users.insert(one.name);
+        for (auto const& deletion : request.deletions)
+            users.insert(deletion.name);
+        for (auto const& upsertion : request.upsertions)
+            users.insert(upsertion.name);
         for (std::string const& user : users)
             response.results.push_back({user, echo.error, echo.message});
     }

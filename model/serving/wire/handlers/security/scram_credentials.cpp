@@ -83,17 +83,17 @@ void handle(Call& call, DescribeUserScramCredentialsRequest const& request)
 void handle(Call& call, AlterUserScramCredentialsRequest const& request)
 {
     std::map<std::string, CredentialChange> changes;
-    auto const add = [&](auto const& one, std::optional<Credential> credential) {
+    auto const add = [&](auto const& alteration, std::optional<Credential> credential) {
         auto const [known, is_new] = changes.try_emplace(
-            one.name,
-            CredentialChange{static_cast<SaslMechanism>(one.mechanism), std::move(credential)});
+            alteration.name, CredentialChange{static_cast<SaslMechanism>(alteration.mechanism),
+                                              std::move(credential)});
         known->second.is_repeated = !is_new;
     };
-    for (auto const& one : request.deletions)
-        add(one, std::nullopt);
-    for (auto const& one : request.upsertions)
-        add(one,
-            Credential{CreatedBy::client, one.iterations, one.salt.data, one.salted_password.data});
+    for (auto const& deletion : request.deletions)
+        add(deletion, std::nullopt);
+    for (auto const& upsertion : request.upsertions)
+        add(upsertion, Credential{CreatedBy::client, upsertion.iterations, upsertion.salt.data,
+                                  upsertion.salted_password.data});
     if (call.security().credentials.size() + request.upsertions.size() >
             SecurityState::max_credentials &&
         !request.upsertions.empty())

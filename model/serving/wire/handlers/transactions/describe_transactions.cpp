@@ -29,8 +29,9 @@ DescribeTransactionsResponse::TransactionState describe_transactional_id(Call co
         return {Error::invalid_request, id};
     auto const owner = internal_partition_in(call.image(), transaction_state_topic_name, id);
     auto const& entries = call.broker().transactions().shards().entries();
-    auto const entry = std::find_if(entries.begin(), entries.end(),
-                                    [&](auto const& one) { return one.log() == owner; });
+    auto const entry = std::find_if(entries.begin(), entries.end(), [&](auto const& candidate) {
+        return candidate.log() == owner;
+    });
     if (entry == entries.end())
         return {Error::not_coordinator, id};
     if (entry->loading)
@@ -75,7 +76,8 @@ void handle(Call& call, DescribeTransactionsRequest const& request)
 void handle(Call& call, ListTransactionsRequest const& request)
 {
     auto const& entries = call.broker().transactions().shards().entries();
-    if (std::any_of(entries.begin(), entries.end(), [](auto const& one) { return one.loading; }))
+    if (std::any_of(entries.begin(), entries.end(),
+                    [](auto const& entry) { return entry.loading; }))
         return call.respond(
             ListTransactionsResponse{.error_code = Error::coordinator_load_in_progress});
     std::string const expression = request.transactional_id_pattern.value_or("");
