@@ -1,5 +1,5 @@
-// The four leader election strategies of the ZooKeeper controller, as pure functions. Source:
-// Election, PartitionLeaderElectionAlgorithms.
+// The leader election strategies of the ZooKeeper controller, as pure functions. Source: Election,
+// PartitionLeaderElectionAlgorithms.
 #pragma once
 
 #include <cstdint>
