@@ -1,5 +1,6 @@
-// The statements of the inputs about a cluster. Readers only append to Facts; they do not combine
-// statements or choose between them. The merge does that.
+// A fact is one statement of an input of `odradek new` about a cluster, with its origin. Readers
+// only append to Facts; the merge stage combines them and chooses between them. A reader turns
+// each part of its input into a fact or a Note, so that nothing is dropped silently.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +13,7 @@
 namespace odradek::importer {
 
 struct Origin {
-    std::string file;      // Or the description of a running cluster.
+    std::string file;      // A file name, or the description of a running cluster.
     std::int32_t line{0};  // From 1; 0 if the input has no lines.
 
     auto operator<=>(Origin const&) const = default;
@@ -57,7 +58,7 @@ struct NodeFacts {
     Kind kind{Kind::properties};
     Settings settings{};
     std::optional<Fact<std::int64_t>> disk_bytes{};  // Over all log directories.
-    // Instead, the size of each log directory's own disk; 0 is unlimited.
+    // An alternative to `disk_bytes`: the size of each log directory's own disk; 0 is unlimited.
     Fact<std::vector<std::int64_t>> directory_bytes{};
     bool has_own_loopback{false};  // It runs in a container with its own network.
 };
@@ -88,7 +89,7 @@ struct GroupFacts {
     std::vector<std::string> topics{};
     std::optional<Fact<std::int32_t>> members{};
     Settings settings{};           // The group's dynamic configuration.
-    Settings consumer_settings{};  // Of its members, such as partition.assignment.strategy.
+    Settings consumer_settings{};  // Its members' settings, such as partition.assignment.strategy.
     bool is_share{false};
 };
 
@@ -114,7 +115,8 @@ struct ClientFacts {
     std::vector<Field> fields{};
 };
 
-// Restarts the servers that exit; see `cluster.supervisor` in scenarios.
+// The policy by which the platform restarts servers that exit; see `cluster.supervisor` in
+// scenarios.
 struct SupervisorFacts {
     Fact<sim::Duration> backoff{};
     Fact<sim::Duration> max_backoff{};
@@ -123,7 +125,7 @@ struct SupervisorFacts {
     bool restarts{true};
 };
 
-// Accounts for a part of the input that does not become a Setting. It never contains a value.
+// Reports a part of the input that does not become a Setting. It never contains a value.
 struct Note {
     enum class Kind : std::uint8_t {
         used,        // It determined other facts, as a number of replicas does.
@@ -139,16 +141,16 @@ struct Note {
 
 struct Facts {
     std::vector<NodeFacts> nodes;
-    Settings cluster_settings;    // Of all brokers, such as dynamic defaults.
-    Settings features;            // Finalized levels, named as kafka-features prints them.
-    Settings zookeeper_settings;  // Keys of zoo.cfg.
-    std::vector<Fact<std::string>> names;
+    Settings cluster_settings;             // Apply to all brokers, such as dynamic defaults.
+    Settings features;                     // Finalized levels, named as kafka-features prints them.
+    Settings zookeeper_settings;           // Keys of zoo.cfg.
+    std::vector<Fact<std::string>> names;  // Candidates for the scenario's name.
     std::vector<Fact<std::string>> kafka_versions;  // Apache's numbers: "3.6.1" or "4.1".
     std::vector<Fact<std::int32_t>> zookeeper_counts;
-    std::vector<Fact<std::vector<std::int32_t>>> voters;        // Of the KRaft quorum.
-    std::vector<Fact<std::vector<std::int32_t>>> live_brokers;  // All that were running.
-    std::vector<Fact<std::string>> restart_policies;            // Of `rolling-restart`.
-    std::optional<Fact<std::int32_t>> readiness_seconds;        // Its readinessDelay.
+    std::vector<Fact<std::vector<std::int32_t>>> voters;  // The voter IDs of the KRaft quorum.
+    std::vector<Fact<std::vector<std::int32_t>>> live_brokers;  // The IDs of all running brokers.
+    std::vector<Fact<std::string>> restart_policies;            // For the `rolling-restart` action.
+    std::optional<Fact<std::int32_t>> readiness_seconds;        // That action's readinessDelay.
     Fact<std::vector<std::string>> zookeeper_racks;             // Assigned round-robin.
     std::vector<SupervisorFacts> supervisors;
     std::vector<TopicFacts> topics;

@@ -20,7 +20,8 @@ namespace odradek::importer {
 
 namespace {
 
-// A development cluster's replication would lose records by itself, so it is not taken over.
+// Copies the settings that matter to applications. It omits replication, because a development
+// cluster's would lose records by itself.
 void copy_application_settings(Config const& config, DraftJson& into)
 {
     static Pattern const deployment(R"(replica|min\.isr|unclean|zookeeper|controller)"
@@ -107,9 +108,10 @@ private:
         ComposeService const service(node, read_, dotenv_);
         ImageStage const& image = service.files.image();
         bool const has_command = !image.command.empty() || !image.entrypoint.empty();
-        auto const* const kind = std::ranges::find_if(service_kinds, [&](ServiceKind const& one) {
-            return Pattern(one.names).matches(service.image);
-        });
+        auto const* const kind =
+            std::ranges::find_if(service_kinds, [&](ServiceKind const& candidate) {
+                return Pattern(candidate.names).matches(service.image);
+            });
         if (selection_.commands.contains(node.key))
             return add_compose_program(service, selection_.commands.at(node.key), draft_);
         if (service.image == "redpanda" || runs_kafka_server(node, read_) ||
@@ -129,7 +131,7 @@ private:
             draft_.left_out["no sources to run; see --program"].push_back(node.key);
     }
 
-    // A job that uses a server's image for its tools.
+    // True for a job that uses a database's image only for its tools.
     bool is_database_client(YamlNode const& node) const
     {
         static Pattern const server(
@@ -154,7 +156,8 @@ private:
             options_.env_files[file] = parse_env_file(load_input(file).text, {file, 1});
     }
 
-    // read_compose() reads the command itself, but not a script that it starts.
+    // Reads the topics that the service creates. read_compose() reads the command itself, but not a
+    // script that it starts.
     bool read_topics(ComposeService const& service)
     {
         Facts unused;

@@ -14,8 +14,8 @@ struct ComposeSelection {
     bool has_other_program{false};  // The user has a command without a name.
 };
 
-// If the files have no program and there is no other one, each Dockerfile beside them or in a
-// direct subfolder becomes one.
+// Builds a draft scenario. If neither the files nor the user give a program, each Dockerfile beside
+// the files or in a direct subfolder becomes one.
 ScenarioDraft read_compose_application(ComposeSelection const& selection);
 
 }  // namespace odradek::importer

@@ -72,9 +72,12 @@ void ComposeService::read_dockerfile()
     }
     std::string const file = normal_path(
         files.context / (build["dockerfile"] ? text(build["dockerfile"]) : "Dockerfile"));
-    if (YamlNode const& own = build["dockerfile_inline"]; own || is_present(file))
+    if (YamlNode const& inline_dockerfile = build["dockerfile_inline"];
+        inline_dockerfile || is_present(file))
         files.stages =
-            parse_dockerfile(own ? InputFile{own.path, with_placeholders(own)} : load_input(file),
+            parse_dockerfile(inline_dockerfile ? InputFile{inline_dockerfile.path,
+                                                           with_placeholders(inline_dockerfile)}
+                                               : load_input(file),
                              text(build["target"]), arguments);
     else
         missing = file + " is missing";

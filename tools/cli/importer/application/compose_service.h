@@ -9,15 +9,15 @@ namespace odradek::importer {
 
 class ComposeService {
 public:
-    // `read` expands names, paths and numbers. Commands and variables get {env:NAME} instead of the
-    // values in `dotenv`.
+    // `read` expands names, paths and numbers. In commands and variables, a value from `dotenv`
+    // becomes {env:NAME}, so that the scenario does not contain it.
     ComposeService(YamlNode const& service, FieldReader const& read, Environment const& dotenv);
 
     std::string text(YamlNode const& value) const { return read_.peek(value).text; }
     // The value of the first of these variables that is set, unless it is a secret.
     std::string setting(std::initializer_list<char const*> names, std::string fallback) const;
-    Words host_names() const;                              // With its own name, which comes first.
-    std::map<std::uint16_t, std::uint16_t> ports() const;  // From the host's to the container's.
+    Words host_names() const;                              // Its own name comes first.
+    std::map<std::uint16_t, std::uint16_t> ports() const;  // The container's port by the host's.
 
     YamlNode const& node;
     ContainerFiles files;  // Its image has the command and variables of the service.

@@ -30,7 +30,7 @@ void report_unused_fields(ComposeService const& service, ScenarioDraft& draft)
         draft.missing[service.node.key] = service.missing;
 }
 
-// Returns the port in the container. Other options may name its files and addresses.
+// Returns the port in the container. Other options may name the container's files and addresses.
 std::int32_t read_server_options(ComposeService const& service, ServiceKind const& kind,
                                  DraftJson& json, ScenarioDraft& draft)
 {

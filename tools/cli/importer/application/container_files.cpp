@@ -12,7 +12,8 @@ namespace {
 
 using FilePath = std::filesystem::path;
 
-// A copy puts a file at or in its target, and the content of a folder into it.
+// The source paths from which the copy could have produced `wanted`. A copy puts a file at or in
+// its target, and the content of a folder into it.
 std::vector<FilePath> copy_sources(ImageCopy const& copy, FilePath const& wanted)
 {
     bool const copies_folder = !copy.stage && is_folder(copy.source);
@@ -37,7 +38,7 @@ class HostFileSearch {
 public:
     explicit HostFileSearch(ContainerFiles const& files) : files_(files) {}
 
-    // The latest copy comes first.
+    // The host files that could be at `wanted` in the stage, from the latest copy to the earliest.
     std::vector<HostFile> candidates(std::size_t stage, FilePath const& wanted)
     {
         std::vector<HostFile> found;

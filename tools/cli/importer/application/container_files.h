@@ -7,7 +7,8 @@ namespace odradek::importer {
 
 struct HostFile {
     std::filesystem::path path;
-    // If a build writes the file outside its sources: the build's path, for which `bin/` stands.
+    // If a build writes the file outside its sources: the path in the image. `path` then assumes
+    // `bin/`.
     std::filesystem::path built_at{};
     bool is_named{false};  // A copy names the file itself, not just a folder that may contain it.
 };
@@ -15,11 +16,12 @@ struct HostFile {
 struct ContainerFiles {
     std::filesystem::path context;
     std::vector<ImageStage> stages{1};  // The container runs the last one.
-    std::vector<ImageCopy> mounts{};
+    std::vector<ImageCopy> mounts{};    // Bind mounts.
 
     ImageStage const& image() const { return stages.back(); }
-    // An existing file if possible, or else the place where a build would leave it. Empty if it
-    // belongs to the base image. A relative path starts in the container's working directory.
+    // The host's file for a container path: an existing file if possible, or else the place where a
+    // build would leave it. Empty if it belongs to the base image. A relative path starts in the
+    // container's working directory.
     std::optional<HostFile> find(std::filesystem::path const& path) const;
     // The existing files directly in a folder, ordered by their names in the container.
     std::vector<std::string> list(std::filesystem::path const& folder) const;

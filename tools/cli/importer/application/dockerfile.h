@@ -12,12 +12,12 @@
 namespace odradek::importer {
 
 struct ImageCopy {
-    std::optional<std::size_t> stage;  // An earlier one. Empty: the source is in the build context.
-    std::filesystem::path source;      // It can have wildcards.
+    std::optional<std::size_t> stage;  // The source stage, or empty for the build context.
+    std::filesystem::path source;      // May have wildcards.
     std::filesystem::path target;      // Absolute.
 };
 
-// It includes the stage that it is built on.
+// A build stage, including the contents of the stage that it is built on.
 struct ImageStage {
     std::string name;
     std::string base_image;
@@ -34,7 +34,7 @@ struct ImageStage {
 std::vector<ImageStage> parse_dockerfile(InputFile const& file, std::string const& target,
                                          Environment const& build_arguments);
 
-// Without "." and a final slash.
+// The path without "." parts and a final slash.
 std::filesystem::path normal_path(std::filesystem::path const& path);
 
 }  // namespace odradek::importer

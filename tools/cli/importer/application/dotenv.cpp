@@ -52,7 +52,7 @@ std::vector<SecretValue> secrets_in(Environment const& values)
             names.insert(value);
         }
     }
-    std::erase_if(secrets, [](SecretValue const& one) { return setting.matches(one.value); });
+    std::erase_if(secrets, [](SecretValue const& secret) { return setting.matches(secret.value); });
     for (SecretValue& secret : secrets)
         secret.is_common = names.contains(secret.value);
     return secrets;

@@ -18,7 +18,7 @@ VariableLookup lookup_in_either(Environment const& first, Environment const& sec
 // Adds the file's variables to `values`. They may refer to each other, and to `outer`.
 void read_dotenv(std::string const& path, Environment const& outer, Environment& values);
 
-// By its name, or by a password within its value.
+// True if the name suggests a secret, or the value contains a password.
 bool is_secret_variable(std::string const& name, std::string const& value);
 
 struct SecretValue {

@@ -16,7 +16,7 @@ namespace odradek::importer {
 
 namespace {
 
-// A command that compiles or installs. It would do so in every seed, without a network.
+// Finds a command that compiles or installs. It would do so in every seed, without a network.
 std::optional<Captures> find_build_step(std::string_view command)
 {
     static Pattern const step(
@@ -93,7 +93,8 @@ private:
         return nlohmann::json::parse(is_node ? load_input(file).text : "{}", nullptr, false);
     }
 
-    // Removes one shell, package manager or init process. They cost time and swallow SIGTERM.
+    // Removes one wrapping shell, package manager or init process. These cost time and swallow
+    // SIGTERM.
     bool unwrap()
     {
         static Pattern const assignment(R"((\w+)=(.*))");
@@ -121,7 +122,8 @@ private:
         return true;
     }
 
-    // A development server watches its files, and stays up when the program in it has crashed.
+    // Removes automatic reloading: a development server watches its files, and stays up when the
+    // program in it has crashed.
     void remove_reloader()
     {
         static Pattern const nodemon(R"((?:npx\s)?nodemon(?:\s-L|\s--legacy-watch)?\s\S+js)");

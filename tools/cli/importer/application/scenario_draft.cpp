@@ -6,7 +6,7 @@
 
 namespace odradek::importer {
 
-// Bodies and records are the user's data, in which nulls matter.
+// Converts JSON for printing. `is_data` marks the user's bodies and records, in which nulls matter.
 static Element draft_element(std::string const& key, DraftJson const& value, bool is_data)
 {
     if (value.is_string())

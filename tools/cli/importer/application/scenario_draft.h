@@ -1,4 +1,5 @@
-// The scenario that the starter builds up, with the remarks that the user must read.
+// The draft of the first scenario that `odradek test` generates for a user's system, with the
+// remarks that the user must read.
 #pragma once
 
 #include <array>
@@ -38,16 +39,17 @@ struct ScenarioDraft {
     // Paths are relative to the working directory. Every section exists from the start, so
     // references to them stay valid.
     DraftJson json;
-    std::filesystem::path root{"."};  // Of the repository.
+    std::filesystem::path root{"."};  // The root of the user's repository.
     std::int32_t default_partitions{3};
     std::map<std::uint16_t, ProgramPort> published_ports;  // By the host's port.
     std::vector<std::string> remarks;
-    std::map<std::string, std::vector<std::string>> left_out;  // By reason.
+    std::map<std::string, std::vector<std::string>> left_out;  // The omitted parts, by reason.
     std::map<std::string, std::string> missing;                // The user's next step, by program.
 
     void remark(std::string const& text);
     void add_topic(std::string const& name, std::int32_t partitions);  // Unless it exists.
-    std::string free_name(std::string name) const;                     // For a workload or service.
+    // An unused name for a workload or service.
+    std::string free_name(std::string name) const;
 };
 
 // Appends to an array, or to null. Returns false if the value was there.

@@ -33,7 +33,7 @@ LibraryChoice choose_library(Settings const& settings, ReadOptions const& option
         java += fits_java && !fits_librdkafka ? 1 : 0;
         librdkafka += fits_librdkafka && !fits_java ? 1 : 0;
     }
-    // The option decides only unclear files, so that one command can import both libraries.
+    // --client-library decides only unclear files, so that one command can import both libraries.
     if ((java == 0) != (librdkafka == 0))
         return {
             java == 0,
@@ -69,22 +69,25 @@ std::string without_log_notation(std::string const& value)
     return value.starts_with("class ") ? value.substr(value.find(' ') + 1) : value;
 }
 
-// Accounts for the keys that no client reads, and returns the others.
+// Adds a Note for each key that no client reads, and returns the other settings.
 Settings select_client_settings(Settings const& settings, Roles roles, bool librdkafka,
                                 VariableLookup const& lookup, Facts& facts)
 {
     Settings selected;
     for (Setting setting : settings) {
-        Roles const own = librdkafka ? librdkafka_roles(setting.key) : java_roles(setting.key);
-        Roles const other = librdkafka ? java_roles(setting.key) : librdkafka_roles(setting.key);
+        Roles const key_roles =
+            librdkafka ? librdkafka_roles(setting.key) : java_roles(setting.key);
+        Roles const other_library_roles =
+            librdkafka ? java_roles(setting.key) : librdkafka_roles(setting.key);
         if (setting.value == "null") {
             add_note(facts, setting, Note::Kind::ignored, "its value is null");
-        } else if ((own.producer && roles.producer) || (own.consumer && roles.consumer)) {
+        } else if ((key_roles.producer && roles.producer) ||
+                   (key_roles.consumer && roles.consumer)) {
             setting.value = without_log_notation(setting.value);
             if (librdkafka ||
                 resolve_java_setting(setting, VariableSyntax::properties, lookup, facts))
                 selected.push_back(std::move(setting));
-        } else if (!own.any() && other.any()) {
+        } else if (!key_roles.any() && other_library_roles.any()) {
             add_note(facts, setting, Note::Kind::difference,
                      librdkafka ? "not applied: only the Java client has this key"
                                 : "not applied: only librdkafka has this key");
@@ -145,8 +148,9 @@ void read_client_properties(Settings const& settings, ReadOptions const& options
         if (library.librdkafka)
             read_librdkafka(selected, lookup, client, facts);
         else
-            std::ranges::copy_if(selected, std::back_inserter(client.settings),
-                                 [&](Setting const& one) { return java_roles(one.key).has(role); });
+            std::ranges::copy_if(
+                selected, std::back_inserter(client.settings),
+                [&](Setting const& candidate) { return java_roles(candidate.key).has(role); });
         facts.clients.push_back(std::move(client));
     }
 }

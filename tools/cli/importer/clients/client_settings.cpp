@@ -117,10 +117,11 @@ std::string file_stem(std::string_view path)
 bool is_listed(std::string_view word, std::string_view words)
 {
     while (!words.empty()) {
-        std::string_view const one = words.substr(0, words.find(' '));
-        if (one.ends_with('*') ? word.starts_with(one.substr(0, one.size() - 1)) : word == one)
+        std::string_view const entry = words.substr(0, words.find(' '));
+        if (entry.ends_with('*') ? word.starts_with(entry.substr(0, entry.size() - 1))
+                                 : word == entry)
             return true;
-        words.remove_prefix(std::min(one.size() + 1, words.size()));
+        words.remove_prefix(std::min(entry.size() + 1, words.size()));
     }
     return false;
 }

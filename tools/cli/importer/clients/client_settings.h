@@ -26,7 +26,7 @@ struct Roles {
     }
 };
 
-// The key of a field whose `reason` is an assumption about the whole workload.
+// The key of the ClientFacts::Field whose `reason` is an assumption about the whole workload.
 inline constexpr char const* whole_workload = "type";
 
 [[nodiscard]] kafka::Scope scope_of(Role role);
@@ -42,8 +42,8 @@ inline constexpr char const* whole_workload = "type";
 
 void add_note(Facts& facts, Setting const& setting, Note::Kind kind, std::string reason);
 
-// Accounts for a key that none of the input's clients reads. It is a difference if it resembles a
-// simulated key, because the application may pass it to its client.
+// Notes a key that none of the input's clients reads. If it resembles a simulated key, the note
+// warns of a difference, because the application may pass it to its client.
 void ignore_unread_key(Facts& facts, Setting const& setting);
 
 // Returns the simulated client key that `key` ends with, in any spelling, or an empty string.

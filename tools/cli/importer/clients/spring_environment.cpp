@@ -270,9 +270,9 @@ std::vector<std::string> SpringEnvironment::list(std::string const& key)
 {
     std::vector<std::string> items;
     std::vector<Settings> const& lists = lists_[key];
-    for (auto one = lists.rbegin(); one != lists.rend(); ++one)
-        if (one == lists.rbegin() || key == "spring.profiles.include")
-            append_items(*one, items);
+    for (auto document_list = lists.rbegin(); document_list != lists.rend(); ++document_list)
+        if (document_list == lists.rbegin() || key == "spring.profiles.include")
+            append_items(*document_list, items);
     return items;
 }
 

@@ -27,11 +27,11 @@ struct SpringFileName {
 
 class SpringEnvironment {
 public:
-    // Accounts for the settings that are inactive or overridden. `documents` is not empty.
+    // Adds a Note for each inactive or overridden setting. `documents` must not be empty.
     SpringEnvironment(std::vector<SpringDocument> documents, ReadOptions const& options,
                       Facts& facts);
 
-    // By canonical key. Placeholders are not expanded.
+    // By canonical key. Spring's ${...} placeholders are not expanded.
     [[nodiscard]] std::map<std::string, Setting> const& properties() const { return properties_; }
 
     // Resolves placeholders from --var, then from the properties.
@@ -69,7 +69,7 @@ private:
 // True for the canonical keys below spring.kafka and spring.cloud.stream.
 [[nodiscard]] bool is_spring_kafka_key(std::string_view key);
 
-// Accounts for a setting that does not concern Kafka, under the name of its section.
+// Notes a setting that does not concern Kafka as ignored, under the name of its section.
 void ignore_spring_section(Facts& facts, Setting const& setting);
 
 }  // namespace odradek::importer::clients

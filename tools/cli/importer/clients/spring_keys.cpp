@@ -102,12 +102,12 @@ std::string convert_spring_value(Setting const& setting, SpringKey::Type type)
     return setting.value;  // The check of the Java client's key refuses an invalid value.
 }
 
-void account_for_spring_property(Setting const& setting, Facts& facts)
+void note_unused_spring_property(Setting const& setting, Facts& facts)
 {
     constexpr std::string_view prefix = "spring.kafka.";
     std::string_view const key = setting.key;
     std::string_view const name = key.starts_with(prefix) ? key.substr(prefix.size()) : "";
-    std::string_view const own =
+    std::string_view const name_without_role =
         is_listed(name, "producer.* consumer.*") ? name.substr(name.find('.') + 1) : name;
     std::string_view const meant =
         key.find("kafka") == std::string_view::npos ? "" : resembled_key(setting.spelling);
@@ -127,8 +127,9 @@ void account_for_spring_property(Setting const& setting, Facts& facts)
              (name == "listener.autostartup" && setting.value != "true") ||
              name == "template.transactionidprefix")
         differs("this behaviour of Spring for Apache Kafka is not simulated");
-    else if (is_listed(own, "bootstrapservers* ssl.* security.* keyserializer valueserializer "
-                            "keydeserializer valuedeserializer") ||
+    else if (is_listed(name_without_role,
+                       "bootstrapservers* ssl.* security.* keyserializer valueserializer "
+                       "keydeserializer valuedeserializer") ||
              is_listed(name, "admin.* jaas.* retry.topic.*") ||
              (is_listed(name, "listener.* template.*") && meant.empty()))
         ignore("no effect in a simulation");

@@ -24,7 +24,7 @@ struct SpringKey {
 // Converts a value to the Java client's form (milliseconds, bytes), or refuses it.
 [[nodiscard]] std::string convert_spring_value(Setting const& setting, SpringKey::Type type);
 
-// Accounts for a property that does not reach a client.
-void account_for_spring_property(Setting const& setting, Facts& facts);
+// Notes a property that reaches no client as ignored, or as a difference from the real application.
+void note_unused_spring_property(Setting const& setting, Facts& facts);
 
 }  // namespace odradek::importer::clients

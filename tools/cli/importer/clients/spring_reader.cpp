@@ -51,7 +51,7 @@ public:
                 add_note(facts_, setting, Note::Kind::used,
                          "resolves a name, placeholder or profile");
             else if (!taken_.contains(key))
-                account_for_spring_property(setting, facts_);
+                note_unused_spring_property(setting, facts_);
     }
 
 private:
@@ -274,7 +274,7 @@ private:
     SpringEnvironment environment_;
     Facts& facts_;
     Origin origin_;
-    std::set<std::string> taken_;  // Canonical keys that are accounted for.
+    std::set<std::string> taken_;  // Canonical keys that have been used or reported.
 };
 
 }  // namespace

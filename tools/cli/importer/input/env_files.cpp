@@ -102,7 +102,7 @@ void read_env_files(std::span<InputFile const> env_files, std::span<InputFile co
         Settings const settings = parse_env_file(file.text, {file.name, 1});
         if (!options.env_files.emplace(name, settings).second)
             refuse({file.name}, "another .env file has the same name", "rename one of them");
-        // The Compose reader accounts for the settings in a service's env_file.
+        // The Compose reader reports the settings in a service's env_file.
         bool const of_service = std::ranges::any_of(others, [&](InputFile const& other) {
             return other.text.find(name, other.text.find("env_file")) != std::string::npos;
         });

@@ -12,7 +12,8 @@ bool has_yaml_file_name(std::string_view path);  // Includes JSON.
 bool has_yaml_syntax(std::string_view text);     // Flat `key: value` lines are properties.
 bool is_env_file(InputFile const& file);
 
-// Each refuses the input by the name of its format, and returns if it does not recognize one.
+// Each throws a UserError that names the input's format, or returns if it recognizes none. "Own"
+// formats are Odradek's files, and "foreign" ones belong to other tools.
 void refuse_own_formats(InputFile const& file);
 void refuse_foreign_text(std::string_view text, Origin const& start);
 void refuse_foreign_properties(Settings const& settings);
@@ -20,7 +21,7 @@ void refuse_foreign_properties(Settings const& settings);
 // Refuses an input, with the list of supported formats as the remedy.
 [[noreturn]] void refuse_format(Origin const& origin, std::string_view problem);
 
-// A plan is a change of a cluster, so it belongs in the timeline.
+// A reassignment plan changes a cluster, so it belongs in the scenario's timeline.
 inline constexpr char const* reassignment_remedy =
     R"(import the cluster, and add the plan's JSON to the scenario's "timeline" as )"
     R"({"at": "10s", "do": "reassign", "with": PLAN})";

@@ -13,7 +13,7 @@ namespace odradek::importer {
 // "file:line", or "file" if the origin has no line.
 std::string place_of(Origin const& origin);
 
-// Throws a UserError (65). Neither text ends with a full stop.
+// Rejects the input by throwing a UserError (exit code 65). Neither text ends with a full stop.
 [[noreturn]] void refuse(Origin const& origin, std::string problem, std::string remedy);
 
 // Removes surrounding white space.

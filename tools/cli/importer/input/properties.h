@@ -12,7 +12,7 @@ namespace odradek::importer {
 // If it is also a valid property, it keeps both and gets the spelling `hidden_key`.
 Settings parse_properties(std::string_view text, Origin const& start);
 
-// NAME=VALUE lines, with optional `export`, quotes and comments. Variables are not expanded.
+// Parses NAME=VALUE lines, with optional `export`, quotes and comments. Variables are not expanded.
 // A dollar sign in single quotes becomes "$$".
 Settings parse_env_file(std::string_view text, Origin const& start);
 

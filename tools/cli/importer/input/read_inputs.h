@@ -1,4 +1,4 @@
-// Detects the format of each input and passes it to its reader.
+// Detects the format of each input of `odradek new`, and passes it to its reader.
 #pragma once
 
 #include <string>
@@ -9,7 +9,8 @@
 
 namespace odradek::importer {
 
-// "-" is stdin. Throws a UserError: 65 for an invalid or unsupported input, 74 if it is unreadable.
+// "-" is stdin. Throws a UserError with exit code 65 for an invalid or unsupported input, or 74 for
+// an unreadable one.
 Facts read_inputs(std::vector<std::string> const& paths, ReadOptions const& given);
 
 }  // namespace odradek::importer

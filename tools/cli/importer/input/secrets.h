@@ -6,7 +6,8 @@
 
 namespace odradek::importer {
 
-// Accepts any spelling: ssl.key.password, KAFKA_SASL_JAAS_CONFIG, sasl.client.passwords[0].
+// True if the key names a secret, in any spelling: ssl.key.password, KAFKA_SASL_JAAS_CONFIG,
+// sasl.client.passwords[0].
 bool is_secret_key(std::string_view key);
 
 // Detects PEM blocks, JAAS entries, `password=...` and URLs with credentials.

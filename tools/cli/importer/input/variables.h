@@ -29,10 +29,10 @@ struct Expansion {
 
 using VariableLookup = std::function<std::optional<std::string>(std::string_view name)>;
 
-// The result refers to `variables`.
+// A lookup that keeps a reference to `variables`.
 VariableLookup lookup_in(Variables const& variables);
 
-// The work is bounded: a cyclic or excessively nested reference is unresolved.
+// Expands the text with bounded work: a cyclic or excessively nested reference stays unresolved.
 Expansion expand_variables(std::string_view text, VariableSyntax syntax,
                            VariableLookup const& lookup);
 

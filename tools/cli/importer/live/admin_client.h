@@ -55,7 +55,8 @@ public:
     AdminClient(AdminClient const&) = delete;
     AdminClient& operator=(AdminClient const&) = delete;
 
-    // Connects, and returns all brokers and topics. Throws a UserError (74) with the cause.
+    // Connects, and returns all brokers and topics. Throws a UserError (exit code 74) with the
+    // cause.
     RdOwned<rd_kafka_metadata_t const> fetch_metadata();
     // Without `broker`, librdkafka chooses the destination.
     PendingResult send(Request const& request, std::optional<std::int32_t> broker = {}) const;
@@ -69,7 +70,7 @@ private:
     bool has_cluster_id() const;
 
     ClusterAccess const& access_;
-    std::string messages_;  // Not printable.
+    std::string messages_;  // librdkafka's errors. Never print them: they can quote credentials.
     RdOwned<rd_kafka_t> client_{nullptr, rd_kafka_destroy};
 };
 

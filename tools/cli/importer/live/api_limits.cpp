@@ -18,8 +18,9 @@ void report_unread_quorum(Facts const& live, DescribedConfig const& broker, Fact
                           CoverageGaps& gaps)
 {
     auto const describes_controller = [](Facts const& facts) {
-        return std::any_of(facts.nodes.begin(), facts.nodes.end(),
-                           [](NodeFacts const& one) { return has_controller_role(one.settings); });
+        return std::any_of(facts.nodes.begin(), facts.nodes.end(), [](NodeFacts const& node) {
+            return has_controller_role(node.settings);
+        });
     };
     if (files.features.empty())
         gaps.add("feature levels such as metadata.version are not read; add the output of "

@@ -1,4 +1,5 @@
-// Reports the parts of a cluster that the import cannot read, unless files have supplied them.
+// Reports the parts of a running cluster that Kafka's API does not reveal, unless imported files
+// have supplied them.
 #pragma once
 
 #include "tools/cli/importer/live/coverage_gaps.h"

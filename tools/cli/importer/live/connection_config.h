@@ -26,7 +26,7 @@ struct ConnectionConfig {
     std::string value(std::string const& key) const;
 };
 
-// Accounts for every setting of the file in facts.notes.
+// Reads the file, and adds a note about each of its settings to facts.notes.
 ConnectionConfig read_connection_config(std::string const& path, Facts& facts);
 
 }  // namespace odradek::importer

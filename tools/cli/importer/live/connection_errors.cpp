@@ -74,9 +74,9 @@ ConnectionProblem explain_connection_failure(std::string_view messages,
 
 bool is_connection_rejected(std::string_view messages)
 {
-    return std::any_of(rejection_symptoms.begin(), rejection_symptoms.end(), [&](auto const& one) {
-        return messages.find(one.text) != std::string::npos;
-    });
+    return std::any_of(
+        rejection_symptoms.begin(), rejection_symptoms.end(),
+        [&](auto const& symptom) { return messages.find(symptom.text) != std::string::npos; });
 }
 
 void refuse_connection_config(std::string_view message, ConnectionConfig const& config)

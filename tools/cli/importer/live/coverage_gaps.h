@@ -1,4 +1,5 @@
-// Collects the parts of a running cluster that were not read. Each cause becomes one difference.
+// Collects the parts of a running cluster that were not read. Each cause becomes one warning that
+// the scenario may differ from the cluster.
 #pragma once
 
 #include <map>

@@ -9,7 +9,7 @@ namespace odradek::importer {
 
 struct DescribedConfig {
     rd_kafka_resp_err_t error{RD_KAFKA_RESP_ERR_NO_ERROR};
-    // Of a broker: the values from all sources. Of a topic or group: its dynamic settings.
+    // For a broker: the values from all sources. For a topic or group: its dynamic settings.
     Settings settings{};
     Settings inherited{};  // The broker settings behind a topic or group, without defaults.
     // The keys that a broker's release defines, even those without a value.

@@ -56,13 +56,14 @@ TopicFacts topic_from_metadata(rd_kafka_metadata_topic const& metadata, Origin c
 {
     TopicFacts topic{origin, metadata.topic};
     topic.partition_count = {metadata.partition_cnt, origin, Precedence::observed};
-    for (auto const& one :
+    for (auto const& partition :
          std::span(metadata.partitions, static_cast<std::size_t>(metadata.partition_cnt)))
-        topic.partitions.push_back({.origin = origin,
-                                    .index = one.id,
-                                    .replicas = {one.replicas, one.replicas + one.replica_cnt},
-                                    .isr = std::vector(one.isrs, one.isrs + one.isr_cnt),
-                                    .leader = one.leader});
+        topic.partitions.push_back(
+            {.origin = origin,
+             .index = partition.id,
+             .replicas = {partition.replicas, partition.replicas + partition.replica_cnt},
+             .isr = std::vector(partition.isrs, partition.isrs + partition.isr_cnt),
+             .leader = partition.leader});
     return topic;
 }
 

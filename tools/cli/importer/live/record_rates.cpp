@@ -26,9 +26,10 @@ rd_kafka_resp_err_t sample_offset_batch(AdminClient const& client,
     RdOwned<rd_kafka_topic_partition_list_t> const list{
         rd_kafka_topic_partition_list_new(static_cast<int>(batch.size())),
         rd_kafka_topic_partition_list_destroy};
-    for (SampledPartition const& one : batch)
-        rd_kafka_topic_partition_list_add(list.get(), one.topic->name.c_str(), one.index)->offset =
-            RD_KAFKA_OFFSET_END;
+    for (SampledPartition const& partition : batch)
+        rd_kafka_topic_partition_list_add(list.get(), partition.topic->name.c_str(),
+                                          partition.index)
+            ->offset = RD_KAFKA_OFFSET_END;
     auto const error = rd_kafka_offsets_for_times(client.handle(), list.get(), client.timeout_ms());
     auto const now = std::chrono::steady_clock::now();
     for (std::size_t i = 0; i < batch.size() && error == RD_KAFKA_RESP_ERR_NO_ERROR; ++i)
@@ -49,7 +50,8 @@ void sample_leader_offsets(AdminClient const& client, std::vector<SampledPartiti
     }
 }
 
-// Nothing if a sample is missing, or if the log was truncated or replaced between the samples.
+// The offset growth per hour. Nothing if a sample is missing, or if the log was truncated or
+// replaced between the samples.
 std::optional<std::int64_t> hourly_offset_growth(std::vector<OffsetSample> const& samples)
 {
     constexpr std::int64_t max_records_per_ms = 100'000;  // Implausible, and prevents overflow.

@@ -1,4 +1,5 @@
-// Simulated brokers create Kafka's internal topics themselves, according to their configuration.
+// Turns imported internal topics, such as __consumer_offsets, into broker settings, because
+// simulated brokers create these topics themselves.
 #include <fmt/format.h>
 
 #include "model/base/config/values.h"
@@ -12,7 +13,7 @@ namespace {
 
 struct InternalTopic {
     std::string name;
-    std::string prefix;            // Of its broker keys.
+    std::string prefix;            // The prefix of its broker keys.
     kafka::ConfigMap broker_keys;  // By topic key, without the prefix.
     kafka::ConfigMap fixed;        // Set by the broker that creates it.
 };

@@ -137,7 +137,8 @@ private:
             }
     }
 
-    // Such a configuration applies to all brokers, unless it clearly describes one of them.
+    // A configuration without a node ID applies to all brokers, unless it clearly describes one of
+    // them.
     void add_nodes_without_id(std::vector<NodeFacts const*> nodes)
     {
         std::stable_sort(nodes.begin(), nodes.end(), [](NodeFacts const* a, NodeFacts const* b) {
@@ -165,12 +166,12 @@ private:
         return found;
     }
 
-    // Nothing if the value is empty.
+    // The setting that applies, or nothing if its value is empty.
     std::optional<Setting> choose(Settings const& statements)
     {
         auto chosen = strongest(statements, statements.empty() ? "" : statements.front().key);
         if (chosen)
-            account_for_choice(statements, *chosen, ledger_);
+            record_choice(statements, *chosen, ledger_);
         return chosen && !chosen->value.empty() ? chosen : std::nullopt;
     }
 

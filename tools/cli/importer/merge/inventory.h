@@ -1,4 +1,5 @@
-// Groups the facts about servers by node ID, and separates their topology from their settings.
+// Groups the imported facts about servers (see facts.h) by node ID, and separates their topology
+// from their settings.
 #pragma once
 
 #include <cstdint>
@@ -36,9 +37,9 @@ struct Inventory {
     bool has_empty_roles{false};  // An empty process.roles selects ZooKeeper mode.
     bool has_static_voters{false};
     std::vector<Fact<std::vector<std::int32_t>>> voters;  // Each is sorted.
-    // The longest lists; 0 if there is none.
+    // The length of the longest imported list of each; 0 if there is none.
     Fact<std::int32_t> bootstrap_controllers;
-    Fact<std::int32_t> zookeeper_hosts;  // Only of brokers in ZooKeeper mode.
+    Fact<std::int32_t> zookeeper_hosts;  // Counts only brokers in ZooKeeper mode.
 };
 
 Inventory take_inventory(Facts const& facts, Ledger& ledger);

@@ -28,7 +28,7 @@ bool is_server_scope(kafka::Scope scope)
     return scope == kafka::Scope::broker || scope == kafka::Scope::controller;
 }
 
-void account_for_unknown_key(Setting const& setting, kafka::Scope scope, Ledger& ledger)
+void record_unknown_key(Setting const& setting, kafka::Scope scope, Ledger& ledger)
 {
     std::string_view const key = setting.key;
     bool const changes_replication = has_key_prefix(
@@ -49,7 +49,7 @@ void account_for_unknown_key(Setting const& setting, kafka::Scope scope, Ledger&
         ledger.ignore(setting, "unknown to Apache Kafka (misspelled, obsolete, or a vendor's key)");
 }
 
-// Empty if the key matters.
+// The reason why the key has no effect, or an empty string if it matters.
 std::string_view why_irrelevant(kafka::ConfigKey const& key, kafka::Scope scope,
                                 Target const& target)
 {
@@ -158,7 +158,7 @@ bool screen_setting(Setting const& setting, kafka::Scope scope, Target const& ta
     kafka::ConfigKey const* const key = known_key(setting.key, scope);
     bool const is_default = setting.precedence == Precedence::kafka_default;
     if (key == nullptr)
-        account_for_unknown_key(setting, scope, ledger);
+        record_unknown_key(setting, scope, ledger);
     else if (has_key_prefix(key->name, {"remote.log.metadata.manager.class.name",
                                         "remote.log.metadata.manager.impl.prefix"}) &&
              !is_default && key->default_in(target.kafka) != setting.value)

@@ -7,13 +7,15 @@
 
 namespace odradek::importer {
 
-// Also finds a controller's key for a broker, and the reverse. Null if Kafka has no such key.
+// Looks up a Kafka key, or returns null. Also finds a controller's key for a broker, and the
+// reverse.
 kafka::ConfigKey const* known_key(std::string_view key, kafka::Scope scope);
 
 // True if the key has an effect on a dedicated controller.
 bool acts_on_controller(std::string_view key);
 
-// True if the scenario needs the setting; otherwise accounts for it. Refuses an invalid value.
+// True if the scenario needs the setting; otherwise the ledger gets the reason why not. Refuses an
+// invalid value.
 bool screen_setting(Setting const& setting, kafka::Scope scope, Target const& target,
                     Ledger& ledger);
 

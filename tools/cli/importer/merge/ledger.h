@@ -1,4 +1,5 @@
-// Accounts for every input setting, and collects the differences from the real cluster.
+// The ledger records the status of every imported setting: used, ignored, or a difference between
+// the scenario and the real cluster. The import report lists its entries.
 #pragma once
 
 #include <map>

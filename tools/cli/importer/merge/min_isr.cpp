@@ -34,7 +34,7 @@ void plan_default_min_isr(Merge& merge)
         bool const has_offsets = name == "__consumer_offsets";
         if (is_kafka_internal(name) && !has_offsets)
             continue;
-        Ledger unused;  // Later stages account for these settings.
+        Ledger unused;  // Later stages record these settings in the real ledger.
         Config const config = resolve_settings(group_by_key(topic.settings)[min_isr_key],
                                                kafka::Scope::topic, merge.plan.target, unused);
         if (config.empty())

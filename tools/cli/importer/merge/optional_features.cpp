@@ -70,11 +70,11 @@ void plan_tiered_storage(Merge& merge)
     Settings enabling = extract_server_key(plan, key);
     bool const has_exception = std::erase_if(enabling, std::not_fn(is_switched_on)) > 0;
     for (PlannedTopic& topic : plan.topics)
-        if (auto const own = topic.config.find("remote.storage.enable");
-            own != topic.config.end() && is_switched_on(own->second)) {
-            enabling.push_back(own->second);
+        if (auto const topic_entry = topic.config.find("remote.storage.enable");
+            topic_entry != topic.config.end() && is_switched_on(topic_entry->second)) {
+            enabling.push_back(topic_entry->second);
             if (plan.target.zookeeper)
-                topic.config.erase(own);
+                topic.config.erase(topic_entry);
         }
     if (enabling.empty() || plan.target.zookeeper) {
         for (Setting const& setting : enabling)

@@ -15,7 +15,7 @@ namespace {
 std::string imported_scenario_name(Facts const& facts)
 {
     std::set<std::string> names;
-    for (auto const& [file, stated] : finalists(facts.names)) {
+    for (auto const& [file, stated] : strongest_by_file(facts.names)) {
         std::string name;
         for (char const c : kafka::lower(stated->value.substr(0, 60)))
             if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'))
@@ -45,7 +45,7 @@ void plan_zookeeper_config(Merge& merge)
             merge.ledger.ignore(setting, "no effect in a simulation");
     for (auto const& [key, statements] : group_by_key(settings)) {
         Setting chosen = strongest(statements, key).value_or(Setting{});
-        account_for_choice(statements, chosen, merge.ledger);
+        record_choice(statements, chosen, merge.ledger);
         chosen.value = std::to_string(parse_int32(chosen.value, chosen.origin, key, -1));
         if (chosen.value != "-1" || !key.ends_with("SessionTimeout"))  // -1 is the default.
             merge.plan.zookeeper_config.emplace(key, chosen);

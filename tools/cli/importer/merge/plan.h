@@ -1,5 +1,5 @@
-// The cluster of a new scenario, merged from the facts and the command line.
-// A Fact with a reason is an assumption.
+// The plan of a new scenario's cluster, merged from the imported facts (see facts.h) and the
+// command line. A Fact with a reason is an assumption.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@
 
 namespace odradek::importer {
 
-// Empty or 0 if the option was not given.
+// The options of `odradek new`. Each is empty or 0 if it was not given.
 struct ClusterOptions {
     std::string name;
     std::string kafka;
@@ -25,8 +25,8 @@ struct ClusterOptions {
     std::int32_t controllers{0};
     std::int32_t replication_factor{0};
     std::int32_t min_isr{0};
-    std::string topics;  // "40x12" or "orders:12,payments:6"
-    bool machine{false};
+    std::string topics;   // "40x12" or "orders:12,payments:6"
+    bool machine{false};  // Simulate the servers' hardware.
 };
 
 struct PlannedTopic {
@@ -57,8 +57,8 @@ struct ClusterPlan {
     std::set<std::int32_t> failed_brokers;            // Offline or in no ISR; simulated IDs.
     std::vector<std::string> racks;                   // Assigned round-robin; "" is no rack.
     Fact<std::int32_t> quorum_size;                   // KRaft controllers or ZooKeeper servers.
-    bool combined{false};
-    std::vector<PlannedServer> controllers;       // Only dedicated ones.
+    bool combined{false};                             // The controllers run in the brokers.
+    std::vector<PlannedServer> controllers;           // Only dedicated ones.
     Fact<std::vector<std::string>> quorum_racks;  // Of dedicated controllers or ZooKeeper servers.
     Config config;
     bool config_is_complete{false};   // An omitted key is known to have Kafka's default.
@@ -71,8 +71,9 @@ struct ClusterPlan {
     std::optional<Fact<std::int32_t>> readiness_seconds;
     std::vector<PlannedTopic> topics;  // Never empty. Includes those that only clients name.
     std::map<std::string, Config> groups;
-    std::map<std::pair<std::string, std::string>, Config> quotas;    // By user and client ID.
-    std::map<std::string, std::set<std::string>> unapplied_options;  // With the unchanged topics.
+    std::map<std::pair<std::string, std::string>, Config> quotas;  // By user and client ID.
+    // The options that left imported topics unchanged, with those topics.
+    std::map<std::string, std::set<std::string>> unapplied_options;
 
     // The reasons for assuming these parts; empty if they are known.
     struct Assumptions {
@@ -88,7 +89,8 @@ struct ClusterPlan {
     Config config_of_first_broker() const;
 };
 
-// Throws a UserError: 64 for impossible options, 65 for invalid or contradictory inputs.
+// Throws a UserError with exit code 64 for impossible options, or 65 for invalid or contradictory
+// inputs.
 ClusterPlan plan_cluster(Facts const& facts, ClusterOptions const& options, Ledger& ledger);
 
 }  // namespace odradek::importer

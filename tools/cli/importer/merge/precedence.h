@@ -1,4 +1,5 @@
-// Chooses between statements about the same thing, independently of the order of the files.
+// Chooses between statements (a Fact or Setting; see facts.h) about the same thing, independently
+// of the order of the files.
 #pragma once
 
 #include <map>
@@ -13,6 +14,7 @@
 
 namespace odradek::importer {
 
+// A guessed value, with the reason for the guess.
 template <typename Value>
 Fact<Value> assume(Value value, std::string reason, Origin origin = {})
 {
@@ -21,7 +23,8 @@ Fact<Value> assume(Value value, std::string reason, Origin origin = {})
 
 // Each file's last statement of the highest precedence, by file name.
 template <typename Statement>
-std::map<std::string_view, Statement const*> finalists(std::vector<Statement> const& statements)
+std::map<std::string_view, Statement const*>
+strongest_by_file(std::vector<Statement> const& statements)
 {
     std::map<std::string_view, Statement const*> last;
     Precedence highest = Precedence::assumed;
@@ -42,7 +45,7 @@ std::optional<Statement> strongest(std::vector<Statement> const& statements,
                                    std::string_view subject)
 {
     std::optional<Statement> chosen;
-    for (auto const& [file, statement] : finalists(statements)) {
+    for (auto const& [file, statement] : strongest_by_file(statements)) {
         if (chosen && chosen->value != statement->value &&
             chosen->precedence != Precedence::assumed)
             refuse(statement->origin,

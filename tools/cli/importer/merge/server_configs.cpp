@@ -34,7 +34,7 @@ public:
         report_controller_decisions();
         share_settings();
         plan_.assumed.config = fmt::format("{}", fmt::join(assumptions_, "; "));
-        // Simulated servers have accounted for their settings, and those entries remain.
+        // The ledger keeps the entries that the simulated servers' settings already have.
         for (auto const& [id, server] : inventory_.servers)
             ignore_unused(server);
         ignore_unused(inventory_.any_controller);
@@ -142,15 +142,16 @@ private:
                     merge_.inheritable.emplace(key.name, *value);
     }
 
-    // A static value in a topic's synonyms belongs to the broker that responded. It does not apply
-    // to a broker that reports its own, or whose file differs while another broker's agrees.
+    // The cluster-wide settings that apply to a broker. A static value in a topic's synonyms
+    // belongs to the broker that responded. It does not apply to a broker that reports its own, or
+    // whose file differs while another broker's agrees.
     Settings cluster_settings_for(ServerRecord const& broker)
     {
         std::set<std::string_view> reported;
-        for (Setting const& own : broker.settings)
-            if (own.precedence == Precedence::observed ||
-                own.precedence == Precedence::kafka_default)
-                reported.insert(own.key);
+        for (Setting const& broker_setting : broker.settings)
+            if (broker_setting.precedence == Precedence::observed ||
+                broker_setting.precedence == Precedence::kafka_default)
+                reported.insert(broker_setting.key);
         Settings settings;
         for (Setting const& setting : inventory_.cluster_settings) {
             bool const is_static = setting.precedence == Precedence::observed;
@@ -186,12 +187,13 @@ private:
         }
     }
 
-    // A manifest's line configures both roles, so a running broker can show that it is outdated.
+    // Adds a running broker's values to a controller's settings. A manifest's line configures both
+    // roles, so a running broker can show that the line is outdated.
     void add_running_values(Settings& settings) const
     {
-        auto own = group_by_key(settings);
+        auto settings_by_key = group_by_key(settings);
         for (auto const& [key, statements] : group_by_key(broker_model_)) {
-            Settings const& stated = own[key];
+            Settings const& stated = settings_by_key[key];
             if (stated.empty() || stated.back().precedence != Precedence::declared ||
                 std::ranges::count(statements, stated.back().origin, &Setting::origin) == 0)
                 continue;
@@ -283,10 +285,10 @@ private:
         for (std::string_view const key : keys) {
             std::string const value = server_value(deciding, key, version);
             for (PlannedServer const& broker : plan_.brokers)
-                if (auto const own = broker.config.find(key);
-                    own != broker.config.end() && own->second.value != value)
+                if (auto const broker_entry = broker.config.find(key);
+                    broker_entry != broker.config.end() && broker_entry->second.value != value)
                     merge_.ledger.difference(
-                        own->second,
+                        broker_entry->second,
                         fmt::format("in a new Kafka {} cluster, and so in the scenario, the "
                                     "controller's value ({}) applies instead of the broker's",
                                     to_string(version), value));
@@ -329,7 +331,8 @@ private:
     ClusterPlan& plan_;
     ServerRecord undescribed_;
     Settings broker_model_;
-    std::set<std::pair<std::string, std::string>> stated_;  // By any broker.
+    // The keys and values that any broker states.
+    std::set<std::pair<std::string, std::string>> stated_;
     std::set<std::string> assumptions_;
 };
 

@@ -27,7 +27,7 @@ void normalize_value(Setting& setting, kafka::ConfigKey const& key)
     }
 }
 
-// If a running cluster reports only the default of a key, it does not have the files' value.
+// Reports a file's value as not applied if the running cluster has Kafka's default for the key.
 void compare_with_running_default(Settings& statements, Ledger& ledger)
 {
     auto const running = std::find_if(statements.begin(), statements.end(), [](Setting const& s) {
@@ -36,7 +36,7 @@ void compare_with_running_default(Settings& statements, Ledger& ledger)
     if (running == statements.end())
         return;
     bool is_outdated = false;
-    for (auto const& [file, setting] : finalists(statements))
+    for (auto const& [file, setting] : strongest_by_file(statements))
         if (setting->precedence == Precedence::declared && setting->value != running->value) {
             ledger.difference(*setting, "not applied, because the running cluster has Kafka's "
                                         "default; a restart with this file would change that");
@@ -48,7 +48,8 @@ void compare_with_running_default(Settings& statements, Ledger& ledger)
                   [](Setting const& s) { return s.precedence == Precedence::platform_default; });
 }
 
-// log.retention.ms overrides log.retention.hours, wherever each of them is set.
+// The synonym that overrides the key, if one is set. log.retention.ms overrides
+// log.retention.hours, wherever each of them is set.
 std::string_view stronger_synonym(std::string_view key, std::map<std::string, Settings> const& keys)
 {
     for (std::string_view const synonym : kafka::server_synonyms(key)) {
@@ -77,7 +78,7 @@ void append_settings(Settings& to, Settings const& more)
     to.insert(to.end(), more.begin(), more.end());
 }
 
-void account_for_choice(Settings const& statements, Setting const& chosen, Ledger& ledger)
+void record_choice(Settings const& statements, Setting const& chosen, Ledger& ledger)
 {
     for (Setting const& setting : statements)
         if (setting.value == chosen.value)
@@ -104,14 +105,14 @@ Config resolve_settings(Settings const& settings, kafka::Scope scope, Target con
                 compare_with_running_default(statements, ledger);
         }
         bool is_needed = false;
-        for (auto const& [file, setting] : finalists(statements))
+        for (auto const& [file, setting] : strongest_by_file(statements))
             is_needed = screen_setting(*setting, scope, target, ledger) || is_needed;
         if (auto chosen = is_needed ? strongest(statements, name) : std::nullopt) {
-            account_for_choice(statements, *chosen, ledger);
+            record_choice(statements, *chosen, ledger);
             config.emplace(name, std::move(*chosen));
         } else if (statements.size() > 1) {
             for (Setting const& setting : statements)
-                ledger.ignore(setting, overridden_reason);  // Keeps the finalists' entries.
+                ledger.ignore(setting, overridden_reason);  // The strongest keep their entries.
         }
     }
     return config;

@@ -23,12 +23,12 @@ using Config = std::map<std::string, Setting, std::less<>>;
 struct Target {
     kafka::KafkaVersion kafka{};
     bool zookeeper{false};
-    bool machine{false};
+    bool machine{false};  // The servers' hardware is simulated.
 };
 
-// Applies precedence and synonyms, refuses contradictions and invalid values, and accounts for
-// every setting. The values of the result are normalized and safe to print. Scope::broker includes
-// the keys of controllers; Scope::controller is a dedicated controller.
+// Applies precedence and synonyms, refuses contradictions and invalid values, and records every
+// setting in the ledger. The values of the result are normalized and safe to print. Scope::broker
+// includes the keys of controllers; Scope::controller is a dedicated controller.
 Config resolve_settings(Settings const& settings, kafka::Scope scope, Target const& target,
                         Ledger& ledger);
 
@@ -36,8 +36,9 @@ std::map<std::string, Settings> group_by_key(Settings const& settings);
 void append_settings(Settings& to, Settings const& more);
 kafka::ConfigMap values_of(Config const& config);
 
-// Accounts for the statements of one key, of which `chosen` applies.
-void account_for_choice(Settings const& statements, Setting const& chosen, Ledger& ledger);
+// Records the settings of one key in the ledger: as used if they equal `chosen`, or else as
+// overridden.
+void record_choice(Settings const& statements, Setting const& chosen, Ledger& ledger);
 
 // The value that a topic key inherits, in its own unit; nothing if the broker sets no synonym.
 std::optional<std::string> inherited_value(kafka::ConfigKey const& topic_key, Config const& broker);

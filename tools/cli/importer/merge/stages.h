@@ -12,6 +12,7 @@
 
 namespace odradek::importer {
 
+// The state that the stages share.
 struct Merge {
     Facts const& facts;
     ClusterOptions const& options;
@@ -24,7 +25,8 @@ struct Merge {
     // No input states the brokers' min.insync.replicas, and no described topic inherits it.
     bool may_assume_min_isr{false};
 
-    // kafka-topics lists the responding broker's settings as if they were the topic's.
+    // True if a topic's setting comes from a broker. kafka-topics lists the responding broker's
+    // settings as if they were the topic's.
     bool is_inherited(Setting const& of_topic) const
     {
         return of_topic.precedence <= Precedence::observed &&
@@ -50,10 +52,12 @@ void check_internal_topics(Merge& merge);  // Compares them with the brokers' se
 void plan_topics(Merge& merge);
 void plan_optional_features(Merge& merge);  // Tiered storage and share groups.
 
-// Sets the brokers' default to go with an assumed or typed min.insync.replicas of the topics.
+// Sets the brokers' min.insync.replicas to 2 if the topics' value, which was assumed or given with
+// --min-isr, is above 1 and __consumer_offsets has several replicas.
 void extend_min_isr_to_offsets(std::int32_t of_topics, ClusterPlan& plan);
 
-// False if the brokers are too few for the key's value. A known value is never lowered.
+// Lowers Kafka's default for the key to the number of brokers; a known value is never lowered.
+// Returns false if the brokers are too few for the value.
 bool fit_to_brokers(std::string const& key, ClusterPlan& plan);
 
 }  // namespace odradek::importer

@@ -86,7 +86,7 @@ void report_outdated_counts(std::string const& subject,
 TopicRecord combine_topic(std::string const& name, std::vector<TopicFacts const*> const& all,
                           Ledger& ledger)
 {
-    constexpr std::int32_t most_listed = 1'000'000;
+    constexpr std::int32_t max_listed_partitions = 1'000'000;
     TopicRecord topic{.origin = all.front()->origin};
     std::vector<Fact<std::int32_t>> counts;
     std::vector<Fact<std::int32_t>> factors;
@@ -100,7 +100,7 @@ TopicRecord combine_topic(std::string const& name, std::vector<TopicFacts const*
         if (facts->records_per_hour)
             topic.records_per_hour = facts->records_per_hour;
         for (PartitionFacts const& partition : facts->partitions) {
-            if (partition.index < 0 || partition.index >= most_listed)
+            if (partition.index < 0 || partition.index >= max_listed_partitions)
                 refuse(partition.origin, "the partition number is out of range",
                        "describe the topic again");
             partitions[partition.index].push_back(replicas_after_reassignment(partition));
@@ -110,7 +110,7 @@ TopicRecord combine_topic(std::string const& name, std::vector<TopicFacts const*
         std::string const partition = fmt::format("{}-{}", name, index);
         if (auto chosen = strongest(statements, "the replica list of " + partition))
             topic.replicas[index] = std::move(chosen->value);
-        for (auto const& [file, statement] : finalists(statements))
+        for (auto const& [file, statement] : strongest_by_file(statements))
             report_partition_state(partition, *statement->partition, ledger);
     }
     topic.is_observed = std::ranges::any_of(factors, [](Fact<std::int32_t> const& factor) {

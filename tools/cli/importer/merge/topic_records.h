@@ -1,4 +1,5 @@
-// Combines the facts about each topic, and reports the partitions that are not in a steady state.
+// Combines the imported facts about each topic (see facts.h), and reports the partitions that are
+// not in a steady state.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,5 @@
-// Plans the topics: the described ones, those of --topics, those of clients, or a placeholder.
+// Chooses the scenario's topics from the imported descriptions or --topics, and adds the topics
+// that clients use. Invents one topic if there are none.
 #include <algorithm>
 #include <set>
 
@@ -16,7 +17,7 @@ namespace odradek::importer {
 
 namespace {
 
-constexpr std::int32_t most_typed_partitions = 100'000;
+constexpr std::int32_t max_option_partitions = 100'000;
 
 // Parses "40x12" or "orders:12", the item of --topics at `position` (from 0).
 PlannedTopic parse_topics_item(std::string_view item, std::size_t position)
@@ -24,9 +25,9 @@ PlannedTopic parse_topics_item(std::string_view item, std::size_t position)
     bool const is_named = item.find(':') != std::string_view::npos;
     auto const parts = kafka::split(item, is_named ? ':' : 'x');
     std::int64_t const count = is_named ? 1 : kafka::to_number(parts.front()).value_or(0);
-    std::int64_t const each = kafka::to_number(parts.back()).value_or(0);
-    if (parts.size() != 2 || std::min(count, each) < 1 ||
-        std::max(count, each) > most_typed_partitions)
+    std::int64_t const partitions_per_topic = kafka::to_number(parts.back()).value_or(0);
+    if (parts.size() != 2 || std::min(count, partitions_per_topic) < 1 ||
+        std::max(count, partitions_per_topic) > max_option_partitions)
         throw cli::usage_error(fmt::format("--topics: cannot parse \"{}\"", item),
                                "use 40x12 for 40 topics with 12 partitions each, or "
                                "orders:12,payments:6 for named topics");
@@ -35,7 +36,7 @@ PlannedTopic parse_topics_item(std::string_view item, std::size_t position)
                     : count == 1 ? stem
                                  : fmt::format("{}-[1-{}]", stem, count),
             .count = static_cast<std::int32_t>(count),
-            .partitions = {static_cast<std::int32_t>(each)}};
+            .partitions = {static_cast<std::int32_t>(partitions_per_topic)}};
 }
 
 // The simulated broker IDs, ordered so that neighbours are in different racks.
@@ -77,7 +78,7 @@ public:
             for (auto const& [name, record] : merge_.topics)
                 add_described(name, record);
         else
-            add_typed();
+            add_topics_from_option();
         add_topics_of_clients();
         if (!options_.topics.empty())
             for (auto const& [name, record] : merge_.topics) {
@@ -151,13 +152,13 @@ private:
             extend_min_isr_to_offsets(options_.min_isr == 0 ? typical : options_.min_isr, plan_);
         }
         if (options_.min_isr != 0) {
-            std::string const typed = std::to_string(options_.min_isr);
+            std::string const option_value = std::to_string(options_.min_isr);
             if (Setting const* const stated = min_isr_of(topic);
-                stated != nullptr && stated->value != typed &&
+                stated != nullptr && stated->value != option_value &&
                 stated->precedence != Precedence::assumed)
                 merge_.ledger.difference(*stated,
                                          "overridden by --min-isr for topic " + topic.name);
-            topic.config[min_isr_key] = {{typed}, min_isr_key};
+            topic.config[min_isr_key] = {{option_value}, min_isr_key};
         }
         plan_.topics.push_back(std::move(topic));
     }
@@ -170,7 +171,7 @@ private:
         return nullptr;
     }
 
-    void add_typed()
+    void add_topics_from_option()
     {
         std::int64_t partitions = 0;
         for (std::string_view const item : kafka::split(options_.topics, ',')) {
@@ -178,9 +179,9 @@ private:
             partitions += std::int64_t{topic.count} * topic.partitions.value;
             add_undescribed(std::move(topic));
         }
-        if (partitions > most_typed_partitions)
+        if (partitions > max_option_partitions)
             throw cli::usage_error(fmt::format("--topics: too many partitions ({})", partitions),
-                                   fmt::format("the maximum is {}", most_typed_partitions));
+                                   fmt::format("the maximum is {}", max_option_partitions));
     }
 
     void add_topics_of_clients()
@@ -198,7 +199,8 @@ private:
                 for (std::string const& name : *names)
                     named.erase(name);
         for (auto const& [name, origin] : named)
-            if (auto const needed = merge_.topics.extract(name))  // In spite of --topics.
+            // A client needs this topic, so keep it even if --topics omits it.
+            if (auto const needed = merge_.topics.extract(name))
                 add_described(name, needed.mapped());
             else if (!is_kafka_internal(name))
                 add_undescribed({.name = name,
@@ -223,7 +225,7 @@ private:
         if (options_.replication_factor != 0 &&
             options_.replication_factor != topic.replication_factor.value)
             plan_.unapplied_options["--rf"].insert(name);
-        check_min_isr(topic, record);
+        reconcile_min_isr(topic, record);
         if (std::erase_if(topic.config,
                           [&](auto const& entry) { return merge_.is_inherited(entry.second); }) > 0)
             plan_.assumed.topics.insert("a value that kafka-topics lists and a broker also has is "
@@ -234,16 +236,19 @@ private:
         plan_.topics.push_back(std::move(topic));
     }
 
-    // kafka-topics lists every value that is not Kafka's default, except with --zookeeper.
-    void check_min_isr(PlannedTopic& topic, TopicRecord const& record)
+    // Prefers the running cluster's min.insync.replicas to a configuration file's, and reports
+    // conflicts. kafka-topics lists every value that is not Kafka's default, except with
+    // --zookeeper.
+    void reconcile_min_isr(PlannedTopic& topic, TopicRecord const& record)
     {
         for (Setting setting : record.settings)
-            if (Setting const* const file = min_isr_of(topic);
+            if (Setting const* const configured_min_isr = min_isr_of(topic);
                 setting.key == min_isr_key && setting.precedence == Precedence::kafka_default &&
-                file != nullptr && file->precedence <= Precedence::declared &&
-                file->value != setting.value) {
+                configured_min_isr != nullptr &&
+                configured_min_isr->precedence <= Precedence::declared &&
+                configured_min_isr->value != setting.value) {
                 merge_.ledger.difference(
-                    *file,
+                    *configured_min_isr,
                     "not applied to the topics that have Kafka's default in the running cluster");
                 setting.precedence = Precedence::dynamic;
                 topic.config[min_isr_key] = setting;
@@ -262,10 +267,10 @@ private:
 
     void assign_replicas(PlannedTopic& topic, TopicRecord const& record)
     {
-        constexpr std::int64_t most_unlisted_replicas = 1'000'000;
+        constexpr std::int64_t max_unlisted_replicas = 1'000'000;
         std::int64_t const unlisted = topic.partitions.value - std::ssize(record.replicas);
         unlisted_replicas_ += unlisted * topic.replication_factor.value;
-        if (unlisted_replicas_ > most_unlisted_replicas)
+        if (unlisted_replicas_ > max_unlisted_replicas)
             refuse(topic.partitions.origin, "the input omits too many partitions",
                    "check the partition count, or describe the topics without a filter");
         topic.assignment.reason = topic.partitions.reason;
@@ -286,7 +291,7 @@ private:
         }
     }
 
-    // The value is a list of PARTITION:BROKER.
+    // Translates the broker IDs in a list of PARTITION:BROKER to simulated IDs.
     void renumber_throttled_replicas(Setting& setting)
     {
         std::vector<std::string> renumbered;

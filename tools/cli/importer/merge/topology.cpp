@@ -44,8 +44,8 @@ public:
     }
 
 private:
-    static constexpr std::int32_t most_voters = 9;
-    static constexpr std::int32_t most_brokers = 1'000;
+    static constexpr std::int32_t max_voters = 9;
+    static constexpr std::int32_t max_brokers = 1'000;
 
     void differs(Origin const& origin, std::int32_t id, std::string const& reason)
     {
@@ -113,19 +113,19 @@ private:
     void limit_quorum()
     {
         Fact<std::int32_t>& size = plan_.quorum_size;
-        if (std::int32_t const typed = merge_.options.controllers; typed != 0) {
-            if (typed > most_voters)
+        if (std::int32_t const requested = merge_.options.controllers; requested != 0) {
+            if (requested > max_voters)
                 throw cli::usage_error("--controllers: the maximum is 9", "3 or 5 is typical");
-            if (size.value != 0 && size.value != typed)
+            if (size.value != 0 && size.value != requested)
                 merge_.report_override("--controllers", size.origin,
                                        fmt::format("the quorum size of {}", size.value));
-            size = {typed};
-        } else if (size.value > most_voters) {
+            size = {requested};
+        } else if (size.value > max_voters) {
             merge_.ledger.difference(size.origin, "",
                                      fmt::format("the quorum has {} servers, but at most {} are "
                                                  "simulated",
-                                                 size.value, most_voters));
-            size.value = most_voters;
+                                                 size.value, max_voters));
+            size.value = max_voters;
         }
     }
 
@@ -135,7 +135,7 @@ private:
             if (!server.is_broker)
                 continue;
             brokers_.push_back(id);
-            if (std::ssize(brokers_) > most_brokers)
+            if (std::ssize(brokers_) > max_brokers)
                 refuse(server.origin, "the cluster has more than 1000 brokers",
                        "import a part of it");
             if (inventory_.is_deployed && !server.is_complete)
@@ -173,7 +173,7 @@ private:
             }
     }
 
-    // 0 if no input states one.
+    // The largest replication factor, or 0 if no input states one.
     std::int32_t largest_replication_factor() const
     {
         std::int64_t largest = 0;
@@ -181,7 +181,7 @@ private:
             for (auto const& [key, statements] : group_by_key(settings))
                 if (key == "default.replication.factor" ||
                     key == "offsets.topic.replication.factor")
-                    for (auto const& [file, setting] : finalists(statements))
+                    for (auto const& [file, setting] : strongest_by_file(statements))
                         largest = std::max(largest, kafka::to_number(setting->value).value_or(0));
         };
         // A configured factor is weaker evidence than the replicas that exist.
@@ -194,7 +194,7 @@ private:
         for (auto const& [name, topic] : merge_.topics)
             if (topic.replication_factor)
                 largest = std::max<std::int64_t>(largest, topic.replication_factor->value);
-        return static_cast<std::int32_t>(std::min<std::int64_t>(largest, most_brokers));
+        return static_cast<std::int32_t>(std::min<std::int64_t>(largest, max_brokers));
     }
 
     Fact<std::int32_t> infer_broker_count() const
@@ -203,9 +203,9 @@ private:
         if (inventory_.lists_brokers && seen > 0)
             return {seen};
         std::int32_t const factor = largest_replication_factor();
-        ClusterOptions const& typed = merge_.options;
-        bool const needs_several =
-            typed.replication_factor > 1 || typed.min_isr > 1 || typed.racks.size() > 1;
+        ClusterOptions const& command_line = merge_.options;
+        bool const needs_several = command_line.replication_factor > 1 ||
+                                   command_line.min_isr > 1 || command_line.racks.size() > 1;
         Fact<std::int32_t> count = assume(3, "no input lists the brokers");
         if (inventory_.lists_replicas || seen > 1)
             count = assume(seen, "the inputs mention every broker");
@@ -228,8 +228,8 @@ private:
 
     std::int32_t choose_broker_count()
     {
-        std::int32_t typed = merge_.options.brokers;
-        if (typed == 0) {
+        std::int32_t requested = merge_.options.brokers;
+        if (requested == 0) {
             Fact<std::int32_t> count = infer_broker_count();
             if (plan_.combined && count.value < plan_.quorum_size.value)
                 count = assume(plan_.quorum_size.value, "one for each combined controller");
@@ -243,23 +243,23 @@ private:
             return inventory_.lists_replicas ||
                    (!inventory_.is_deployed && (server.is_complete || !voters_.contains(id)));
         });
-        if (typed < configured)
+        if (requested < configured)
             throw cli::usage_error(
-                fmt::format("--brokers {}: the input already describes {}", typed, described),
+                fmt::format("--brokers {}: the input already describes {}", requested, described),
                 "specify the total number of brokers");
-        if (plan_.combined && typed < plan_.quorum_size.value) {
-            typed = plan_.quorum_size.value;
+        if (plan_.combined && requested < plan_.quorum_size.value) {
+            requested = plan_.quorum_size.value;
             merge_.ledger.difference(
                 {}, "--brokers",
                 fmt::format("raised to {}, because each combined controller needs a broker",
-                            typed));
+                            requested));
         }
-        bool const is_fewer = typed < std::ssize(brokers_);
-        if (is_fewer || (inventory_.lists_brokers && typed != std::ssize(brokers_)))
+        bool const is_fewer = requested < std::ssize(brokers_);
+        if (is_fewer || (inventory_.lists_brokers && requested != std::ssize(brokers_)))
             merge_.report_override("--brokers", {}, "the count of " + described);
         if (is_fewer)
-            brokers_.resize(static_cast<std::size_t>(typed));
-        return typed;
+            brokers_.resize(static_cast<std::size_t>(requested));
+        return requested;
     }
 
     // Keeps the real IDs if undescribed brokers can fill their gaps.
@@ -305,7 +305,8 @@ private:
         plan_.controllers.resize(static_cast<std::size_t>(plan_.quorum_size.value));
     }
 
-    // Empty if no server has a rack. Otherwise, a server without one has an empty name.
+    // The servers' racks, with an empty name for a server without one. Empty if no server has a
+    // rack.
     Fact<std::vector<std::string>> racks_of(std::vector<PlannedServer> const& servers) const
     {
         Fact<std::vector<std::string>> racks;
@@ -376,20 +377,20 @@ private:
 
     void choose_racks()
     {
-        std::vector<std::string> const& typed = merge_.options.racks;
-        if (typed.size() > plan_.brokers.size())
+        std::vector<std::string> const& requested_racks = merge_.options.racks;
+        if (requested_racks.size() > plan_.brokers.size())
             throw cli::usage_error(fmt::format("--racks: there are {} racks but only {}",
-                                               typed.size(),
+                                               requested_racks.size(),
                                                cli::counted(plan_.brokers.size(), "broker")),
                                    "each rack needs at least one broker");
         auto const described = described_broker_racks();
-        plan_.racks = typed.empty() ? described.value : typed;
-        plan_.assumed.racks = typed.empty() ? described.reason : "";
+        plan_.racks = requested_racks.empty() ? described.value : requested_racks;
+        plan_.assumed.racks = requested_racks.empty() ? described.reason : "";
         for (auto const& [id, simulated] : plan_.broker_ids) {
             auto const index = static_cast<std::size_t>(simulated - plan_.first_id);
             auto const& rack = inventory_.servers.at(id).rack;
-            if (rack && !typed.empty() && rack->precedence >= Precedence::declared &&
-                rack->value != typed[index % typed.size()])
+            if (rack && !requested_racks.empty() && rack->precedence >= Precedence::declared &&
+                rack->value != requested_racks[index % requested_racks.size()])
                 merge_.ledger.difference(*rack, "overridden by --racks");
         }
         choose_quorum_racks(described.value);

@@ -19,7 +19,7 @@ using kafka::KafkaVersion;
 
 constexpr KafkaVersion last_with_zookeeper{3, 9};
 
-// 4.1 for "4.1.2" and "4.1-IV0".
+// The minor release: 4.1 for "4.1.2" and "4.1-IV0".
 std::optional<KafkaVersion> minor_release_of(std::string_view text)
 {
     return kafka::parse_kafka_version(text.substr(0, text.find_first_of(".-", text.find('.') + 1)));
@@ -144,7 +144,7 @@ KafkaVersion version_of_option(std::string const& option, bool zookeeper)
     return *version;
 }
 
-// Empty if the feature matters.
+// The reason why the feature has no effect, or an empty string if it matters.
 std::string why_feature_is_irrelevant(Setting const& feature, Target const& target)
 {
     if (target.zookeeper)
@@ -228,7 +228,7 @@ void plan_features(Merge& merge)
     for (auto const& [key, statements] : group_by_key(features)) {
         Setting const chosen =
             strongest(statements, input_key(statements.front())).value_or(Setting{});
-        account_for_choice(statements, chosen, merge.ledger);
+        record_choice(statements, chosen, merge.ledger);
         if (supports_feature(chosen, plan.target.kafka))
             plan.features.emplace(key, chosen);
         else

@@ -24,7 +24,7 @@ std::string member_label(Element const& parent, Element const& child)
     return parent.kind == Element::Kind::object ? json_string(child.key) + ": " : "";
 }
 
-// Empty if the value contains a comment or is wider than the page.
+// The element on one line. Empty if it contains a comment or is wider than the page.
 std::string single_line_json(Element const& element)
 {
     if (element.kind == Element::Kind::literal)

@@ -1,4 +1,4 @@
-// A JSON tree with comments, assumptions and the origins of its values.
+// A JSON tree for a generated scenario, with comments, assumptions and the origins of its values.
 #pragma once
 
 #include <cstddef>
@@ -18,7 +18,7 @@ struct Element {
 
     Kind kind{Kind::literal};
     std::string key{};   // Empty in an array.
-    std::string json{};  // Of a literal.
+    std::string json{};  // A literal's JSON text.
     std::vector<Element> children{};
     std::string comment{};
     std::string assumed{};  // The reason for an assumed value.

@@ -42,7 +42,7 @@ bool reports_assumed_majority(ClusterPlan const& plan, std::string const& rack, 
     return true;
 }
 
-// Empty if there are no other racks, or if none is suitable.
+// The rack that loses power. Empty if there are no other racks, or if none is suitable.
 std::string rack_to_fail(ClusterPlan const& plan, Ledger& ledger)
 {
     std::set<std::string> untried{plan.racks.begin(), plan.racks.end()};
@@ -66,7 +66,7 @@ std::int64_t longest_controller_millis(ClusterPlan const& plan, std::string_view
     return std::min<std::int64_t>(longest, 600'000);
 }
 
-// Avoids the brokers that have already failed in the real cluster.
+// A leader of the topic, avoiding the brokers that have already failed in the real cluster.
 std::string healthy_leader_of(WrittenTopic const& topic, ClusterPlan const& plan)
 {
     for (std::vector<std::int32_t> const& replicas : topic.assignment)
@@ -86,7 +86,8 @@ Element first_crash_step(ClusterPlan const& plan, WrittenTopic const& topic, std
     return crash;
 }
 
-// An operator also rolls the quorum, and waits for each readiness probe.
+// The extra time for an operator's rolling restart, which also rolls the quorum and waits for each
+// readiness probe.
 std::int64_t operator_wait_seconds(ClusterPlan const& plan)
 {
     std::int64_t const quorum = plan.combined ? 0 : plan.quorum_size.value;
@@ -119,7 +120,7 @@ std::int64_t setup_delay_seconds(ClusterPlan const& plan)
 FaultTimeline make_fault_timeline(ClusterPlan const& plan, WrittenTopic const& topic,
                                   Ledger& ledger)
 {
-    constexpr std::int32_t most_rolled_brokers = 12;  // Keeps the first run short.
+    constexpr std::int32_t max_rolled_brokers = 12;  // Keeps the first run short.
     // A broker that restarts after a crash must wait for its old session to expire.
     std::int64_t const session = longest_controller_millis(
         plan, plan.target.zookeeper ? "zookeeper.session.timeout.ms" : "broker.session.timeout.ms");
@@ -133,7 +134,7 @@ FaultTimeline make_fault_timeline(ClusterPlan const& plan, WrittenTopic const& t
         timeline.add(outage_step(second + 20, "power-loss", "rack:" + rack));
         second += 60 + extra_wait;
     }
-    if (plan.broker_count() <= most_rolled_brokers) {
+    if (plan.broker_count() <= max_rolled_brokers) {
         timeline.comment += ", then all brokers go through a rolling restart";
         Element& restart = timeline.add(timeline_step(second, "rolling-restart"));
         second += (15 + extra_wait) * plan.broker_count();

@@ -1,4 +1,4 @@
-// The timeline of a new scenario: a crash, a rack's power loss and a rolling restart.
+// Builds the timeline of a new scenario: a crash, a rack's power loss and a rolling restart.
 #pragma once
 
 #include <cstdint>

@@ -12,7 +12,8 @@ namespace odradek::importer {
 // "Kafka 4.4, 3 brokers, 3 dedicated controllers, 1 topic with 6 partitions"
 std::string cluster_summary(ClusterPlan const& plan);
 
-// One message for each kind of difference, with its first subjects and its first place.
+// One message for each kind of difference from the real cluster, with its first subjects and its
+// first position in the input.
 std::vector<std::string> difference_messages(Ledger const& ledger);
 
 // One message for each option that left imported topics unchanged.

@@ -263,7 +263,7 @@ bool has_weak_internal_topic(Config const& config)
     });
 }
 
-// For all topics if `topic` is empty.
+// An availability bound for one failure. It applies to all topics if `topic` is empty.
 Element single_failure_bound(std::string const& topic)
 {
     Element bound = Element::object("", {Element::text("metric", "partition.single-failure.time")});
@@ -285,8 +285,9 @@ Element availability_bounds(ClusterPlan const& plan)
     std::set<std::pair<std::int64_t, std::string>> represented;
     for (PlannedTopic const& topic : plan.topics) {
         std::int64_t const replicas = planned_replica_count(topic);
-        auto const own = topic.config.find("min.insync.replicas");
-        std::string const min_isr = own == topic.config.end() ? "" : own->second.value;
+        auto const topic_entry = topic.config.find("min.insync.replicas");
+        std::string const min_isr =
+            topic_entry == topic.config.end() ? "" : topic_entry->second.value;
         if (replicas < fault_tolerant_replicas)
             covers_all = false;
         else if (auto const names = kafka::expand_range(topic.name).value;

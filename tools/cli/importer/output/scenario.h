@@ -1,4 +1,5 @@
-// Builds the scenario of a plan: the cluster, its topics and clients, and a few typical faults.
+// Builds a scenario from the merged inputs (a ClusterPlan): the cluster, its topics and clients,
+// and a few typical faults.
 #pragma once
 
 #include "tools/cli/importer/merge/plan.h"

@@ -12,7 +12,7 @@ namespace odradek::importer {
 struct Workloads {
     Element section{};
     std::vector<Element> steps{};  // The first steps of the timeline.
-    WrittenTopic weakest_topic{};  // The first of those with the fewest replicas.
+    WrittenTopic weakest_topic{};  // The first written topic with the fewest replicas.
 };
 
 Workloads make_workloads(Facts const& facts, ClusterPlan const& plan, Ledger& ledger);

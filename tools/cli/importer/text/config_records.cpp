@@ -134,7 +134,7 @@ bool is_default_of_any_version(std::string_view key, std::string_view value)
 {
     return std::ranges::any_of(kafka::find_key(key), [&](kafka::ConfigKey const* row) {
         return std::ranges::any_of(row->defaults,
-                                   [&](auto const& one) { return one.value == value; });
+                                   [&](auto const& candidate) { return candidate.value == value; });
     });
 }
 

@@ -1,4 +1,5 @@
-// Decides where each kind of line in a transcript ends, in case it was wrapped.
+// Decides where each kind of line in pasted tool output ends, in case it was wrapped. A record is
+// one logical line of that output (see record_format.h).
 #pragma once
 
 #include <cstddef>
@@ -15,11 +16,11 @@ std::optional<JoinedLines> join_record(WrappedLines const& lines, std::size_t fi
 std::optional<JoinedLines> join_row(WrappedLines const& lines, std::size_t first,
                                     Pattern const& grammar);
 
-// Free text has no grammar. It continues after a full line, unless the next line has a meaning of
-// its own, such as a row of `table` (which can be null).
+// True if free text, which has no grammar, continues on the next line. It does after a full line,
+// unless the next line has a meaning of its own, such as a row of `table` (which can be null).
 bool continues_text(WrappedLines const& lines, JoinedLines const& joined, TableLayout const* table);
 
-// Refuses a line that could equally be the first of the command's output.
+// True if a command continues on the next line. Refuses a line that could equally be its output.
 bool continues_command(WrappedLines const& lines, JoinedLines const& command, Origin const& origin);
 
 }  // namespace odradek::importer

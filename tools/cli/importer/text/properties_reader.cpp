@@ -229,9 +229,9 @@ void read_properties_text(PropertiesText const& input, ReadOptions const& option
     if (count_keys(settings, is_zoo_cfg_key) > 1) {
         Settings server;
         Settings zookeeper;
-        for (Setting& one : settings)
-            (server_keys > 1 && is_key_of_servers(one.key) ? server : zookeeper)
-                .push_back(std::move(one));
+        for (Setting& setting : settings)
+            (server_keys > 1 && is_key_of_servers(setting.key) ? server : zookeeper)
+                .push_back(std::move(setting));
         read_zoo_cfg(std::move(zookeeper), options, facts);
         if (!server.empty())
             read_server_properties(std::move(server), options, facts);

@@ -1,5 +1,5 @@
-// Decides by its keys whether a properties file configures a server, ZooKeeper or a client, and
-// reads the first two.
+// Decides by its keys whether a properties file configures a Kafka server, ZooKeeper or a client,
+// and reads the server and ZooKeeper files.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@
 
 namespace odradek::importer {
 
-// A whole file, or a part of a transcript.
+// A whole properties file, or one that is printed within a pasted terminal session.
 struct PropertiesText {
     Origin start;
     std::string text;
@@ -21,7 +21,7 @@ struct PropertiesText {
 void read_properties_text(PropertiesText const& input, ReadOptions const& options, Facts& facts,
                           std::vector<SpringDocument>& spring);
 
-// True if a broker or controller reads the key, and no topic or client has one of that name.
+// True if a broker or controller reads the key, and no topic or client has a key of that name.
 bool is_server_only_key(std::string_view key);
 
 }  // namespace odradek::importer

@@ -1,4 +1,5 @@
-// The records that Kafka's tools print, each on one line unless it was wrapped.
+// The formats of the output of Kafka's tools. Here a record is one logical line of that output,
+// such as a partition in kafka-topics --describe, and not a Kafka record.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,7 @@
 
 namespace odradek::importer {
 
-// The subject of a block of kafka-configs. It is the last element of its list in Facts.
+// The subject of a block of kafka-configs output, which is the last element of its list in Facts.
 enum class ConfigEntity : std::uint8_t { none, topic, broker, all_brokers, group, other };
 
 struct TableLayout {
@@ -28,13 +29,13 @@ struct OutputBlock {
     bool lists_all_configs{false};
     TableLayout const* table{nullptr};
     bool has_rows{false};
-    std::set<std::string, std::less<>> topics{};  // Of the current group.
+    std::set<std::string, std::less<>> topics{};  // The topics of the current group.
     std::set<std::string, std::less<>> members{};
 };
 
 struct RecordContext {
     Facts& facts;
-    Origin origin;          // Of the current record.
+    Origin origin;          // The position of the current record.
     std::string command{};  // The last command line.
     OutputBlock block{};
     std::map<std::vector<std::string>, TableLayout> layouts{};  // Compiled once for all groups.
@@ -54,12 +55,13 @@ struct RecordContext {
 
 struct RecordFormat {
     std::string_view tool;
-    Pattern start;    // Claims a line. The record is refused if it then violates the grammar.
-    Pattern grammar;  // Of the whole record.
+    // Selects this format for a line, which is refused if it then violates the grammar.
+    Pattern start;
+    Pattern grammar;  // Matches the whole record.
     void (*read)(Captures const& fields, RecordContext& context);
 };
 
-// The format that claims the line, or null.
+// The format whose `start` matches the line, or null.
 RecordFormat const* find_record_format(std::string_view line);
 
 // The problem of a record that starts with `line` and violates its grammar.

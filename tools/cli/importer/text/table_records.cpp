@@ -40,8 +40,8 @@ Pattern table_row_pattern(std::vector<std::string> const& columns, Origin const&
     std::string row;
     for (std::string const& name : columns) {
         auto const* const syntax =
-            std::ranges::find_if(column_syntaxes, [&](ColumnSyntax const& one) {
-                return Pattern(one.names).matches(name);
+            std::ranges::find_if(column_syntaxes, [&](ColumnSyntax const& candidate) {
+                return Pattern(candidate.names).matches(name);
             });
         if (syntax == column_syntaxes.end())
             refuse_damaged_output(origin, "the table has an unknown column");
@@ -71,7 +71,7 @@ struct TableCells {
     std::vector<std::string> const& columns;
     Captures const& cells;
 
-    // Empty if the table has no such column, or the cell has no value.
+    // The cell's text. Empty if the table has no such column, or the cell has no value.
     std::string_view operator[](std::string_view column) const
     {
         for (std::size_t i = 0; i < columns.size(); ++i)

@@ -1,4 +1,5 @@
-// Recognizes the lines of a transcript that are not records: prompts, log lines and messages.
+// Recognizes the lines of a pasted terminal session that are not a Kafka tool's data (see
+// record_format.h): prompts, log lines and messages.
 #pragma once
 
 #include <string_view>
@@ -16,7 +17,7 @@ struct SkippedLineKind {
 
 bool is_command_line(std::string_view line);
 
-// Null if the line is of no known kind.
+// The kind of line to skip, or null if the line is of no known kind.
 SkippedLineKind const* find_skipped_kind(std::string_view line);
 
 // True if an unrecognized line contains a label, setting or number list of some record.
@@ -25,7 +26,7 @@ bool looks_like_record_part(std::string_view line);
 // The key of "key=value" or "dotted.key: value", or an empty text.
 std::string property_key_of(std::string_view line);
 
-// A line of --list. Captures the name and the mark of a deleted topic.
+// Matches a line of --list. Captures the name and the mark of a deleted topic.
 std::optional<Captures> match_listed_name(std::string_view line);
 
 }  // namespace odradek::importer

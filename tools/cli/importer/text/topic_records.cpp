@@ -16,7 +16,8 @@ void read_topic_summary(Captures const& fields, RecordContext& context)
         return Fact<std::int32_t>{parse_int32(text, context.origin, label, 1), context.origin,
                                   Precedence::observed};
     };
-    // The list includes values inherited from the brokers, so it is weaker than an override.
+    // The list of configs includes values inherited from the brokers, so it is weaker than an
+    // override.
     context.facts.topics.push_back(
         {.origin = context.origin,
          .name = std::string{fields[1]},

@@ -63,7 +63,7 @@ private:
         static Pattern const indented_entry(R"(\s+[\w.$-]+=)");
         if (lines_[next_].starts_with("GROUP") && read_row())  // A group can have that name.
             return;
-        // The line alone decides if it can: the widest line of a file need not be wrapped.
+        // Use the line alone if that suffices: the widest line of a file need not be wrapped.
         std::string const head = stands_alone() ? std::string{lines_[next_]} : lines_.head(next_);
         if (is_command_line(head))
             read_command();

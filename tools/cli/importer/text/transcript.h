@@ -1,5 +1,5 @@
-// Reads the output of Kafka's tools, alone or as copied from a terminal with prompts, log lines
-// and printed files. Every line is read, noted as skipped, or refused.
+// Reads a transcript: the output of Kafka's tools, alone or as copied from a terminal with prompts,
+// log lines and printed files. Every line is read, noted as skipped, or refused.
 #pragma once
 
 #include <vector>

@@ -31,12 +31,12 @@ public:
     [[nodiscard]] std::size_t size() const { return lines_.size(); }
     std::string_view operator[](std::size_t index) const { return lines_[index]; }
 
-    // `slack` allows for trailing spaces that were trimmed.
+    // True if the line is as wide as the widest one. `slack` allows for trimmed trailing spaces.
     [[nodiscard]] bool reaches_margin(std::size_t index, std::size_t slack = 0) const;
 
     // The same, but only the widest lines of the whole text count, including annotations.
     [[nodiscard]] bool fills_width(std::size_t index, std::size_t slack = 0) const;
-    // Wrapping usually leaves several lines of the full width.
+    // True if several lines have the full width, as wrapping usually leaves them.
     [[nodiscard]] bool has_several_full_lines() const { return full_lines_ > 1; }
 
     // A line with enough of its possible continuation to recognize its format.

@@ -1,4 +1,5 @@
-// Builds the facts that all deployment formats have: nodes, their defaults and their supervisor.
+// Builds the facts (see facts.h) that all deployment formats have: nodes, their defaults and their
+// supervisor, which is the platform's policy for restarting a server.
 #pragma once
 
 #include <array>
@@ -20,10 +21,10 @@ std::string last_value_of(Settings const& settings, std::string_view key);
 // Keeps the last setting of each key. The platform decides this order, even between files.
 void drop_overridden(Settings& settings, Facts& facts);
 
-// Refuses an excessive number of nodes or settings.
+// Adds the node. Refuses an excessive number of nodes or settings.
 void add_deployed_node(NodeFacts node, Facts& facts);
 
-// The times are in the order of the fields of SupervisorFacts.
+// A platform's default restart policy. `times` is in the order of the fields of SupervisorFacts.
 SupervisorFacts default_supervisor(std::string const& platform, Origin const& origin,
                                    std::array<sim::Duration, 4> const& times);
 

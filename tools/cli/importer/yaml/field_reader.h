@@ -1,4 +1,5 @@
-// Reads typed values from YAML nodes, expands their variables and accounts for each of them.
+// Reads strings, numbers and settings from YAML nodes, and expands their variables. It reports each
+// node as used, ignored, or a difference between the scenario and the real cluster (see facts.h).
 #pragma once
 
 #include <initializer_list>
@@ -32,13 +33,13 @@ struct FieldReader {
     // Appends the entries of a map whose keys are Kafka's.
     void config(YamlNode const& map, Settings& settings) const;
 
-    // These do nothing if the node is absent or already reported.
+    // These report a node with one of the three statuses, unless it is absent or already reported.
     void use(YamlNode const& node) const;
     void ignore(YamlNode const& node, std::string reason) const;
-    void difference(YamlNode const& node, std::string reason) const;  // Nor if it is empty.
-    // Reports a difference without accounting for a node.
+    void difference(YamlNode const& node, std::string reason) const;  // Skips an empty node too.
+    // Reports a difference without marking a node as reported.
     void difference(Origin const& origin, std::string subject, std::string reason) const;
-    // Reports all leaves that no reader took.
+    // Reports all leaves that no reader took as ignored.
     void ignore_rest(YamlNode const& node) const;
 };
 

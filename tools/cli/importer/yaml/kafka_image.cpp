@@ -20,7 +20,8 @@ kafka::KafkaVersion kafka_in_confluent(kafka::KafkaVersion platform)
     return {0, platform.minor == 3 ? 11 : 10};
 }
 
-// A derived image usually keeps the tag of its base. Low numbers are as likely to be its own.
+// The likely Kafka version of an image that is built on a Kafka image. It usually keeps the tag of
+// its base, but a low number is as likely to be its own version.
 std::optional<kafka::KafkaVersion> derived_image_version(std::string_view repository,
                                                          std::string_view tag)
 {
@@ -35,7 +36,8 @@ std::optional<kafka::KafkaVersion> derived_image_version(std::string_view reposi
     return version;
 }
 
-// One underscore is a dot. In most images, two are an underscore and three are a dash.
+// The Kafka key for a variable. One underscore is a dot. In most images, two are an underscore and
+// three are a dash.
 std::string key_of_variable(std::string_view name, ImageFamily family)
 {
     bool const escapes = family != ImageFamily::bitnami && family != ImageFamily::wurstmeister;
@@ -51,7 +53,7 @@ std::string key_of_variable(std::string_view name, ImageFamily family)
     return kafka::lower(key);
 }
 
-// Bitnami's image accepts only these settings without CFG_. The result is empty for any other.
+// The Kafka key for a variable that Bitnami's image accepts without CFG_, or an empty string.
 std::string bitnami_alias(std::string const& key)
 {
     static std::map<std::string, std::string> const renamed{
@@ -131,7 +133,7 @@ KafkaImage identify_image(std::string_view reference)
 Settings image_settings(ImageFamily family, YamlNode const& environment, FieldReader const& read)
 {
     Settings settings;
-    Settings aliases;  // They override the KAFKA_CFG_ form.
+    Settings aliases;  // Aliases override the KAFKA_CFG_ form.
     for (YamlNode const& variable : environment.entries()) {
         std::string_view const name = variable.key;
         if (contains_one_of(

@@ -17,14 +17,14 @@ enum class ImageFamily : std::uint8_t {
 
 struct KafkaImage {
     ImageFamily family{ImageFamily::unknown};
-    std::optional<kafka::KafkaVersion> version{};         // Of Apache Kafka.
+    std::optional<kafka::KafkaVersion> version{};         // The version of Apache Kafka.
     std::optional<kafka::KafkaVersion> likely_version{};  // From the tag of an unknown image.
 };
 
 // Parses the start of "3.9.1-debian-12".
 std::optional<kafka::KafkaVersion> leading_version(std::string_view text);
 
-// `reference` can have a registry, a tag and a digest.
+// Identifies an image from its reference, which can have a registry, a tag and a digest.
 KafkaImage identify_image(std::string_view reference);
 
 // The settings that the image derives from a map of environment variables.

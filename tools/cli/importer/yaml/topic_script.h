@@ -11,8 +11,8 @@ std::string command_text(YamlNode const& command, FieldReader const& read);
 // Splits a script into commands and words. Quotes are dropped, which also opens `sh -c "..."`.
 std::vector<std::vector<std::string>> split_script(std::string_view script);
 
-// Reads literal `kafka-topics --create` commands, and reports other changes to the cluster as a
-// difference. Returns false if the script contains neither.
+// Reads literal `kafka-topics --create` commands, and reports other changes to the cluster as not
+// imported. Returns false if the script contains neither.
 bool read_topic_script(YamlNode const& command, FieldReader const& read);
 
 // Reads KAFKA_CREATE_TOPICS of the wurstmeister image.

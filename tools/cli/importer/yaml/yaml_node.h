@@ -16,13 +16,13 @@ struct YamlNode {
 
     Kind kind{Kind::null};
     Origin origin{};
-    std::string key{};   // In the enclosing map.
-    std::string text{};  // Of a scalar, with its variables unexpanded.
+    std::string key{};   // Its key in the enclosing map.
+    std::string text{};  // A scalar's text, with its variables unexpanded.
     std::vector<YamlNode> children{};
     std::string path{};            // Printable; see assign_paths().
     Origin conflict{};             // Has a line if another file contradicts this node.
     bool replaces{false};          // Has Compose's !override or !reset tag.
-    mutable bool reported{false};  // A note or a setting accounts for the node.
+    mutable bool reported{false};  // The node has become a Note or a Setting (see facts.h).
 
     // False if the node is absent, null or empty.
     explicit operator bool() const { return !text.empty() || !children.empty(); }
@@ -31,9 +31,9 @@ struct YamlNode {
     YamlNode const& at(std::string_view dotted_path) const;
     YamlNode const& otherwise(YamlNode const& other) const { return *this ? *this : other; }
 
-    // Refuses a node that another file contradicts.
+    // Throws a UserError if another file contradicts this node.
     void require_agreement() const;
-    // These also refuse a nonempty node of another kind.
+    // These accessors also throw for a nonempty node of another kind.
     std::string const& scalar() const;
     std::vector<YamlNode> const& items() const;
     std::vector<YamlNode> const& entries() const;

@@ -1,4 +1,4 @@
-// Parses YAML and JSON with limits on size, nesting and aliases. The only user of yaml-cpp.
+// Parses YAML and JSON with limits on size, nesting and aliases. No other file uses yaml-cpp.
 #pragma once
 
 #include <vector>

@@ -9,8 +9,9 @@
 
 namespace odradek::importer {
 
-// Takes all files at once, because resources refer to each other. Refuses other formats by name.
-// Returns the Spring documents, which must be read together with those of properties files.
+// Takes all files at once, because resources refer to each other. The error for an unsupported
+// format names it. Returns the Spring documents, which must be read together with those of
+// properties files.
 [[nodiscard]] std::vector<SpringDocument> read_yaml(std::vector<InputFile> const& files,
                                                     ReadOptions const& options, Facts& facts);
 

@@ -20,7 +20,7 @@ public:
     void add_controller_zones(YamlNode const& pod);
     void place_zookeeper(YamlNode const& pod);
 
-    // Adds broker.rack, except for an unconstrained controller, which the merge places.
+    // Adds broker.rack, except for an unconstrained controller, which the merge stage places.
     void place(NodeFacts& node, std::int32_t id, std::string_view roles, YamlNode const& pod);
 
 private:

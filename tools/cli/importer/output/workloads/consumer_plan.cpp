@@ -37,7 +37,7 @@ Fact<std::string> take_group_id(ClientFacts& client, Ledger& ledger)
     if (ids.empty())
         return {};
     Setting const& last = ids.back();
-    account_for_choice(ids, last, ledger);
+    record_choice(ids, last, ledger);
     return {last.value, last.origin, last.precedence, last.reason};
 }
 
@@ -75,7 +75,7 @@ std::map<std::string, JoinedGroup> join_groups(Facts const& facts, Ledger& ledge
     return groups;
 }
 
-// Such a consumer can never join its group.
+// Refuses a session timeout that the brokers reject: such a consumer can never join its group.
 void check_imported_session_timeout(PlannedConsumer const& consumer, ClusterPlan const& plan)
 {
     auto const found = consumer.config.find("session.timeout.ms");
@@ -93,7 +93,7 @@ void check_imported_session_timeout(PlannedConsumer const& consumer, ClusterPlan
                "group.max.session.timeout.ms");
 }
 
-// `observed` is this consumer's part of the group's members, or 0.
+// `observed` is this consumer's share of the group's members, or 0.
 void set_member_count(PlannedConsumer& consumer, Fact<std::int64_t> const& observed, Ledger& ledger)
 {
     auto const concurrency = consumer.fields.extract("count");

@@ -12,7 +12,7 @@ struct PlannedConsumer : PlannedClient {
     bool is_share{false};
 };
 
-// Returns a placeholder if the inputs have no active consumer.
+// Invents one consumer if the inputs have no active consumer.
 std::vector<PlannedConsumer> plan_consumers(Facts const& facts, ClusterPlan const& plan,
                                             TopicIndex const& topics, Ledger& ledger);
 

@@ -12,9 +12,9 @@ namespace odradek::importer {
 struct PlannedClient {
     std::string name{};  // Not yet valid or unique.
     Origin origin{};
-    std::string assumed{};  // About the whole workload.
+    std::string assumed{};  // The reason for an assumption about the whole workload, if any.
     Config config{};
-    Config fields{};  // The values are JSON.
+    Config fields{};  // The workload's other fields. The values are JSON.
 };
 
 using TopicIndex = std::map<std::string, PlannedTopic const*, std::less<>>;
@@ -22,14 +22,15 @@ using TopicIndex = std::map<std::string, PlannedTopic const*, std::less<>>;
 // The imported clients of one role, in an order that does not depend on the order of the files.
 std::vector<ClientFacts> clients_in_role(Facts const& facts, ClientFacts::Role role);
 
-// Resolves and accounts for the settings and fields. The settings must not include group.id.
+// Resolves the settings and fields, and records the status of each in the ledger. The settings must
+// not include group.id.
 PlannedClient plan_client(ClientFacts const& client, ClusterPlan const& plan, Ledger& ledger);
 
 // Sets a key unless it is already set.
 void set_if_absent(Config& config, std::string const& key, std::string value,
                    std::string reason = {});
 
-// Empty if the key is not set.
+// The key's value, or an empty string if it is not set.
 std::string client_value(Config const& config, std::string_view key);
 
 // Part `index` of `total`, divided as evenly as possible. It is at least 1.

@@ -62,7 +62,7 @@ std::vector<std::string> choose_written_topics(std::vector<PlannedTopic const*> 
         });
     std::vector<std::string> written;
     std::set<std::string> classes;
-    std::size_t placeholders = 0;
+    std::size_t unmeasured = 0;
     for (PlannedTopic const* const topic : ranked) {
         if (named.contains(topic->name))
             continue;
@@ -74,7 +74,7 @@ std::vector<std::string> choose_written_topics(std::vector<PlannedTopic const*> 
             ledger.difference(
                 topic->origin, "topic " + topic->name,
                 fmt::format("only the {} busiest topics have a producer", max_measured_topics));
-        else if (is_active || ++placeholders <= max_placeholder_topics || is_first)
+        else if (is_active || ++unmeasured <= max_unmeasured_topics || is_first)
             written.push_back(topic->name);
     }
     return written;

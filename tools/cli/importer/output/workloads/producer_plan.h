@@ -11,7 +11,7 @@ struct PlannedProducer : PlannedClient {
 };
 
 // The number of topics that get a producer although their rate is unknown.
-inline constexpr std::size_t max_placeholder_topics = 20;
+inline constexpr std::size_t max_unmeasured_topics = 20;
 
 // The result is never empty.
 std::vector<PlannedProducer> plan_producers(Facts const& facts, ClusterPlan const& plan,

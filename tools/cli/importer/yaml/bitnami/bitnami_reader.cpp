@@ -14,7 +14,7 @@
 namespace odradek::importer {
 namespace {
 
-// A Kafka setting that had its own value until chart 23.
+// A Kafka setting that had its own key in the chart's values until chart 23.
 struct ChartSetting {
     char const* name;
     char const* key;
@@ -66,10 +66,10 @@ bool has_chart_setting(YamlNode const& values)
 // The values of a subchart are under `kafka:`. In the Kafka chart itself, that key has no effect.
 YamlNode const& kafka_chart_values(YamlNode const& root)
 {
-    bool const own =
+    bool const is_kafka_chart =
         identify_image(root.at("image.repository").text).family == ImageFamily::bitnami ||
         has_chart_value(root, {"kraft.enabled", "listeners.client.protocol"});
-    return own ? root : root["kafka"].otherwise(root);
+    return is_kafka_chart ? root : root["kafka"].otherwise(root);
 }
 
 ChartGeneration chart_generation(YamlNode const& values, std::optional<kafka::KafkaVersion> version)

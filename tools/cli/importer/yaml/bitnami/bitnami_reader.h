@@ -5,7 +5,7 @@
 
 namespace odradek::importer {
 
-// Values do not name their chart, so this looks for keys that are typical of Bitnami's.
+// A values file does not name its chart, so this looks for keys that are typical of Bitnami's.
 bool is_bitnami_values(YamlNode const& document);
 
 // Combines the documents. Other files override one that is named values.yaml.

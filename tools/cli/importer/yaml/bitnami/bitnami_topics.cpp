@@ -10,8 +10,8 @@ void read_chart_provisioning(YamlNode const& provisioning, FieldReader const& re
         return read.difference(provisioning["topics"],
                                "not imported: provisioning.enabled is not true");
     for (YamlNode const& item : provisioning["topics"].items()) {
-        auto const count = [&](char const* own, char const* shared) {
-            YamlNode const& node = item[own].otherwise(provisioning[shared]);
+        auto const count = [&](char const* topic_key, char const* default_key) {
+            YamlNode const& node = item[topic_key].otherwise(provisioning[default_key]);
             return node ? read.count(node)
                         : Fact<std::int32_t>{1, item.origin, Precedence::platform_default,
                                              "the default of Bitnami's provisioning job"};

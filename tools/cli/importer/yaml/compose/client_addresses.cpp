@@ -34,14 +34,15 @@ ContainerListeners container_listeners(ComposeServer const& server)
         result.advertised_hosts["9092"] = last_value_of(server.settings, "advertised.host.name");
     // Most images derive missing listeners from the advertised ones.
     for (std::string const& entry : bound.empty() ? advertised : bound) {
-        auto const own = listener.match(entry);
-        if (!own) {
+        auto const bound_parts = listener.match(entry);
+        if (!bound_parts) {
             result.is_complete = false;
             continue;
         }
-        std::string& host = result.advertised_hosts[std::string{(*own)[3]}] = (*own)[2];
+        std::string& host = result.advertised_hosts[std::string{(*bound_parts)[3]}] =
+            (*bound_parts)[2];
         for (std::string const& other : advertised)
-            if (auto const parts = listener.match(other); parts && (*parts)[1] == (*own)[1])
+            if (auto const parts = listener.match(other); parts && (*parts)[1] == (*bound_parts)[1])
                 host = (*parts)[2];
     }
     return result;
@@ -75,7 +76,8 @@ public:
     }
 
 private:
-    // Other texts can also have the addresses of a server's metrics, or of the container itself.
+    // Checks each HOST:PORT in the text. Unless `has_only_brokers`, an address may also be that of
+    // a server's metrics, or of the container itself.
     void check_text(YamlNode const& field, std::string_view text, bool has_only_brokers) const
     {
         static Pattern const address(R"(([\w.-]+):(\d+))");

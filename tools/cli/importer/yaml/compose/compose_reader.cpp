@@ -20,7 +20,7 @@ int service_replicas(YamlNode const& service, FieldReader const& read)
                        max_deployed_nodes);
 }
 
-// Confluent's image uses the first prefix; Apache's and Bitnami's use the second.
+// A ZooKeeper variable with either prefix: Confluent's, or that of Apache's and Bitnami's images.
 YamlNode const& zookeeper_variable(YamlNode const& service, std::string const& name)
 {
     bool const confluent = contains_one_of(service["image"].text, {"cp-zookeeper"});
@@ -60,8 +60,8 @@ void report_server_mounts(YamlNode const& service, FieldReader const& read)
 bool shares_broker_env_file(YamlNode const& service, YamlNode const& services,
                             FieldReader const& read)
 {
-    auto const has_kafka_image = [&](YamlNode const& one) {
-        return identify_image(read.peek(one["image"]).text).family != ImageFamily::unknown;
+    auto const has_kafka_image = [&](YamlNode const& candidate) {
+        return identify_image(read.peek(candidate["image"]).text).family != ImageFamily::unknown;
     };
     auto const has_same_settings = [&](YamlNode const& broker) {
         return broker["env_file"] && has_kafka_image(broker) &&
@@ -84,7 +84,7 @@ public:
             add_service(service, services);
         if (servers_.empty())
             refuse_without_servers(services);
-        // The supervisor of the first server applies to all, so brokers come first.
+        // The restart policy of the first server applies to all, so brokers come first.
         std::ranges::sort(servers_, {}, [](ComposeServer const& server) {
             return std::pair{last_value_of(server.settings, "process.roles") == "controller",
                              server.service};
@@ -304,7 +304,7 @@ private:
     FieldReader const& read_;
     std::vector<ComposeServer> servers_;
     std::map<std::string, YamlNode const*> zookeepers_;  // By each of their host names.
-    std::map<std::string, YamlNode const*> ensemble_;    // Those that a broker connects to.
+    std::map<std::string, YamlNode const*> ensemble_;    // The servers that a broker connects to.
     std::map<std::string, Origin> ids_;
     int last_generated_id_{1000};
 };

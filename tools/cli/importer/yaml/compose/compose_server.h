@@ -11,7 +11,8 @@ struct ComposeServer {
     YamlNode const* service{nullptr};
     KafkaImage image{};
     Settings settings{};
-    std::set<std::string> mounted_inputs{};  // They apply only to the servers that read them.
+    // The input files that it mounts. They apply only to the servers that read them.
+    std::set<std::string> mounted_inputs{};
 };
 
 // True if the variables assign roles, or connect a listening broker to ZooKeeper.

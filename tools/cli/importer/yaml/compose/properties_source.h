@@ -5,17 +5,20 @@
 
 namespace odradek::importer {
 
+// The command of a Kafka container.
 struct StartCommand {
     std::string text;
 
-    [[nodiscard]] bool runs_launcher() const;  // Of an image; only a launcher reads variables.
-    [[nodiscard]] bool is_direct() const;      // It runs kafka-server-start instead.
+    // True if it runs the image's launcher script. Only a launcher reads the environment variables.
+    [[nodiscard]] bool runs_launcher() const;
+    [[nodiscard]] bool is_direct() const;  // True if it runs kafka-server-start instead.
     [[nodiscard]] std::string properties_path() const;  // The argument of kafka-server-start.
     [[nodiscard]] bool copies_or_edits(std::string const& path) const;
 };
 
-// Gives the server the settings of the mounted input that it reads, and reports the mounted files
-// that it does not read. Returns the host path of the file that it reads, even if it is no input.
+// Gives the server the settings of the mounted input file that it reads, and reports the mounted
+// files that it does not read. Returns the host path of the file that it reads, even if that file
+// is not among the inputs.
 std::optional<std::string> read_mounted_properties(ComposeServer& server,
                                                    StartCommand const& command,
                                                    FieldReader const& read);

@@ -127,15 +127,16 @@ void read_strimzi_storage(StrimziPool const& pool, NodeFacts& node, FieldReader 
                                                  "Strimzi's choice among the JBOD volumes"));
 }
 
-// Before Strimzi 0.49, which runs Kafka 4.0 and 4.1, any template of a pool hides the cluster's.
+// The pod template that applies to a pool. Before Strimzi 0.49, which runs Kafka 4.0 and 4.1, any
+// template of a pool hides the cluster's.
 YamlNode const& strimzi_pod_template(YamlNode const& spec, YamlNode const& kafka_spec,
                                      FieldReader const& read)
 {
-    YamlNode const& own = spec.at("template.pod");
+    YamlNode const& pool_template = spec.at("template.pod");
     YamlNode const& shared = kafka_spec.at("template.pod");
     auto const version = leading_version(read.text(kafka_spec["version"]));
-    if (own || !shared || (spec["template"] && version && version->major < 4))
-        return own;
+    if (pool_template || !shared || (spec["template"] && version && version->major < 4))
+        return pool_template;
     if (spec["template"] && (!version || *version < kafka::KafkaVersion{4, 2}))
         read.difference(shared.origin, shared.path,
                         "before 0.49, Strimzi ignores it in a pool that has its own template");

@@ -12,7 +12,7 @@
 namespace odradek::importer {
 namespace {
 
-// See FORBIDDEN_PREFIXES and its exceptions in Strimzi's KafkaClusterSpec.
+// True if Strimzi ignores the key. See FORBIDDEN_PREFIXES and its exceptions in KafkaClusterSpec.
 bool strimzi_forbids(std::string_view key)
 {
     static Pattern const prefixes(
