@@ -58,8 +58,8 @@ bool add_saved_programs(ProgramChoice& choice, std::string const& folder)
     }
 }
 
-// The command line names the only program, or those without a command. Returns true if a command
-// or variable from the scenario is used.
+// Gives each program its command. The command line's applies to the only program, or to those
+// without a command. Returns true if a command or variable from the scenario is used.
 bool add_workload_commands(ProgramChoice& choice, kafka::Scenario const& scenario)
 {
     auto& commands = choice.settings.commands;
@@ -103,7 +103,8 @@ bool add_service_commands(ProgramChoice& choice, kafka::Scenario const& scenario
     return has_code;
 }
 
-// Returns true if there is one. It decides which file a relative command runs.
+// Returns true if the scenario sets a program's directory, which decides which file a relative
+// command runs.
 bool add_program_directories(ProgramSettings& settings, kafka::Scenario const& scenario)
 {
     bool has_any = false;
@@ -140,7 +141,8 @@ void refuse_shared_ports(kafka::Scenario const& scenario)
     }
 }
 
-// A saved scenario has only hashes, but the programs get the passwords themselves.
+// Finds the passwords in the programs' commands and variables, so that they can be hidden. A saved
+// scenario has only their hashes.
 void recognize_program_passwords(ProgramChoice const& choice)
 {
     for (auto const& [workload, command] : choice.settings.commands) {
@@ -156,7 +158,7 @@ void recognize_program_passwords(ProgramChoice const& choice)
     recognize_passwords(choice.arguments.check);
 }
 
-// Lines are checked as they are recorded, which is without passwords.
+// Refuses a line pattern with a password, because passwords are hidden before lines are checked.
 void refuse_passwords_in_lines(kafka::Application const& application)
 {
     for (kafka::Flow const& flow : application.flows)
@@ -170,7 +172,7 @@ void refuse_passwords_in_lines(kafka::Application const& application)
                     "choose a password that is not an ordinary word");
 }
 
-// Called before --env is resolved, so that no value from our environment is printed.
+// Call it before --env is resolved, so that no value from Odradek's environment is printed.
 [[noreturn]] void refuse_programs_of_file(ProgramChoice const& choice,
                                           kafka::Scenario const& scenario)
 {
@@ -220,7 +222,7 @@ std::map<std::string, std::string> read_env_options(std::vector<std::string> con
     return environment;
 }
 
-// A run with the stars instead of the password would report a wrong password.
+// Refuses a password that was saved as asterisks, because the run would report a wrong password.
 void refuse_hidden_passwords(ProgramSettings const& settings)
 {
     auto const refuse = [](std::string const& text, std::string const& place, char const* remedy) {

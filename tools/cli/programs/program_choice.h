@@ -1,5 +1,5 @@
-// Decides which programs may start. Scenarios and run folders are data: their commands, variables
-// and directories are used only with --allow-programs.
+// Decides which of the user's programs `odradek test` may start. Scenarios and run folders are
+// untrusted data: their commands, variables and directories are used only with --allow-programs.
 #pragma once
 
 #include <cstdint>
@@ -11,11 +11,11 @@
 namespace odradek::cli {
 
 struct ProgramChoice {
-    ProgramArguments arguments;  // Those given, completed from the run folder.
+    ProgramArguments arguments;  // From the command line, completed from the run folder.
     ProgramSettings settings;
 };
 
-bool has_virtual_time();  // In this build.
+bool has_virtual_time();  // True if this build can run programs on the simulated clock.
 
 // `folder` is a run folder of `odradek test`, or empty; options override its programs.json. Throws
 // a UserError that shows the commands if they need --allow-programs. Runs nothing: call

@@ -26,8 +26,8 @@ RunRequest with_driver_setup(RunRequest request, ProgramDriver& driver)
     setup.start_date = kafka::run_begins;
     setup.advertised_host = program_broker_host;
     kafka::serving::use_wire_protocol(setup);
-    kafka::Cluster rehearsal(with_external_setup(*request.scenario, setup), request.seed);
-    driver.prepare(rehearsal, setup);
+    kafka::Cluster scratch_cluster(with_external_setup(*request.scenario, setup), request.seed);
+    driver.prepare(scratch_cluster, setup);
     request.scenario = with_external_setup(*request.scenario, std::move(setup));
     return request;
 }
@@ -67,7 +67,8 @@ public:
                                      : make_virtual_time_driver(request.seed, settings.spin_limit,
                                                                 tls_.get(), watch)),
           request_(prepare(request)),
-          // InputBudget limits its size, and run() reports a write error.
+          // The recorder needs no limit or warning: InputBudget bounds it, and run() reports
+          // errors.
           recorder_(folder_, request_.scenario, UINT64_MAX, [](std::string const&) {}),
           cluster_(request_, recorder_, log_directory_, settings, watch)
     {
@@ -139,7 +140,8 @@ private:
                             "it must exit with 0 before every run"};
     }
 
-    // The log is written afterwards, so that a check that searches the logs does not find its own.
+    // Runs the check command. Its log is written afterwards, so that a check that searches the logs
+    // does not find its own.
     void run_check(CommandRunner const& run)
     {
         if (!settings_.check)
@@ -172,7 +174,8 @@ private:
     RunRequest request_;
     InputRecorder recorder_;
     ProgramCluster cluster_;
-    std::vector<kafka::ExternalInput> results_;  // Of the queries and the check.
+    // The results of the queries and the check command.
+    std::vector<kafka::ExternalInput> results_;
 };
 
 }  // namespace

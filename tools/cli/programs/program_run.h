@@ -1,4 +1,5 @@
-// One seed of a scenario with the user's programs. This is the only way in which they are started.
+// Runs one seed of a scenario with the user's programs; nothing else starts them. They run in
+// virtual time (on the simulated clock, with their system calls intercepted) or in real time.
 #pragma once
 
 #include <csignal>
@@ -15,30 +16,33 @@
 
 namespace odradek::cli {
 
-// From the command line, or from a file if the command line allows that.
+// The commands of a run. They come from the command line, or from a file with --allow-programs.
 struct ProgramSettings {
     struct Command {
-        std::vector<std::string> arguments;  // Placeholders are not substituted yet.
+        std::vector<std::string> arguments;  // Placeholders such as {port} are not replaced yet.
         std::map<std::string, std::string> environment;
-        std::string files{};  // Of a service: the directory that each run copies, if any.
+        std::string files{};  // For a service: the directory that each run copies, if any.
         int stop_signal{SIGTERM};
         bool has_placeholders{true};
         std::string directory{};  // Absolute. Empty: ProgramSettings::directory.
     };
 
-    std::map<std::string, Command> commands;  // Of each program and service, by its name.
-    std::vector<Command> queries;             // As in Application::queries().
-    std::optional<Command> setup;
-    std::optional<Command> check;
-    std::map<std::string, std::string> variables;           // From --env.
+    std::map<std::string, Command> commands;       // By the name of the program or service.
+    std::vector<Command> queries;                  // As in Application::queries().
+    std::optional<Command> setup;                  // Runs before the programs start.
+    std::optional<Command> check;                  // Runs after the programs have finished.
+    std::map<std::string, std::string> variables;  // From --env.
     std::map<std::string, std::string> database_variables;  // Such as DATABASE_URL.
     // From --env and all env files, by their names in upper case. They fill ${NAME} in requests.
     std::map<std::string, std::string> request_variables;
-    std::set<std::string> exposed_secrets;  // Variables whose values the scenario or a command has.
-    std::string directory;                  // The working directory, absolute.
+    // Variables whose secret values also appear in the scenario or in a command.
+    std::set<std::string> exposed_secrets;
+    std::string directory;  // The working directory, absolute.
     bool real_time{false};
+    // In virtual time, the limit for a program that computes without a system call.
     sim::Duration spin_limit{10'000'000'000};
-    // Both are optional. A program that a Kafka request pauses stays paused until it is stopped.
+    // Both callbacks are optional. If `pauses_sender` returns true for a Kafka request, the program
+    // that sent it stays paused until it is stopped.
     std::function<bool(std::string const& workload, std::string const& request)> pauses_sender{};
     std::function<void(std::string const& text)> on_slow_run{};
 };
@@ -48,11 +52,11 @@ struct ProgramRun {
     // Replays the run without the programs, in any Cluster. It outlives the folder. Null if the run
     // was interrupted, or the recording is incomplete.
     std::shared_ptr<kafka::Scenario const> recorded;
-    // In virtual time, these refused a connection and no program or service ever listened there.
+    // In virtual time, the ports that refused a connection, and on which nothing ever listened.
     std::set<std::uint16_t> unknown_ports;
-    std::set<std::string> unknown_hosts;  // In virtual time, their lookup failed.
+    std::set<std::string> unknown_hosts;  // In virtual time, the names whose lookup failed.
     std::map<std::string, std::set<std::uint16_t>> listening_ports;  // By workload.
-    // The first requests of the HTTP workloads, by the stream end that responds in the recording.
+    // The first requests of the HTTP workloads, by the ID of the responding connection end.
     std::map<std::uint64_t, std::string> caller_requests;
 };
 

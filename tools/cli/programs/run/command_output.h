@@ -1,4 +1,4 @@
-// Runs a command to its end: a setup command, a query, the check, or a database's tool.
+// Runs a command to its end: the scenario's setup or check command, a query, or a database's tool.
 #pragma once
 
 #include <atomic>
@@ -24,8 +24,8 @@ struct CommandOutput {
     std::string tail() const;                 // For messages.
 
     std::optional<int> status;    // Empty after a timeout or an interrupt.
-    std::string standard_output;  // It stops growing once it exceeds the limit.
-    std::string merged;
+    std::string standard_output;  // Stops growing once it exceeds the limit.
+    std::string merged;           // Both streams, for log().
     std::uint64_t omitted_bytes{0};
 };
 

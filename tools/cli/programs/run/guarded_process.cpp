@@ -27,7 +27,8 @@ static std::vector<char*> null_terminated_pointers(std::vector<std::string>& str
     return pointers;
 }
 
-// PostgreSQL's processes leave their process group. Only Linux lists them.
+// Follows the process tree, because PostgreSQL's processes leave their process group. Only Linux
+// lists a process's children.
 static void signal_descendants(pid_t parent, int number)
 {
     std::error_code absent;

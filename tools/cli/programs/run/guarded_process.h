@@ -1,4 +1,5 @@
-// A program that runs in real time. It and its descendants end with this object or this process.
+// A program that runs in real time under a guardian process (see guardian.h). The program and its
+// descendants end when this object is destroyed or Odradek exits.
 #pragma once
 
 #include <array>
@@ -15,7 +16,7 @@ namespace odradek::cli {
 
 class GuardedProcess {
 public:
-    // Its stdin is empty. Throws a UserError (74) if it cannot be started.
+    // Starts the program with an empty stdin. Throws a UserError (exit code 74) if that fails.
     explicit GuardedProcess(supervisor::Launch launch);
     ~GuardedProcess() { kill(); }
     GuardedProcess(GuardedProcess const&) = delete;

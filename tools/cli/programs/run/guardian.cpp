@@ -148,7 +148,7 @@ void watch_guarded_program(pid_t program)
     }
 }
 
-// Returns their number. Each one's children are adopted in turn when it dies.
+// Returns the number of killed children. When one dies, this process adopts its children in turn.
 int kill_adopted_children()
 {
     int killed = 0;
@@ -176,7 +176,7 @@ int kill_adopted_children()
 int end_guarded_program(pid_t program)
 {
     ::kill(-program, SIGKILL);
-    ::kill(program, SIGKILL);  // It may have left its group.
+    ::kill(program, SIGKILL);  // The program may have left its process group.
     int status = 0;
     ::waitpid(program, &status, 0);
     while (int const killed = kill_adopted_children())
@@ -189,7 +189,8 @@ int end_guarded_program(pid_t program)
 
 void run(Plan const& plan)
 {
-    // It must outlive signals that are aimed at Odradek's process group, terminal or name.
+    // The guardian must outlive signals that are aimed at Odradek's process group, terminal or
+    // name.
     sigset_t all;
     sigfillset(&all);
     ::sigprocmask(SIG_SETMASK, &all, nullptr);

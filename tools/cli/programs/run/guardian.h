@@ -1,5 +1,5 @@
-// The parent process of a program that runs in real time. It kills the program and its descendants
-// when its control socket closes, which also happens if Odradek is killed.
+// The guardian is the parent process of a program that runs in real time. It kills the program and
+// its descendants when its control socket closes, which also happens if Odradek is killed.
 //
 // Each byte on that socket is a signal for the program: SIGTERM, SIGINT, SIGSTOP or SIGCONT.
 #pragma once
@@ -9,7 +9,8 @@
 
 namespace odradek::cli::guardian {
 
-// Prepared before fork(): afterwards, another thread's lock may block any allocation.
+// The program to start. It is prepared before fork(), because afterwards another thread's lock may
+// block any allocation.
 struct Plan {
     char const* executable;
     char* const* arguments;
@@ -18,12 +19,12 @@ struct Plan {
     int standard_output;
     int standard_error;
     int control;
-    std::optional<unsigned> user;  // Also the group.
+    std::optional<unsigned> user;  // The user ID to switch to, which is also the group ID.
 };
 
 struct Reply {
     enum class Kind : std::int32_t {
-        done,    // The start or a signal. `value` is 0, or the errno of a failed start.
+        done,    // The start or a signal is done. `value` is 0, or the errno of a failed start.
         exited,  // No descendant is left. `value` is the exit code or the negated signal number.
     };
 

@@ -1,4 +1,4 @@
-// Bounds the time and space that programs can use up with requests and output.
+// Bounds the time and space that the user's programs can use up with requests and output.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,7 @@ public:
     std::string exceeded(std::uint64_t recorded_bytes) const;
 
 private:
-    bool storm_fails_run_;
+    bool storm_fails_run_;  // A request storm counts as a failure.
     std::uint64_t requests_{0};
     std::optional<std::uint64_t> requests_before_storm_;
     std::uint64_t lines_{0};

@@ -22,8 +22,8 @@ namespace {
 
 using LaunchVariables = std::map<std::string, std::string>;
 
-// These locate a runtime and its libraries. Other variables may differ between two shells, and even
-// an unused one moves the program's memory and so changes the run.
+// True for the variables that locate a runtime and its libraries. Others may differ between two
+// shells, and even an unused one moves the program's memory and so changes the run.
 bool is_inherited_in_virtual_time(std::string_view name)
 {
     static constexpr std::array names{
@@ -132,15 +132,15 @@ void add_default_java_options(LaunchVariables& chosen, LaunchVariables defaults,
     std::string options =
         "-Djava.io.tmpdir=" +
         (temporary.find_first_of(" '") == std::string::npos ? temporary : '"' + temporary + '"');
-    // The first two would make a run depend on /tmp and on free memory. The optimizing compiler
-    // costs more than it gains in a short run.
+    // Perf data and a dynamic thread count would make a run depend on /tmp and on free memory. The
+    // optimizing compiler costs more than it gains in a short run.
     if (!settings.real_time)
         options += " -XX:-UsePerfData -XX:-UseDynamicNumberOfCompilerThreads"
                    " -XX:TieredStopAtLevel=1";
     if (!settings.real_time && defaults.contains("ODRADEK_TLS"))
         options += " -Djavax.net.ssl.trustStore=" + defaults["KAFKA_SSL_TRUSTSTORE_LOCATION"];
-    if (std::string const own = value("JAVA_TOOL_OPTIONS"); !own.empty())
-        options += " " + own;
+    if (std::string const user_options = value("JAVA_TOOL_OPTIONS"); !user_options.empty())
+        options += " " + user_options;
     chosen["JAVA_TOOL_OPTIONS"] = options;
 }
 
@@ -245,7 +245,8 @@ supervisor::Launch LaunchBuilder::next_incarnation(ProgramInstance const& instan
     return launch;
 }
 
-// No service runs yet, so their addresses could only lead to a server outside the run.
+// The setup command gets no service addresses: no service runs yet, so they could only lead to a
+// server outside the run.
 supervisor::Launch LaunchBuilder::setup() const { return script(*settings_.setup, false, {}); }
 
 supervisor::Launch LaunchBuilder::check(bool is_supervised) const

@@ -11,21 +11,22 @@
 
 namespace odradek::cli {
 
-// Failures are UserErrors (74).
+// Failures are UserErrors (exit code 74).
 class LaunchBuilder {
 public:
-    // Creates the private directory in `scratch`. It holds the programs' data and temporary files.
+    // Creates the private directory, for the programs' data and temporary files, in `scratch`.
     LaunchBuilder(ProgramSettings const& settings, std::uint64_t seed, std::string scratch,
                   std::string log_directory);
 
-    // Programs then get the paths of the TLS files. Returns the directory for them.
+    // Gives later programs the paths of the TLS files. Returns the directory for those files.
     std::string enable_tls();
-    // The first one of a service gets a fresh copy of its files.
+    // The instance's next start. The first start of a service gets a fresh copy of its files.
     supervisor::Launch next_incarnation(ProgramInstance const& instance);
     int stop_signal(ProgramInstance const& instance) const;
     supervisor::Launch setup() const;
+    // The scenario's check command. A supervised process runs in virtual time.
     supervisor::Launch check(bool is_supervised) const;
-    supervisor::Launch query(std::uint32_t index) const;  // It is supervised in virtual time.
+    supervisor::Launch query(std::uint32_t index) const;  // Supervised if the programs are.
     std::uint32_t query_count() const
     {
         return static_cast<std::uint32_t>(settings_.queries.size());

@@ -17,7 +17,7 @@ public:
     explicit LoopbackStreams(ProgramCluster& cluster) : cluster_(cluster) {}
 
     void deliver(kafka::ExternalOutput const& output);
-    void exchange();  // Does not block.
+    void exchange();  // Sends and receives pending data without blocking.
 
 private:
     struct Socket {
@@ -25,7 +25,7 @@ private:
         std::string unsent{};
     };
 
-    bool transfer(kafka::ConnectionId end, Socket& socket);  // False once it is closed.
+    bool transfer(kafka::ConnectionId end, Socket& socket);  // False once the socket is closed.
 
     ProgramCluster& cluster_;
     std::map<kafka::ConnectionId, Socket> sockets_;

@@ -26,7 +26,7 @@ std::optional<ProcessCpuSample> sample_process_cpu(std::filesystem::path const& 
     std::string text;
     try {
         text = read_file((directory / "stat").string());
-    } catch (UserError const&) {  // It has exited.
+    } catch (UserError const&) {  // The process has exited.
         return std::nullopt;
     }
     ProcessCpuSample sample;

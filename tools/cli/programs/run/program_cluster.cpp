@@ -98,7 +98,8 @@ bool ProgramCluster::collect_outputs()
     return !outputs.empty();
 }
 
-// Its timing depends only on the run, so a run that it ends is still deterministic.
+// Periodically reports progress, and checks whether to end the run. The intervals depend only on
+// the run, so an early end is still deterministic.
 void ProgramCluster::review_progress()
 {
     constexpr std::uint64_t event_interval = 1024;
@@ -218,7 +219,8 @@ void ProgramCluster::on_output(std::uint32_t client, OutputStream stream, std::s
         submit_line(client, stream, std::move(*line));
 }
 
-// A signal can cut "billed 412" to "billed 4", so the rest of a line is then only logged.
+// A signal can cut "billed 412" to "billed 4", so an unfinished line is then logged but not
+// checked.
 void ProgramCluster::on_exit(std::uint32_t client, int status)
 {
     ProgramLog& log = logs_.at(client);

@@ -1,5 +1,5 @@
-// The cluster of a run with programs. A driver advances it, reports the programs' activity to it,
-// and executes its commands.
+// The simulated cluster of a run with the user's programs. A ProgramDriver advances it, reports the
+// programs' activity to it, and executes its commands to start, stop or pause them.
 #pragma once
 
 #include <cstdint>
@@ -37,31 +37,36 @@ public:
     bool advance(sim::Instant time) override;
     // The next start, stop, kill, pause or resumption of a program.
     std::optional<kafka::ExternalOutput> take_command();
-    // Responses and closes. They are withheld until all commands are taken, so that a fault at a
-    // request hits the program before the response does.
+    // Responses and closed connections. They are withheld until all commands are taken, so that a
+    // fault that a request triggers hits the program before the response does.
     std::vector<kafka::ExternalOutput> take_outputs() override;
+    // The next output of a stream, which is a TCP connection that does not lead to a broker.
     std::optional<kafka::ExternalOutput> take_stream_output();
     auto const& caller_requests() const { return caller_requests_; }
 
     kafka::ConnectionId open(BrokerPort const& port) override;
     void send(kafka::ConnectionId connection, std::string frame) override;
-    void submit_input(kafka::ExternalInput input);  // Of a stream or a query.
+    void submit_input(kafka::ExternalInput input);  // For the inputs of streams and queries.
     void on_listening(std::uint32_t client, std::uint16_t port);
     void on_output(std::uint32_t client, OutputStream stream, std::string_view bytes);
     void on_exit(std::uint32_t client, int status);
     void on_killed(std::uint32_t client);
-    void on_unknown_port(std::uint32_t client, std::uint16_t port);  // It refuses a connection.
+    // The port refused the client's connection.
+    void on_unknown_port(std::uint32_t client, std::uint16_t port);
     void on_failed_lookup(std::uint32_t client, std::string const& name);
     void on_unreachable_host(std::uint32_t client, std::string const& address);
     void on_dropped_datagram(std::uint32_t client, std::string const& address);
-    bool was_port_opened(std::uint16_t port) const;  // By a program or service.
-    void describe_network(ProgramRun& run) const;    // Also adds notices to its result.
+    bool was_port_opened(std::uint16_t port) const;  // True if a program or service listened there.
+    // Fills in the run's ports and hosts, and adds notices to its result.
+    void describe_network(ProgramRun& run) const;
     void log_rejection(kafka::ConnectionId connection, std::string const& problem);
-    void cut_short(std::string reason);  // The run is inconclusive, unless it has a violation.
+    // Ends the run early. It is inconclusive, unless it has a violation.
+    void cut_short(std::string reason);
     void flush_files();
     void close_logs();  // Call it when no program runs any more.
 
-    // Runs the settle phase, unless the request ends the run before it, and fills in the result.
+    // Runs the settle phase (recovery without faults), unless the request ends the run before it,
+    // and fills in the result.
     void finish(std::vector<kafka::ExternalInput> results, RunRecord& record);
 
 private:

@@ -1,4 +1,5 @@
-// A driver runs the programs and keeps the cluster in step with their clock.
+// A driver runs the user's programs, in virtual or real time (see program_run.h), and keeps the
+// simulated cluster in step with their clock.
 #pragma once
 
 #include <functional>
@@ -18,20 +19,22 @@ inline constexpr std::uint64_t max_program_frame_bytes = std::uint64_t{100} << 2
 
 class ProgramDriver {
 public:
-    // Called if the programs have finished, while the services are up. `run` reaches them.
+    // Called after the programs have finished, while the services are up. `run` executes a command
+    // that can reach the services.
     using Inspection = std::function<void(CommandRunner const& run)>;
 
     virtual ~ProgramDriver() = default;
 
-    // Sets the ports and the start date. `rehearsal` is a new cluster that the driver may run.
-    virtual void prepare(kafka::Cluster& rehearsal, kafka::ExternalSetup& setup) = 0;
+    // Sets the ports and the start date. The driver may run `scratch_cluster`, which is then
+    // discarded.
+    virtual void prepare(kafka::Cluster& scratch_cluster, kafka::ExternalSetup& setup) = 0;
     // Runs while the cluster is_running(). No program is left afterwards, even if it throws.
     virtual void run(ProgramCluster& cluster, LaunchBuilder& launches,
                      Inspection const& inspect) = 0;
 };
 
 std::unique_ptr<ProgramDriver> make_real_time_driver(BrokerTls const* tls, Watch const& watch);
-// Throws a UserError (64) if this build has no supervisor.
+// Throws a UserError (exit code 64) if this build has no supervisor, which intercepts system calls.
 std::unique_ptr<ProgramDriver> make_virtual_time_driver(std::uint64_t seed,
                                                         sim::Duration spin_limit,
                                                         BrokerTls const* tls, Watch const& watch);

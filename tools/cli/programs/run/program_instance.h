@@ -1,4 +1,4 @@
-// The instances of a scenario's program workloads and services.
+// An instance is one running copy of a scenario's program workload or service (such as a database).
 #pragma once
 
 #include <cstdint>

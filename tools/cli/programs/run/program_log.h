@@ -1,4 +1,5 @@
-// Splits the output of one instance into lines, and writes them to its log file with their times.
+// Splits the output of one program instance into lines, and writes them to its log with their
+// times.
 #pragma once
 
 #include <array>
@@ -13,19 +14,20 @@
 
 namespace odradek::cli {
 
-// Failures are UserErrors (74).
+// Failures are UserErrors (exit code 74).
 class ProgramLog {
 public:
     static constexpr std::size_t max_line_bytes = 64 << 10;  // A longer line is split.
 
     explicit ProgramLog(std::string path);
 
-    // Consumes `bytes` up to the end of the next line, and logs it. Empty if it is incomplete.
+    // Consumes `bytes` up to the end of the next line, and logs and returns the line if it is
+    // complete.
     std::optional<std::string> read_line(sim::Instant now, OutputStream stream,
                                          std::string_view& bytes);
     // Logs and returns the unterminated last line, if there is one.
     std::optional<std::string> end_stream(sim::Instant now, OutputStream stream);
-    void note(sim::Instant now, std::string text);  // A message from Odradek.
+    void note(sim::Instant now, std::string text);  // Logs a message from Odradek.
     void flush();
 
 private:

@@ -10,7 +10,7 @@ namespace odradek::cli {
 
 namespace {
 
-// Removes the delimiter too. Without one, it takes the whole text.
+// Removes and returns the text before the delimiter, or all of it. Removes the delimiter too.
 std::string_view take_before(std::string_view& text, std::string_view delimiter)
 {
     std::string_view const taken = text.substr(0, text.find(delimiter));

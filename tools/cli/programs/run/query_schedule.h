@@ -1,4 +1,5 @@
-// Repeats the queries during the drain phase, so that the flows see whether rows still appear.
+// Repeats the scenario's database queries during the drain phase, in which the programs finish
+// their work without faults. The delivery checks can then see whether rows still appear.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +19,7 @@ public:
     QuerySchedule(ProgramCluster& cluster, LaunchBuilder const& launches);
 
     sim::Instant next_start() const { return next_start_; }  // Never, while a query runs.
-    // The caller must start it, and pass on its output when it has ended.
+    // The caller must start the returned query, and pass its output to on_result().
     std::optional<supervisor::Launch> take_due_query();
     void on_result(CommandOutput const& output);
 

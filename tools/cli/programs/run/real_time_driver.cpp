@@ -166,26 +166,26 @@ public:
 
     // The boot takes no real time, so the cluster must start in the past for its clocks to be
     // right.
-    void prepare(kafka::Cluster& rehearsal, kafka::ExternalSetup& setup) override
+    void prepare(kafka::Cluster& scratch_cluster, kafka::ExternalSetup& setup) override
     {
         constexpr std::size_t max_connections = 4096;
         transport_.emplace(
             loop_,
             TransportSettings{program_broker_host, 0, max_program_frame_bytes, max_connections},
-            external_ports(rehearsal), tls_, log_);
+            external_ports(scratch_cluster), tls_, log_);
         for (BrokerPort const& port : transport_->ports())
             setup.ports[port.client][port.broker] = port.port;
-        if (kafka::Workload const* const registry = rehearsal.scenario().registry()) {
+        if (kafka::Workload const* const registry = scratch_cluster.scenario().registry()) {
             auto const port = std::get<kafka::ExternalWorkload>(registry->is).port.value_or(0);
             registry_.emplace(loop_, program_broker_host, static_cast<std::uint16_t>(port),
                               transport_->ports(), log_);
             setup.registry_ports = registry_->ports();
         }
-        while (!watch_.interrupted && rehearsal.step() &&
-               rehearsal.gateway().take_outputs().empty()) {
+        while (!watch_.interrupted && scratch_cluster.step() &&
+               scratch_cluster.gateway().take_outputs().empty()) {
         }
         setup.start_date =
-            current_system_date() - sim::Duration{rehearsal.now().ns / 1'000'000 * 1'000'000};
+            current_system_date() - sim::Duration{scratch_cluster.now().ns / 1'000'000 * 1'000'000};
     }
 
     void run(ProgramCluster& cluster, LaunchBuilder& launches, Inspection const& inspect) override
@@ -235,7 +235,7 @@ private:
     }
     void wake_at(sim::Instant time) { loop_.wake_at(origin_ + std::chrono::nanoseconds{time.ns}); }
 
-    // It precedes each request, so a line that was printed before a request is submitted before it.
+    // Runs before each request, so that lines which were printed earlier are submitted first.
     void catch_up(ProgramCluster& cluster, RealTimePrograms& programs) const
     {
         sim::Instant const target = std::min(clock(), cluster.now() + longest_advance);
@@ -269,7 +269,7 @@ private:
     EventLoop loop_;
     std::optional<TcpTransport> transport_;
     std::optional<RegistryTransport> registry_;
-    EventLoop::Clock::time_point origin_;  // Of virtual time.
+    EventLoop::Clock::time_point origin_;  // The real time at which virtual time is 0.
     bool warned_of_lag_{false};
 };
 

@@ -39,7 +39,8 @@ std::string with_basic_credentials(std::string const& text, Change const& change
     return fmt::format("{}{}{}", (*parts)[1], to_base64(change(*credentials)), (*parts)[3]);
 }
 
-// `label` precedes the text. A part of a value, or an encoded one, has no variable.
+// Replaces the secrets in `text` with ${NAME}. `label` is the text before it. A partial or encoded
+// value cannot be replaced.
 std::string with_secret_references(std::string const& label, std::string text,
                                    importer::Environment const& values)
 {
@@ -47,10 +48,10 @@ std::string with_secret_references(std::string const& label, std::string text,
     for (auto places = find_env_secrets(text); !places.empty(); places.pop_back()) {
         SecretPlace const& place = places.back();
         std::string const found = text.substr(place.begin, place.size);
-        auto const variable = std::ranges::find_if(values, [&](auto const& one) {
-            return importer::is_secret_variable(one.first, one.second) &&
-                   (found == one.second || found == url_escaped(one.second) ||
-                    found == json_escaped(one.second));
+        auto const variable = std::ranges::find_if(values, [&](auto const& entry) {
+            return importer::is_secret_variable(entry.first, entry.second) &&
+                   (found == entry.second || found == url_escaped(entry.second) ||
+                    found == json_escaped(entry.second));
         });
         if (variable != values.end() && place.begin >= label.size())
             text.replace(place.begin, place.size, "${" + variable->first + "}");

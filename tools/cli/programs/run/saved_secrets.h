@@ -1,4 +1,4 @@
-// Warns about the secrets of env files that a run cannot keep out of its files.
+// Warns if a secret from an env file has reached data that is saved with the run.
 #pragma once
 
 #include <string>

@@ -13,15 +13,15 @@ namespace odradek::cli {
 
 using SlowRunListener = std::function<void(std::string const& text)>;
 
-// Prints the first text of each process to the current stderr, even in a worker that is forked
-// later.
+// A listener that prints its first text in each process to the current stderr, even in a worker
+// that is forked later.
 SlowRunListener make_slow_run_printer();
 
 class SlowRunMonitor {
 public:
-    explicit SlowRunMonitor(SlowRunListener listener);  // It may be empty.
+    explicit SlowRunMonitor(SlowRunListener listener);  // The listener may be empty.
 
-    // The thread that has started the program calls it, before it starts another one.
+    // Call it from the thread that started the program, before that thread starts another.
     void on_start(supervisor::ProgramId program, std::string name);
     void on_end(supervisor::ProgramId program);
     void on_event(supervisor::Event const& event);
@@ -43,7 +43,7 @@ private:
     SlowRunListener listener_;
     std::map<supervisor::ProgramId, Usage> programs_;
     std::chrono::milliseconds initial_cpu_;
-    std::chrono::milliseconds attributed_cpu_;  // Of the children that have ended.
+    std::chrono::milliseconds attributed_cpu_;  // The CPU time of the children that have ended.
     std::chrono::steady_clock::time_point last_sample_{std::chrono::steady_clock::now()};
 };
 

@@ -1,4 +1,5 @@
-// Connects the supervisor's sockets to the brokers, with back-pressure on requests.
+// Connects programs in virtual time to the brokers, with back-pressure on requests. The supervisor
+// intercepts the programs' system calls, and simulates their sockets.
 #pragma once
 
 #include <map>
@@ -43,8 +44,9 @@ private:
     BrokerTls const* tls_;
     std::map<supervisor::ConnectionId, Connection> connections_;
     std::map<kafka::ConnectionId, supervisor::ConnectionId> sockets_;
-    std::set<supervisor::ConnectionId> blocked_;  // They hold a request until there is room.
-    std::string output_;                          // Reused, to save an allocation.
+    // Sockets whose next request waits for room in the cluster.
+    std::set<supervisor::ConnectionId> blocked_;
+    std::string output_;  // Reused, to save an allocation.
 };
 
 }  // namespace odradek::cli

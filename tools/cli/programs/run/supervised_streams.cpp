@@ -36,7 +36,8 @@ bool SupervisedStreams::submit(supervisor::Event const& event)
     return true;
 }
 
-// Queries and the check are not part of the simulation, which stands still once the programs end.
+// Passes an input to the cluster, or directly to the other end for a query or the check command.
+// Those are not part of the simulation, which stands still once the programs end.
 void SupervisedStreams::forward(kafka::ExternalInput input)
 {
     using Input = kafka::ExternalInput::Kind;

@@ -1,4 +1,5 @@
-// Connects the supervisor's sockets to the cluster's streams, which run between programs.
+// Carries the streams (TCP connections that do not lead to a broker) of programs in virtual time
+// through the simulated network. The supervisor simulates the programs' sockets.
 #pragma once
 
 #include <cstdint>
@@ -30,7 +31,8 @@ private:
     supervisor::Supervisor& supervisor_;
     ProgramCluster& cluster_;
     kafka::ConnectionId last_stream_{0};
-    std::set<kafka::ConnectionId> query_streams_;  // Their client ends.
+    std::set<kafka::ConnectionId> query_streams_;  // The client ends of the queries' streams.
+    // The stream end of each socket.
     std::map<supervisor::ConnectionId, kafka::ConnectionId> ends_;
     std::map<kafka::ConnectionId, supervisor::ConnectionId> sockets_;
 };

@@ -26,7 +26,7 @@ static nlohmann::ordered_json record_field_json(std::optional<std::string> const
     return {{"base64", kafka::base64(*bytes)}};
 }
 
-// The text is spliced in, because a JSON record may be nested too deeply to be printed from a tree.
+// Splices JSON text into the line, because a record may be nested too deeply to print from a tree.
 static void add_decoded_member(std::string& line, char const* name, std::string json)
 {
     if (json.empty())

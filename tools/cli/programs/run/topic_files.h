@@ -1,4 +1,4 @@
-// The records of a cluster as files, which the check command reads.
+// Writes a cluster's records to files, which the scenario's check command reads.
 #pragma once
 
 #include <string>
@@ -7,7 +7,8 @@
 
 namespace odradek::cli {
 
-// Writes TOPIC.jsonl for each topic that is not internal. Throws a UserError (74) on failure.
+// Writes TOPIC.jsonl for each topic that is not internal. Throws a UserError (exit code 74) on
+// failure.
 void write_topic_files(kafka::Cluster const& cluster, std::string const& directory);
 
 }  // namespace odradek::cli

@@ -10,13 +10,13 @@ namespace odradek::cli {
 
 namespace {
 
-// Such as 9094, 19092 and 29093.
+// True for ports such as 9094, 19092 and 29093.
 bool is_usual_kafka_port(std::uint16_t port)
 {
     return port >= kafka::first_broker_port && port % 1000 >= 92 && port % 1000 <= 94;
 }
 
-// By default it is the usual port, or the next one that no program or service declares.
+// The schema registry's port: by default the usual one, or the next that nothing else declares.
 std::uint16_t virtual_registry_port(kafka::Scenario const& scenario)
 {
     std::int32_t port = 8081;
@@ -68,7 +68,7 @@ void add_instance_addresses(supervisor::Settings& settings, supervisor::ProgramI
 }
 
 // On localhost, a port belongs to an alias, or else to the first program that declares it. Another
-// program that listens there must not get the connections while that one is down.
+// program that listens there must not get the connections while the owner is down.
 void reserve_declared_ports(supervisor::Settings& settings, ProgramInstances const& instances)
 {
     std::map<std::uint16_t, std::string> owners;
@@ -108,17 +108,17 @@ std::vector<std::string> broker_host_names(kafka::Scenario const& scenario)
     return {names.begin(), names.end()};
 }
 
-void VirtualAddresses::assign_ports(kafka::Cluster& rehearsal, kafka::ExternalSetup& setup)
+void VirtualAddresses::assign_ports(kafka::Cluster& scratch_cluster, kafka::ExternalSetup& setup)
 {
-    for (BrokerPort const& port : external_ports(rehearsal)) {
+    for (BrokerPort const& port : external_ports(scratch_cluster)) {
         auto& ports = setup.ports[port.client];
         auto const number = static_cast<std::uint16_t>(kafka::first_broker_port + ports.size());
         ports[port.broker] = number;
         brokers_[number] = port.broker;
     }
-    if (rehearsal.scenario().registry() == nullptr)
+    if (scratch_cluster.scenario().registry() == nullptr)
         return;
-    std::uint16_t const registry_port = virtual_registry_port(rehearsal.scenario());
+    std::uint16_t const registry_port = virtual_registry_port(scratch_cluster.scenario());
     registry_ports_.insert(registry_port);
     for (auto const& [client, ports] : setup.ports)
         setup.registry_ports[client] = registry_port;
@@ -165,8 +165,8 @@ std::vector<kafka::BrokerId> VirtualAddresses::listening_brokers(std::uint16_t p
 
 kafka::BrokerId VirtualAddresses::choose_broker(std::uint16_t port, ProgramCluster& cluster)
 {
-    if (auto const own = brokers_.find(port); own != brokers_.end())
-        return own->second;
+    if (auto const port_owner = brokers_.find(port); port_owner != brokers_.end())
+        return port_owner->second;
     std::vector<kafka::BrokerId> const brokers = listening_brokers(port, cluster);
     return brokers.empty() ? brokers_.begin()->second
                            : brokers[bootstrap_connections_++ % brokers.size()];

@@ -1,4 +1,5 @@
-// The host names and ports of a run in virtual time. They resemble those of a Compose network.
+// The host names and ports that programs see in virtual time (see program_run.h). They resemble
+// those of a Compose network.
 #pragma once
 
 #include <cstdint>
@@ -14,13 +15,14 @@ namespace odradek::cli {
 
 class VirtualAddresses {
 public:
-    // Chooses the ports of the brokers and the registry.
-    void assign_ports(kafka::Cluster& rehearsal, kafka::ExternalSetup& setup);
-    // The settings then refer to this object and to the cluster.
+    // Chooses the ports of the brokers and the schema registry. `scratch_cluster` is not the run's.
+    void assign_ports(kafka::Cluster& scratch_cluster, kafka::ExternalSetup& setup);
+    // Afterwards, `settings` refers to this object and to the cluster.
     void configure(supervisor::Settings& settings, ProgramCluster& cluster);
 
     bool is_registry_port(std::uint16_t port) const { return registry_ports_.contains(port); }
-    // A port that is not a broker's own leads to the listening brokers in turn.
+    // The broker that gets a connection. A port that belongs to no broker leads to the listening
+    // brokers in turn.
     kafka::BrokerId choose_broker(std::uint16_t port, ProgramCluster& cluster);
 
 private:
@@ -36,7 +38,8 @@ private:
     std::size_t bootstrap_connections_{0};
 };
 
-// The declared aliases, and the usual names that no program or service has taken.
+// The brokers' host names: the declared aliases, and the usual names that no program or service
+// has.
 std::vector<std::string> broker_host_names(kafka::Scenario const& scenario);
 
 }  // namespace odradek::cli

@@ -1,4 +1,5 @@
-// Runs the programs under the supervisor, taking turns with the cluster. It uses no real port.
+// Runs the programs in virtual time, under a supervisor that intercepts their system calls. They
+// take turns with the simulated cluster, and use no real port.
 #include <algorithm>
 #include <filesystem>
 #include <utility>
@@ -61,7 +62,8 @@ public:
         throw;
     }
 
-    // Only the supervisor's time advances, because the cluster has reached its settle phase.
+    // Runs a command after the programs have ended. Only the supervisor's time advances, because
+    // the cluster has reached its settle phase.
     CommandOutput run_command(supervisor::Launch const& launch, Watch const& watch)
     {
         for (auto const& [program, instance] : cluster_.instances())
@@ -244,12 +246,12 @@ public:
     {
     }
 
-    void prepare(kafka::Cluster& rehearsal, kafka::ExternalSetup& setup) override
+    void prepare(kafka::Cluster& scratch_cluster, kafka::ExternalSetup& setup) override
     {
         setup.start_date =
             tls_ != nullptr ? tls_->valid_date(kafka::run_begins) : kafka::run_begins;
         settings_.start_date = std::chrono::nanoseconds{setup.start_date.ns};
-        addresses_.assign_ports(rehearsal, setup);
+        addresses_.assign_ports(scratch_cluster, setup);
     }
 
     void run(ProgramCluster& cluster, LaunchBuilder& launches, Inspection const& inspect) override

@@ -26,7 +26,7 @@ namespace odradek::cli {
 
 namespace {
 
-// Nothing outside the launch is reachable, and the date is that of a run's start.
+// Runs a command in virtual time, at the date when a run starts. It can reach no other process.
 CommandOutput run_at_start_date([[maybe_unused]] supervisor::Launch const& launch,
                                 [[maybe_unused]] std::string const& directory,
                                 [[maybe_unused]] sim::Duration spin_limit)
@@ -75,7 +75,7 @@ public:
         hand_over_to_unprivileged_user(scratch_.path(), scratch_.path() + "/work");
     }
 
-    // Returns the directory with the files, which ends with this object.
+    // Returns the directory with the files, which is removed with this object.
     std::string const& build(ProgramSettings const& settings)
     {
         check(run_in_real_time(as_server(script(database_.initialize)), interrupted_flag()),
@@ -126,7 +126,8 @@ private:
         await(server, {});
     }
 
-    // Otherwise now() in a schema would be years after the date that the programs see.
+    // Loads the schema in virtual time. Otherwise now() in it would be years after the date that
+    // the programs see.
     void load_in_virtual_time(ProgramSettings const& settings) const
     {
         Database::Words words = script(fmt::format(
@@ -207,7 +208,8 @@ private:
     ScratchDirectory scratch_{"odradek-programs-"};
     std::string socket_{scratch_.path() + "/work"};
     std::string files_{socket_ + "/files"};
-    std::string failed_file_{scratch_.path() + "/failed"};  // It has the path of a schema file.
+    // Holds the path of the schema file that failed.
+    std::string failed_file_{scratch_.path() + "/failed"};
 };
 
 std::string database_cache_key(Database const& database, kafka::ServiceSpec const& spec,
@@ -224,7 +226,7 @@ std::string database_cache_key(Database const& database, kafka::ServiceSpec cons
     return digest.text();
 }
 
-// Every edit of a schema leaves tens of megabytes behind.
+// Trims the cache, in which every edit of a schema leaves tens of megabytes behind.
 void remove_unused_databases(std::filesystem::path const& cache)
 {
     constexpr std::chrono::days unused{14};

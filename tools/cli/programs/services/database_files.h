@@ -8,8 +8,8 @@
 
 namespace odradek::cli {
 
-// Returns the directory, which must not be changed. `spec.schema` has only files. Throws a
-// UserError with the server's or client's output if a step fails.
+// Returns the cached directory, which must not be changed. `spec.schema` must list files, not
+// folders. Throws a UserError with the server's or client's output if a step fails.
 std::string prepare_database_files(std::string const& name, kafka::ServiceSpec const& spec,
                                    Database const& database, ProgramSettings const& settings);
 

@@ -52,7 +52,7 @@ struct DatabasePackage {
     }
 };
 
-// The user's arguments may override those of `common`, but not the address.
+// The server's command line. The user's arguments may override `common`, but not the address.
 Database::Words server_words(std::string const& server, std::string const& common,
                              kafka::ServiceSpec const& spec, std::string const& address)
 {
@@ -109,7 +109,8 @@ FROM (SELECT CONCAT(table_schema, '/', table_name) label, column_name name,
 SQL
 )sh";
 
-// An ID is a part of a key, or an element of a collection. A key that expires soon proves nothing.
+// Database::dump for Redis. An item's ID can be a part of a key, or an element of a collection. A
+// key that expires soon does not count as an output.
 constexpr char const* redis_dump = R"sh("$CLIENT" --raw -p "$PORT" --eval /dev/stdin <<'LUA'
 local rows = {}
 local function add(...) rows[#rows + 1] = table.concat({...}, '\t') end
@@ -135,7 +136,8 @@ return rows
 LUA
 )sh";
 
-// Debian and Red Hat keep each major version in a directory of its own. The newest comes first.
+// The directories of PostgreSQL's programs, newest first. Debian and Red Hat have one for each
+// major version.
 std::vector<std::filesystem::path> postgresql_directories()
 {
     constexpr int oldest = 12;
@@ -258,8 +260,8 @@ Database mariadb_database(std::string const& name, kafka::ServiceSpec const& spe
                                  {"MYSQL_TCP_PORT", port}}};
 }
 
-// With this feature of MongoDB 8, a new primary spins without system calls. Other versions refuse
-// its name.
+// The server options for a replica set. They disable a feature of MongoDB 8 with which a new
+// primary spins without system calls. Other versions refuse its name.
 std::string replica_set_options(std::string const& server, kafka::ServiceSpec const& spec)
 {
     std::string const feature = "featureFlagReduceMajorityWriteLatency";
@@ -293,7 +295,7 @@ Database mongodb_database(std::string const& name, kafka::ServiceSpec const& spe
             : DatabasePackage{name, "mongosh", {}, "npm install -g"}.find({"mongosh", "mongo"});
     return {.server = server,
             .private_server = server,
-            .stop_signal = SIGALRM,  // It has no handler.
+            .stop_signal = SIGALRM,  // mongod has no handler, so it ends at once.
             .initialize = "",
             .prepare = client + R"(initialize
                 export HOME="$SOCKET" MONGOSH_FORCE_DISABLE_TELEMETRY_FOR_TESTING=1

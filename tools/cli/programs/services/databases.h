@@ -10,18 +10,18 @@
 
 namespace odradek::cli {
 
-// The commands contain the placeholders {files} and {port}, and {socket} for a directory.
+// In the commands, {files}, {port} and {socket} (a directory) are replaced at each start.
 struct Database {
     using Words = std::vector<std::string>;
 
-    Words server;          // On its port.
-    Words private_server;  // On a Unix socket only, except for MongoDB.
-    int stop_signal{0};    // It closes the open connections.
+    Words server;          // Starts the server on its port.
+    Words private_server;  // Starts it on a Unix socket only, except for MongoDB.
+    int stop_signal{0};    // A signal that also closes the open connections.
     // Shell scripts, which need `script_variables`.
     std::string initialize;  // Creates the files, before any server runs.
     // Creates the users and databases in the private server, and defines the function `load FILE`.
     std::string prepare;
-    std::string flush{};  // After the schema, if the stop signal does not save it.
+    std::string flush{};  // Saves the loaded schema, if the stop signal does not.
     std::string query;    // Runs $1. first_column() reads its output.
     // Prints each short value on a line: its table, column, query and text, separated by tabs. An
     // empty table has lines without a text.
@@ -30,7 +30,7 @@ struct Database {
     std::map<std::string, std::string> client_variables;  // For programs that connect to it.
 };
 
-// Throws a UserError (74) that names the package if the server is not installed.
+// Throws a UserError (exit code 74) that names the package if the server is not installed.
 Database find_database(std::string const& name, kafka::ServiceSpec const& spec, std::int32_t port);
 
 // PostgreSQL leaves a System V segment behind when it is killed in real time. After this call, the

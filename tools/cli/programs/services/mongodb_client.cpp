@@ -108,7 +108,8 @@ void visit_mongodb_fields(MongoDocument const& value, std::string const& path,
         visit(path, value.is_string() ? value.get<std::string>() : value.dump());
 }
 
-// A client with a password logs in even if the server does not require it, so its user must exist.
+// Prepares the server. A client with a password logs in even if the server does not require it, so
+// its user must exist.
 void initialize_mongodb(MongoConnection const& server)
 {
     if (server.call("admin", {{"isMaster", 1}}).contains("isreplicaset")) {

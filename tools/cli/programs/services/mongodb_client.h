@@ -6,7 +6,7 @@
 
 namespace odradek::cli {
 
-// As the program's first argument, it selects this client.
+// As Odradek's first argument, this option selects the client.
 inline constexpr std::string_view mongodb_client_option = "--internal-mongodb-client";
 
 // `words` ends with a null pointer, and is `initialize`, `flush`, `dump` or `query TEXT`. The

@@ -69,21 +69,22 @@ void ProgramVariableFiles::apply(kafka::Workload const& workload,
                                  ProgramSettings::Command& command) const
 {
     try {
-        // Many programs load it. A password manager may supply it as a pipe, which would block.
+        // Many programs load .env themselves. A password manager may supply it as a pipe, which
+        // would block.
         auto const file = std::filesystem::path(settings_.directory) / command.directory / ".env";
         if (std::error_code ignored; is_regular_file(file, ignored))
             read({file.string()});
     } catch (UserError const&) {  // NOLINT(bugprone-empty-catch): the scenario does not name it.
     }
-    Values const own = read(std::get<kafka::ExternalWorkload>(workload.is).env_files);
+    Values const workload_values = read(std::get<kafka::ExternalWorkload>(workload.is).env_files);
     Values values = settings_.variables;
     values.insert(shared_.begin(), shared_.end());
-    values.insert(own.begin(), own.end());
+    values.insert(workload_values.begin(), workload_values.end());
     for (std::string& word : command.arguments)
         word = fill_env_placeholders(word, values, workload.name);
     for (auto& [name, value] : command.environment)
         value = fill_env_placeholders(value, values, workload.name);
-    command.environment.insert(own.begin(), own.end());
+    command.environment.insert(workload_values.begin(), workload_values.end());
 }
 
 }  // namespace odradek::cli

@@ -10,7 +10,7 @@
 namespace odradek::cli {
 
 // From its construction on, logs and recordings hide the secrets in the files that it reads. It
-// also fills in `request_variables` and `exposed_secrets`.
+// also fills in ProgramSettings::request_variables and exposed_secrets.
 class ProgramVariableFiles {
 public:
     ProgramVariableFiles(kafka::Scenario const& scenario, ProgramSettings& settings);
@@ -26,7 +26,7 @@ private:
 
     ProgramSettings& settings_;
     std::string saved_text_;  // A value that occurs here is saved anyway.
-    Values shared_;
+    Values shared_;           // The variables for all programs.
 };
 
 }  // namespace odradek::cli

@@ -13,7 +13,7 @@
 
 namespace odradek::cli {
 
-// Empty if there is none.
+// The command's virtual environment, or an empty path.
 static std::filesystem::path virtual_environment(ProgramSettings::Command const& command,
                                                  std::string const& directory)
 try {

@@ -1,5 +1,5 @@
-// Python may write no bytecode during a run, because the next run would differ. Libraries that were
-// installed without it, as uv and Poetry do, would be compiled again at every start.
+// Precompiles Python packages. Python must not write bytecode during a run, because the next run
+// would differ, so packages that uv or Poetry installed without it would compile at every start.
 #pragma once
 
 #include "tools/cli/programs/program_run.h"

@@ -11,8 +11,8 @@
 
 namespace odradek::cli {
 
-// V1__a precedes V1.1__b, and V2 precedes V10. Files without a version, such as Flyway's R__views,
-// come last.
+// The sort key of a migration file. V1__a precedes V1.1__b, and V2 precedes V10. Files without a
+// version, such as Flyway's R__views, come last.
 static auto migration_order(std::string const& name)
 {
     static importer::Pattern const part(R"(^[Vv._-]?0*(\d+))");
@@ -51,8 +51,9 @@ static std::string creation_unless_present(std::string_view kind, std::string_vi
     return fmt::format(R"(CREATE {} "{}"{};)", kind, name, is_role ? " SUPERUSER LOGIN" : "");
 }
 
-// The server is empty, except that it may have the roles and the database. Its locales, settings
-// and permissions differ from those of the dumped one. Line numbers stay the same.
+// Removes the statements that would fail on the new server. That server is empty, except perhaps
+// for the roles and the database, and has other locales, settings and permissions. Line numbers
+// stay the same.
 static std::string portable_postgresql_dump(std::string_view text, kafka::ServiceSpec const& spec)
 {
     static importer::Pattern const header("-- PostgreSQL database (?:cluster )?dump");

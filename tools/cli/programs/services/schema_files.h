@@ -14,8 +14,8 @@ namespace odradek::cli {
 // version numbers, without down migrations.
 std::vector<std::string> migration_files(std::string const& folder, std::string_view extension);
 
-// The text before the down section of goose, dbmate or sql-migrate.
-// The output of pg_dump and pg_dumpall loses the statements that fail on a new server.
+// The script's text before the down section of goose, dbmate or sql-migrate. For the output of
+// pg_dump and pg_dumpall, it omits the statements that fail on a new server.
 std::string loadable_script(std::string const& text, kafka::ServiceSpec const& spec);
 
 // The roles to which pg_dump's output gives objects or privileges, but which it does not create.

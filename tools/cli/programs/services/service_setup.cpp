@@ -18,7 +18,8 @@
 
 namespace odradek::cli {
 
-// Loading a scenario has already replaced a path that exists beside it.
+// Resolves a path that a service names. If the file is beside the scenario, loading the scenario
+// has already done so.
 static std::string service_path(std::string const& service, std::string const& given,
                                 std::filesystem::file_type type, std::string const& directory)
 {
@@ -135,7 +136,8 @@ void prepare_services(kafka::Scenario const& scenario, ProgramSettings& settings
         Database const& database = databases.at(rows.service);
         settings.queries.push_back(
             {{"/bin/sh", "-ec", database.query, "sh", rows.query}, database.script_variables});
-        settings.queries.back().has_placeholders = false;  // They are valid SQL and Redis keys.
+        // Braces are valid in SQL and in Redis keys.
+        settings.queries.back().has_placeholders = false;
     }
 }
 

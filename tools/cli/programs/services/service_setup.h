@@ -1,4 +1,4 @@
-// Turns a scenario's services and queries into commands.
+// Turns a scenario's services (such as databases) and their queries into commands.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@
 
 namespace odradek::cli {
 
-// The parts of the databases and queries that can run code, in words. They need --allow-programs.
+// Describes the parts of the databases and queries that can run code, and so need --allow-programs.
 std::vector<std::string> service_code(kafka::Scenario const& scenario);
 
 // Completes the settings, and prepares the files of each database unless they are cached. Throws a

@@ -1,4 +1,5 @@
-// Describes the steps, faults and violations of a running cluster as they occur, for its log.
+// Describes the timeline steps, faults and violations of a running cluster as they occur, for its
+// log.
 #pragma once
 
 #include <cstdint>

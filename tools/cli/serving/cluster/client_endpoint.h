@@ -1,4 +1,5 @@
-// The interface through which a transport connects external clients to a served cluster.
+// The interface through which a transport, such as TCP, connects real clients to a simulated
+// cluster.
 #pragma once
 
 #include <cstdint>
@@ -30,7 +31,8 @@ public:
     virtual bool has_room(kafka::ConnectionId connection) = 0;
     // `frame` is a request without its size prefix.
     virtual void send(kafka::ConnectionId connection, std::string frame) = 0;
-    // Submits one of the transport's findings about the connection.
+    // Submits a detail of the connection, such as the peer's address, its certificate or a TLS
+    // error.
     virtual void report(kafka::ConnectionId connection, kafka::ExternalInput::Kind kind,
                         std::string text) = 0;
     virtual bool needs_login(kafka::ConnectionId connection) = 0;

@@ -14,7 +14,8 @@ namespace odradek::cli {
 
 namespace {
 
-// The metadata shows a fault only after a timeout, so it alone would report health too early.
+// Describes a fault that is still in effect, if any. The metadata shows a fault only after a
+// timeout, so it alone would report health too early.
 std::string unfinished_fault(kafka::TimelineState const& timeline)
 {
     for (kafka::ActiveFault const& fault : timeline.active_faults)

@@ -1,4 +1,4 @@
-// Read-only queries about the current state of a served cluster.
+// Read-only queries about the current state of the simulated cluster of `odradek serve`.
 #pragma once
 
 #include <cstddef>
@@ -18,7 +18,7 @@ std::string_view server_state(kafka::Cluster const& cluster, sim::NodeId node);
 // servers run, all partitions have a leader and a full ISR, and every broker knows this.
 std::string health_problem(kafka::Cluster const& cluster);
 
-// Healthy, with the scenario's topics and quotas in place.
+// True if the cluster is healthy, and has the scenario's topics and quotas.
 bool is_ready_for_clients(kafka::Cluster const& cluster);
 
 // Runs a new cluster until it is ready for clients, and returns the virtual time that a server can

@@ -1,4 +1,5 @@
-// Records the inputs of a served run up to a size limit. Serving continues if the recording stops.
+// Records the external inputs of a run for replay, up to a size limit. Serving continues if the
+// recording stops.
 #pragma once
 
 #include <cstdint>
@@ -19,11 +20,11 @@ public:
 
     void append(kafka::ExternalInput const& input);
     void flush();
-    // Limits the loss if the process is killed.
+    // Flushes periodically, which limits the loss if the process is killed.
     void flush_if_due(sim::Instant now);
 
-    // A scenario that replays the run so far, and settles at `now` unless it has already settled.
-    // Null if the recording is incomplete.
+    // A scenario that replays the run so far, and begins its final recovery (the settle phase) at
+    // `now` unless it has already begun. Null if the recording is incomplete.
     std::shared_ptr<kafka::Scenario const> replay(sim::Instant now);
     std::uint64_t bytes() const { return writer_.bytes_written(); }
     std::string const& write_error() const { return write_error_; }  // Empty: none.

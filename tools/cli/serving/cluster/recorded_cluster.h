@@ -1,5 +1,5 @@
-// A cluster that serves external clients and records their inputs. It has no sockets and no clock:
-// its owner advances it, and every input takes effect at its current virtual time.
+// A simulated cluster that serves real clients and records their inputs. It has no sockets and no
+// clock: its owner advances it, and every input takes effect at its current virtual time.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@
 
 namespace odradek::cli {
 
-// In the order of the clients, then of the brokers. Their ports are not assigned yet.
+// An entry for each external client and broker, in that order. The port numbers are not set yet.
 std::vector<BrokerPort> external_ports(kafka::Cluster const& cluster);
 
 std::shared_ptr<kafka::Scenario const> with_external_setup(kafka::Scenario scenario,
@@ -26,7 +26,7 @@ sim::Instant current_system_date();
 
 enum class Ports : std::uint8_t { real, simulated };
 
-// Keys and nonces come from the seed only where nothing outside the run can connect.
+// The seed for keys and nonces. They are predictable only if nothing outside the run can connect.
 inline std::optional<std::uint64_t> secret_seed(Ports ports, std::uint64_t seed)
 {
     return ports == Ports::simulated ? std::optional{seed} : std::nullopt;

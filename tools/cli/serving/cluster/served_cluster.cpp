@@ -14,7 +14,7 @@ namespace odradek::cli {
 
 using kafka::ExternalInput;
 
-// A cluster creates all its processes at the start, for the steps that it knows at that time.
+// Refuses steps that need new processes: a cluster creates all its processes at the start.
 static void refuse_new_processes(kafka::Scenario const& before, kafka::Scenario const& after)
 {
     auto const refuse = [](std::string const& problem) {
@@ -93,7 +93,8 @@ std::vector<std::string> ServedCluster::add_steps(std::string const& given)
 
 void ServedCluster::settle(RunRecord& record, Watch& progress)
 {
-    // A run that failed with an internal error records it too, so that a replay gets that far.
+    // A run that failed with an internal error records this input too, so that a replay gets that
+    // far.
     ExternalInput const input{.kind = ExternalInput::Kind::settle, .time = now()};
     recorder_.append(input);
     recorder_.flush();

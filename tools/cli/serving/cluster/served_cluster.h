@@ -1,4 +1,5 @@
-// The cluster of `odradek serve`, which also accepts live steps and can save its data.
+// The simulated cluster of `odradek serve`. It also accepts new timeline steps, such as faults,
+// while it runs, and can save its data.
 #pragma once
 
 #include <cstdint>
@@ -31,7 +32,8 @@ public:
     }
 
     std::vector<kafka::ExternalOutput> take_outputs() override;
-    // Streams lead to the schema registry. take_outputs() sets their outputs aside.
+    // Streams are the clients' connections to the schema registry. take_outputs() sets their
+    // outputs aside for take_stream_outputs().
     void submit_stream_input(kafka::ExternalInput input) { submit(std::move(input)); }
     std::vector<kafka::ExternalOutput> take_stream_outputs()
     {
@@ -48,7 +50,7 @@ public:
     std::size_t watch(kafka::Condition const& condition) { return cluster_.watch(condition); }
     void unwatch(std::size_t number) { cluster_.unwatch(number); }
 
-    // Heals all faults, runs the settle phase and fills in the result.
+    // Ends all faults, lets the cluster recover (the settle phase) and fills in the result.
     void settle(RunRecord& record, Watch& progress);
 
 private:

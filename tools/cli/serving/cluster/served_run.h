@@ -1,4 +1,5 @@
-// A served cluster with its storage, recording and run folder, from its start to its verdict.
+// One run of `odradek serve`, from its start to its verdict: the simulated cluster with its
+// storage, its recording of client inputs, and its run folder.
 #pragma once
 
 #include <atomic>
@@ -18,7 +19,7 @@ namespace odradek::cli {
 
 class ServedRun {
 public:
-    // `sweep` has one variant with one seed, and its scenario has a complete ExternalSetup.
+    // `sweep` must have one variant with one seed, and its scenario a complete ExternalSetup.
     ServedRun(Sweep sweep, RunArguments const& arguments, std::uint64_t max_recorded_bytes,
               ServedData& data, ServerLog& log);
 
@@ -35,8 +36,9 @@ public:
     std::optional<Sweep> snapshot();
 
     enum class Trace : std::uint8_t { if_small, always };
-    // Settles the cluster, unless `record` has an internal error, and completes the run folder. The
-    // report refers to this object. Its scenario has the recording, if that is complete.
+    // Lets the cluster recover and checks it, unless `record` has an internal error, and completes
+    // the run folder. The report refers to this object. Its scenario has the recording, if that is
+    // complete.
     Report finish(RunRecord record, Trace trace);
 
 private:
@@ -55,7 +57,8 @@ private:
     ServedCluster cluster_;
 };
 
-// Replays a snapshot, then heals, settles and checks it. The report refers to `snapshot`.
+// Replays a snapshot, then ends its faults, lets it recover and checks it. The report refers to
+// `snapshot`.
 Report check_snapshot(Sweep const& snapshot, std::atomic<bool> const& cancelled);
 
 }  // namespace odradek::cli

@@ -25,19 +25,20 @@ std::string_view step_state_name(StepState state);
 struct StepStatus {
     kafka::Step const* step{nullptr};
     StepState state{StepState::pending};
-    std::int64_t fired{0};                     // For a request fault: the number of dropped frames.
-    std::optional<sim::Instant> triggered_at;  // Most recently.
+    // How often it fired. For a request fault: the number of dropped frames.
+    std::int64_t fired{0};
+    std::optional<sim::Instant> triggered_at;  // The most recent time.
     std::set<std::string> processes;
     std::string problem;  // For no_match and refused.
 };
 
-// In the order of the timeline. Chaos faults are not included.
+// In the order of the timeline. Random (chaos) faults are not included.
 std::vector<StepStatus> step_statuses(kafka::Cluster const& cluster);
 
-// False if a selector of the step or chaos fault matched no process.
+// False if a target of the applied step or random fault matched no process.
 bool found_its_targets(kafka::Deed const& applied, kafka::Cluster const& cluster);
 
-// Empty if the request succeeded.
+// Describes the failure of an admin request. Empty if the request succeeded.
 std::string admin_failure(kafka::AdminResult const& result);
 
 }  // namespace odradek::cli

@@ -1,4 +1,4 @@
-// The default address of the control API, for `serve` and `ctl`.
+// The default address of the control API (see control_api.h), for `serve` and `ctl`.
 #pragma once
 
 #include <cstdint>

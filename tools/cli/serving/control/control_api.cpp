@@ -54,12 +54,13 @@ void ControlApi::route(web::Request const& request, web::Respond const& respond)
     std::string_view const method = request.is_post ? "POST" : "GET";
     std::string known;
     bool path_exists = false;
-    for (Route const& one : routes) {
-        if (one.path == request.path && one.method == method)
-            return (this->*one.handler)(
+    for (Route const& candidate : routes) {
+        if (candidate.path == request.path && candidate.method == method)
+            return (this->*candidate.handler)(
                 parse_control_json(request.body.empty() ? "{}" : request.body), respond);
-        path_exists = path_exists || one.path == request.path;
-        known += fmt::format("{}{} {}", known.empty() ? "" : ", ", one.method, one.path);
+        path_exists = path_exists || candidate.path == request.path;
+        known +=
+            fmt::format("{}{} {}", known.empty() ? "" : ", ", candidate.method, candidate.path);
     }
     respond(control_error(path_exists ? 405 : 404,
                           fmt::format("unknown route {} {}", method, request.path),
@@ -147,7 +148,8 @@ void ControlApi::get_openapi(ControlJson const&, web::Respond const& respond)
     respond({200, "application/json", std::string{control_api_description()}});
 }
 
-// A copy of the cluster would share reference counts with it, so another thread needs a replay.
+// Runs a job on a replay of the run, in the background. The other thread cannot use a copy of the
+// cluster, because the copy would share reference counts with the original.
 void ControlApi::start_replay(ReplayJob const& job, web::Respond const& respond)
 {
     constexpr std::size_t max_replays = 8;

@@ -1,4 +1,5 @@
-// The routes of the control API.
+// The routes of the control API: the HTTP API of `odradek serve`, through which a user injects
+// faults, waits for conditions and gets a verdict.
 #pragma once
 
 #include <atomic>

@@ -1,4 +1,4 @@
-// The JSON documents of the control API. openapi.cpp describes them.
+// The JSON documents of the control API (see control_api.h). openapi.cpp describes them.
 #pragma once
 
 #include <cstddef>
@@ -13,9 +13,9 @@ namespace odradek::cli {
 
 using ControlJson = nlohmann::ordered_json;
 
-// Throws a UserError (65) for invalid or deeply nested JSON.
+// Throws a UserError (exit code 65) for invalid or deeply nested JSON.
 ControlJson parse_control_json(std::string const& text);
-// On one line. Invalid UTF-8 is replaced.
+// Prints JSON on one line. Invalid UTF-8 is replaced.
 std::string compact_json(ControlJson const& json);
 
 web::Response control_response(ControlJson const& json);
@@ -25,7 +25,7 @@ web::Response control_error(unsigned status, std::string const& message,
 // An "odradek/result/1" document, with the text summary in the field "summary".
 ControlJson served_verdict_json(Report const& report);
 
-// Health, servers, topics, groups and violations.
+// The cluster's health, servers, topics, groups and violations.
 ControlJson cluster_state_json(kafka::Cluster const& cluster);
 // An array with the status of each step from the index `first` on.
 ControlJson step_list_json(kafka::Cluster const& cluster, std::size_t first = 0);

@@ -88,7 +88,7 @@ std::function<WaitProgress()> group_stable_check(ControlJson const& request,
     };
 }
 
-// By ID or index. The default is the last step.
+// The step that the request names by ID or index. The default is the last step.
 std::size_t awaited_step_index(ControlJson const& request, std::vector<kafka::Step> const& steps)
 {
     ControlJson const given = request.value("step", ControlJson(steps.size() - 1));
@@ -110,7 +110,7 @@ WaitProgress step_wait_progress(StepStatus const& status)
     return {};
 }
 
-// A step that waits for its trigger or for a request has also been accepted.
+// Whether the cluster has accepted a step, even one that still waits for its trigger or a request.
 WaitProgress step_acceptance_progress(StepStatus const& status)
 {
     bool const is_waiting = status.state == StepState::pending || status.state == StepState::armed;

@@ -1,4 +1,5 @@
-// The open requests to POST /v1/wait. Waiting does not change the run.
+// The open requests to POST /v1/wait, each of which gets its response when a condition is met or
+// times out. Waiting does not change the run.
 #pragma once
 
 #include <functional>
@@ -12,8 +13,8 @@
 namespace odradek::cli {
 
 struct WaitProgress {
-    std::string reason;  // Why the condition is not met; empty if it is.
-    bool impossible{false};
+    std::string reason;      // Why the condition is not met; empty if it is.
+    bool impossible{false};  // The condition can no longer be met.
 };
 
 class PendingWaits {
@@ -22,7 +23,7 @@ public:
 
     explicit PendingWaits(ServedCluster& served) : served_(served) {}
 
-    // `now` is the owner's clock, so timeouts also expire if the simulation is behind. Throws a
+    // `now` is the server's clock, so timeouts also expire if the simulation is behind. Throws a
     // UserError for an invalid request.
     void add(ControlJson const& request, sim::Instant now, web::Respond const& respond);
     void poll(sim::Instant now);
@@ -35,8 +36,8 @@ private:
         sim::Duration timeout;
         web::Respond respond;
         std::function<WaitProgress()> check{};
-        std::shared_ptr<kafka::Condition const> condition{};  // If set, `watch` is its number.
-        std::size_t watch{0};
+        std::shared_ptr<kafka::Condition const> condition{};  // If set, the cluster watches it.
+        std::size_t watch{0};  // The handle from ServedCluster::watch().
     };
 
     void watch_condition(Wait& wait, ControlJson const& until);

@@ -1,4 +1,5 @@
-// The files in which the posix backend mirrors the simulated disks. Each run writes its own.
+// Clears the files in which the posix backend mirrors the simulated disks; each run writes new
+// ones.
 #pragma once
 
 #include <string>

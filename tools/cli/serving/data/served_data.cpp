@@ -207,7 +207,7 @@ void ServedData::save_security()
 void ServedData::save(sim::Instant now)
 {
     write([&] {
-        schemas_.save();  // Before any record that has a new ID.
+        schemas_.save();  // A schema must be saved before any record that has its ID.
         capture_->write_metadata();
         save_security();
         file_->commit();

@@ -1,5 +1,5 @@
-// The --data directory of a server: it supplies the state of the previous run, and saves the state
-// of this one. With the memory backend, it does nothing.
+// The --data directory of `odradek serve`, which supplies the state of the previous run and saves
+// the state of this one. With the memory backend, it does nothing.
 #pragma once
 
 #include <functional>
@@ -22,11 +22,12 @@ public:
     // Locks and reads the directory, or creates it. Throws a UserError if it cannot be used.
     ServedData(RunArguments const& arguments, Sweep const& sweep, ServerLog& log);
 
-    // Adds the cluster's ID and its restored state.
+    // Adds the cluster's ID and its restored state to `setup`.
     kafka::ExternalSetup complete(kafka::ExternalSetup setup) const;
     // Copies the initial state to the run folder, and makes the first change to an existing
     // directory. Returns the storage for the cluster's disks, which this object owns, or null.
     sim::Storage* begin_run(std::string const& run_folder);
+    // Starts to collect the cluster's changes for save().
     void follow(kafka::Cluster& cluster);
 
     // Saves all that the cluster has committed. Call it before responses leave the process.
@@ -41,7 +42,7 @@ private:
     void write(std::function<void()> const& operation);
 
     ServerLog& log_;
-    std::string cluster_id_;                         // Of a new cluster.
+    std::string cluster_id_;                         // The ID for a new cluster.
     std::unique_ptr<sim::DataDirectory> directory_;  // begin_run() passes it to the storage.
     std::unique_ptr<sim::Storage> storage_;
     std::unique_ptr<StateFile> file_;

@@ -1,5 +1,6 @@
-// The file that stores a SavedState: a header, then checksummed entries that count once a commit
-// mark follows them (model/serving/restore/README.md). All failures are UserErrors (74).
+// The file that stores a served cluster's SavedState: a header, then checksummed entries that are
+// valid only after a commit mark (model/serving/restore/README.md). Failures are UserErrors (exit
+// code 74).
 #pragma once
 
 #include <cstdint>
@@ -31,7 +32,7 @@ public:
     // Must precede the first append to an opened file. Returns the number of bytes removed.
     std::uint64_t drop_uncommitted_tail();
     void append(std::string_view entry);
-    // The entries so far survive the death of this process.
+    // Writes a commit mark, so that the entries so far survive the death of this process.
     void commit();
     // Commits. With fsync, the entries so far also survive a crash of this machine.
     void sync();

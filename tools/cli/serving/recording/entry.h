@@ -1,5 +1,5 @@
-// The layout of an entry in inputs.bin. It is a released format, which
-// tools/manual/reference/results.md documents.
+// The layout of an entry in inputs.bin, which holds a recording (see recording.h). It is a released
+// format, which tools/manual/reference/results.md documents.
 #pragma once
 
 #include <array>
@@ -10,8 +10,8 @@
 
 namespace odradek::cli::recording_entry {
 
-// Code, time, connection, payload size, payload checksum, and the checksum of these fields. The
-// header's own checksum distinguishes a damaged size from a partially written entry.
+// A header has the code, time, connection, payload size, payload checksum, and the checksum of
+// these fields. The last one distinguishes a damaged size from a partially written entry.
 inline constexpr std::size_t checked_header_bytes = 1 + 8 + 8 + 4 + 4;
 inline constexpr std::size_t header_bytes = checked_header_bytes + 4;
 inline constexpr std::size_t open_payload_bytes = 4 + 4;
@@ -19,7 +19,7 @@ inline constexpr std::size_t port_payload_bytes = 4 + 4 + 2;
 inline constexpr std::size_t program_prefix_bytes = 4 + 4;  // Client and status.
 
 using Kind = kafka::ExternalInput::Kind;
-// By code.
+// The kinds of input, indexed by an entry's code.
 inline constexpr std::array kinds{Kind::open,
                                   Kind::frame,
                                   Kind::close,
@@ -39,6 +39,7 @@ inline constexpr std::array kinds{Kind::open,
                                   Kind::peer_certificate,
                                   Kind::protocol_error,
                                   Kind::tls_abandoned};
+// The code of the entry that says that recording stopped early.
 inline constexpr std::uint8_t abandoned_code = 255;
 
 constexpr bool is_from_program(Kind kind)
@@ -47,7 +48,7 @@ constexpr bool is_from_program(Kind kind)
            kind == Kind::check_result || kind == Kind::query_result;
 }
 
-// The payload is the client, the server and the port.
+// True if the payload is the client, the server and the port.
 constexpr bool has_port(Kind kind) { return kind == Kind::listening || kind == Kind::stream_open; }
 
 }  // namespace odradek::cli::recording_entry

@@ -1,4 +1,5 @@
-// Reads the entries of inputs.bin by position, and verifies their checksums. Threads may share it.
+// Reads the entries of a recording's inputs.bin (see entry.h) by position, and verifies their
+// checksums. Threads may share an InputFile.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +10,7 @@
 
 namespace odradek::cli {
 
-// Failures are UserErrors (74).
+// Failures are UserErrors (exit code 74).
 class InputFile {
 public:
     struct Entry {
@@ -23,7 +24,7 @@ public:
     InputFile& operator=(InputFile const&) = delete;
     ~InputFile();
 
-    // When the file was opened. Entries that a running server appends later are ignored.
+    // The size when the file was opened. Entries that a running server appends later are ignored.
     std::uint64_t size_bytes() const { return size_bytes_; }
     // Empty if the file ends at `position`, or within the entry.
     std::optional<Entry> entry_at(std::uint64_t position) const;

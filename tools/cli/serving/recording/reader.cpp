@@ -1,4 +1,4 @@
-// Validates a recording, and supplies its inputs to the clusters that replay it.
+// Validates a recording (see recording.h), and supplies its inputs to the clusters that replay it.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -30,9 +30,10 @@ public:
         : file_(std::move(path))
     {
         if (scenario.registry() != nullptr) {
-            auto const own = std::make_shared<kafka::Scenario>(scenario);
-            own->external.reset();
-            registry_ = kafka::serving::registry_client(kafka::Cluster(own, 0).situation());
+            auto const without_setup = std::make_shared<kafka::Scenario>(scenario);
+            without_setup->external.reset();
+            registry_ =
+                kafka::serving::registry_client(kafka::Cluster(without_setup, 0).situation());
         }
         scan(scenario, setup);
         if (settle_time_ != sim::Instant::never())
@@ -141,7 +142,7 @@ private:
     std::uint64_t end_{0};  // The position after the last valid input.
     std::map<std::uint64_t, std::shared_ptr<kafka::Scenario const>> timelines_;  // By position.
     kafka::ConnectionId last_stream_{0};
-    std::optional<std::uint32_t> registry_;  // Its client index.
+    std::optional<std::uint32_t> registry_;  // The schema registry's client index.
     sim::Instant last_time_;
     sim::Instant settle_time_{sim::Instant::never()};
     std::string gap_;

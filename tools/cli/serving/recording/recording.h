@@ -1,4 +1,5 @@
-// The recorded inputs of a served run. With them, a run folder replays the cluster's side.
+// Writes and replays a recording: the inputs that external clients and programs gave a simulated
+// cluster. With it, a run folder replays the cluster's side without them.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +10,7 @@
 
 namespace odradek::cli {
 
-// Streams the inputs to a file in a run folder. Failures are UserErrors (74).
+// Streams the inputs to a file in a run folder. Failures are UserErrors (exit code 74).
 class RecordingWriter {
 public:
     RecordingWriter(std::string const& folder, kafka::ExternalSetup const& setup);
@@ -26,9 +27,9 @@ private:
     std::unique_ptr<File> file_;
 };
 
-// The scenario, set up to replay the inputs that the folder contains at the time of this call. If
-// they do not include a `settle` input, the replay settles at `settle_at` or after the last input.
-// In the latter case the recording counts as incomplete. `scenario` excludes the steps added live.
+// The scenario, set up to replay the inputs that the folder contains now. A `settle` input begins
+// the final recovery and checks. Without one, the replay settles at `settle_at`, or else after the
+// last input, and then counts as incomplete. `scenario` excludes the steps added live.
 std::shared_ptr<kafka::Scenario const> with_recording(kafka::Scenario const& scenario,
                                                       std::string const& folder,
                                                       sim::Instant settle_at = {});

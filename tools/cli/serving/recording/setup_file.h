@@ -1,4 +1,5 @@
-// recording.json: the format version of a recording, and its ExternalSetup.
+// Reads and writes recording.json: the format version of a recording (see recording.h), and its
+// ExternalSetup, such as the ports and the start date.
 #pragma once
 
 #include <string>
@@ -7,7 +8,7 @@
 
 namespace odradek::cli {
 
-// Both throw a UserError (74) on failure.
+// Both throw a UserError (exit code 74) on failure.
 void write_setup_file(std::string const& path, kafka::ExternalSetup const& setup);
 kafka::ExternalSetup read_setup_file(std::string const& path, kafka::Scenario const& scenario);
 

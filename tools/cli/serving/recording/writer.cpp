@@ -1,4 +1,4 @@
-// Writes a recording.
+// Writes a recording of external inputs (see recording.h).
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
@@ -18,8 +18,9 @@ namespace odradek::cli {
 struct RecordingWriter::File {
     std::string path;
     std::ofstream stream;
-    std::string header;     // Reused, to save an allocation per input.
-    std::string unwritten;  // The stream would make a system call for each large request.
+    std::string header;  // Reused, to save an allocation per input.
+    // A buffer; the stream alone would make a system call for each large request.
+    std::string unwritten;
     std::uint64_t size_bytes{0};
     sim::Instant last_time;
     bool abandoned{false};

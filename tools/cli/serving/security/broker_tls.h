@@ -1,4 +1,4 @@
-// The TLS settings and certificates that all brokers of a served cluster share.
+// The TLS settings and certificates that all simulated brokers share.
 #pragma once
 
 #include <cstdint>

@@ -25,7 +25,7 @@ Owner<BIO> pem_file(std::string const& path)
     return bio;
 }
 
-// The default would prompt on the terminal.
+// A passphrase callback that fails, because OpenSSL's default would prompt on the terminal.
 int refuse_passphrase(char*, int, int, void* was_asked)
 {
     *static_cast<bool*>(was_asked) = true;

@@ -15,14 +15,14 @@ struct TlsIdentity {
     openssl::Owner<EVP_PKEY> key;
 };
 
-// These two throw a UserError (74) that names the file.
+// These two throw a UserError (exit code 74) that names the file.
 Certificates read_certificates(openssl::Library const& library, std::string const& path);
 TlsIdentity read_identity(openssl::Library const& library, std::string const& chain_path,
                           std::string const& key_path);
 
 // Generated certificates are valid from 2000 to 2199, so at every real or virtual date.
 TlsIdentity generate_authority(openssl::Library const& library);
-// With host names or addresses, it is for a server. Otherwise, it is for a client.
+// Generates a server's identity if `hosts` has names or addresses, and otherwise a client's.
 TlsIdentity generate_identity(openssl::Library const& library, TlsIdentity const& authority,
                               std::string const& common_name,
                               std::vector<std::string> const& hosts);

@@ -22,8 +22,8 @@ bool is_secret_word_byte(char c)
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '-';
 }
 
-// Within longer data, base64 depends on the value's offset. Its first and last characters also
-// depend on the neighbouring bytes.
+// The value in base64 and hexadecimal. Within longer data, base64 depends on the value's offset,
+// and its first and last characters also depend on the neighbouring bytes.
 std::vector<std::string> secret_encodings(std::string const& value)
 {
     std::vector<std::string> forms{kafka::base64(value), "", ""};
@@ -52,7 +52,8 @@ std::string literal_pattern(std::string_view bytes)
     return pattern;
 }
 
-// Libraries differ in the characters that they escape for JSON and URLs, so each may have any form.
+// A pattern for the value with any of its characters escaped, because libraries differ in the
+// characters that they escape for JSON and URLs.
 std::string mixed_spelling_pattern(std::string_view value)
 {
     static importer::Pattern const next(R"((?s)(\w+)|.[\x80-\xbf]*)");

@@ -1,4 +1,4 @@
-// The secrets of a test's env files, and the places where a text has them, also in encoded form.
+// Finds the secrets from a test's env files in a text, also in encoded form.
 #pragma once
 
 #include <cstddef>
@@ -19,13 +19,13 @@ struct SecretPlace {
 
 class EnvSecret {
 public:
-    // A value such as "root" or "1234" is also ordinary text, and so is one that `is_common`. It
-    // counts only after a label such as `password=`, or in a URL.
+    // A value such as "root" or "1234" is also ordinary text, and so is one that `is_common`. Such
+    // a value counts only after a label such as `password=`, or in a URL.
     EnvSecret(std::string variable, std::string value, bool is_common);
 
     void find(std::string_view text, std::vector<SecretPlace>& places) const;
     bool occurs_in(std::string_view text) const;
-    bool is_found_anywhere() const;  // Even within a word.
+    bool is_found_anywhere() const;  // True if it needs no label, and counts even within a word.
     bool operator==(EnvSecret const& other) const;
 
 private:
@@ -39,7 +39,7 @@ private:
     std::optional<importer::Pattern> mixed_spellings_;
 };
 
-// These share one list for the whole process.
+// These functions share one list of secrets for the whole process.
 void add_env_secret(EnvSecret const& secret);
 bool has_env_secrets();
 std::vector<SecretPlace> find_env_secrets(std::string_view text);  // In order, without overlaps.

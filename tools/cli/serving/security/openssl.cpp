@@ -19,7 +19,7 @@ namespace odradek::cli::openssl {
 
 namespace {
 
-// -- A provider whose only algorithm is a random generator. OpenSSL's own mix in the time.
+// -- A provider whose only algorithm is a random generator. OpenSSL's generators mix in the time.
 
 using SeededBytes = sim::Words;
 

@@ -38,8 +38,8 @@ inline unsigned char* writable_bytes_of(std::string& text)
 Owner<BIO> memory_bio();
 std::string take_contents(BIO& bio);
 
-// With a seed, all keys, signatures and handshakes of this context repeat, and so protect nothing.
-// That is only for virtual time, where no port is real.
+// An OpenSSL library context. With a seed, all its keys, signatures and handshakes repeat, and so
+// protect nothing. That is only for virtual time, where no port is real.
 class Library {
 public:
     explicit Library(std::optional<std::uint64_t> seed);

@@ -20,8 +20,8 @@ using kafka::SaslMechanism;
 using openssl::bytes_of;
 using openssl::writable_bytes_of;
 
-// Saved scenarios have hashes, so these two are part of their format. A constant salt keeps a
-// scenario's text the same in every run.
+// Saved scenarios have hashes, so the prefix and the salt are part of their format. A constant salt
+// keeps a scenario's text the same in every run.
 constexpr std::string_view password_hash_prefix = "scram:";
 constexpr std::string_view scenario_salt = "odradek-test-salt";
 constexpr std::size_t sha_256_key_bytes = 64;
@@ -62,7 +62,8 @@ std::string keys_in_hash(std::string_view text)
 struct SeenPasswords {
     std::mutex mutex;
     std::set<std::string> passwords;
-    std::set<std::string> hashed_keys;  // For SHA-256, of passwords that were read as hashes.
+    // The SHA-256 keys of the passwords that were read as hashes.
+    std::set<std::string> hashed_keys;
 };
 
 SeenPasswords& seen_passwords()
@@ -94,12 +95,12 @@ std::string hide_seen_passwords(std::string text)
         text.replace(places.back().begin, places.back().size, stars);
     std::lock_guard const lock(seen_passwords().mutex);
     // In this order, a password precedes its own prefixes.
-    for (auto one = seen_passwords().passwords.rbegin(); one != seen_passwords().passwords.rend();
-         ++one)
-        if (one->size() >= shortest_searched || text == *one)
-            for (std::size_t at = text.find(*one); at != std::string::npos;
-                 at = text.find(*one, at + stars.size()))
-                text.replace(at, one->size(), stars);
+    for (auto password = seen_passwords().passwords.rbegin();
+         password != seen_passwords().passwords.rend(); ++password)
+        if (password->size() >= shortest_searched || text == *password)
+            for (std::size_t at = text.find(*password); at != std::string::npos;
+                 at = text.find(*password, at + stars.size()))
+                text.replace(at, password->size(), stars);
     return text;
 }
 

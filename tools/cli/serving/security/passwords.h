@@ -1,4 +1,5 @@
-// Turns passwords into SCRAM keys (RFC 5802) as soon as they are read, so that no file has one.
+// Turns passwords into SCRAM keys (RFC 5802) as soon as they are read, so that no file has a
+// password.
 #pragma once
 
 #include <optional>
@@ -12,7 +13,7 @@ namespace odradek::cli {
 
 // Sets kafka::password_hooks().
 void use_password_hashing();
-// If the text, or a word of it, is a password that was read as a hash, it is hidden from now on.
+// Hides a password from now on if it is the text, or a word of it, and only its hash was known.
 void recognize_passwords(std::string_view text);
 // The known passwords that are long enough to be removed from within a text.
 std::vector<std::string> searched_passwords();
@@ -35,7 +36,7 @@ struct ScramVerifier {
 };
 ScramVerifier scram_verifier(kafka::SaslMechanism mechanism,
                              kafka::serving::Credential const& credential);
-// For PLAIN, which only the scenario's users have.
+// Checks a password for PLAIN, which only the scenario's users can use.
 bool is_password_of(kafka::serving::Credential const& credential, std::string_view password);
 
 }  // namespace odradek::cli

@@ -7,7 +7,8 @@
 
 namespace odradek::cli {
 
-// As Java's X500Principal.getName(), which knows fewer keywords than OpenSSL and escapes more.
+// Formats a name like Java's X500Principal.getName(), which knows fewer keywords than OpenSSL and
+// escapes more.
 std::string java_principal_name(X509_NAME const& name);
 
 }  // namespace odradek::cli

@@ -41,7 +41,8 @@ serving::SaslStep malformed_sasl(std::string message = {})
     return {SaslOutcome::malformed, {}, std::move(message)};
 }
 
-// A client that swaps its name and its password must not get the latter into the report.
+// The result for an unknown user. A client that swaps its name and password must not get the
+// password into the report.
 serving::SaslStep unknown_sasl_user(std::string_view user, std::string message = {})
 {
     return {SaslOutcome::unknown_user, kafka::password_hooks().hide(std::string{user}),
@@ -139,7 +140,7 @@ void SaslVerifier::replace_secrets(kafka::ExternalGateway const& gateway,
         return;
     serving::RequestFrame decoded = serving::decode_request(frame, release_);
     if (!decoded.problem.empty()) {
-        // It may be a token without a header. The rest is just as malformed.
+        // The frame may be a token without a header. Its replacement is just as malformed.
         bool const has_version = decoded.api != nullptr && frame[2] == '\0' && frame[3] < ' ';
         frame.resize(std::min(frame.size(), has_version ? 2 * sizeof key : sizeof key));
         if (has_version)
@@ -151,9 +152,9 @@ void SaslVerifier::replace_secrets(kafka::ExternalGateway const& gateway,
             reencoded_request(decoded, serving::SaslAuthenticateRequest{{encode_sasl_step(step)}});
     } else if (auto* const change =
                    std::any_cast<serving::AlterUserScramCredentialsRequest>(&decoded.body)) {
-        for (auto& one : change->upsertions)
-            if (std::string& secret = one.salted_password.data; !secret.empty())
-                secret = scram_keys(static_cast<SaslMechanism>(one.mechanism), secret);
+        for (auto& upsertion : change->upsertions)
+            if (std::string& secret = upsertion.salted_password.data; !secret.empty())
+                secret = scram_keys(static_cast<SaslMechanism>(upsertion.mechanism), secret);
         frame = reencoded_request(decoded, std::move(*change));
     }
 }

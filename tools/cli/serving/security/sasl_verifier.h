@@ -28,7 +28,7 @@ private:
     using Step = kafka::serving::SaslStep;
     using Credentials = kafka::serving::SecurityState;
 
-    // Between the two messages of a SCRAM client.
+    // The state between the two messages of a SCRAM client.
     struct ScramExchange {
         std::string user;
         ScramVerifier verifier;

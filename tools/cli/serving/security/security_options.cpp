@@ -28,38 +28,41 @@ static std::string user_setting(std::string const& argument, std::set<std::strin
                        kafka::password_hooks().hash(argument.substr(colon + 1)));
 }
 
-void add_security_options(Options& options, SecurityArguments& a)
+void add_security_options(Options& options, SecurityArguments& arguments)
 {
-    options.json_value("--user", a.users, "NAME:PASSWORD",
+    options.json_value("--user", arguments.users, "NAME:PASSWORD",
                        "Require SASL, with PLAIN or SCRAM, and add this user. May be repeated.");
-    options.flag("--tls", a.tls, "Require TLS, with a certificate from a generated test CA.");
-    options.value("--tls-cert", a.certificate, "FILE",
+    options.flag("--tls", arguments.tls,
+                 "Require TLS, with a certificate from a generated test CA.");
+    options.value("--tls-cert", arguments.certificate, "FILE",
                   "Require TLS, with the certificate chain in this PEM file.");
-    options.value("--tls-key", a.key, "FILE",
+    options.value("--tls-key", arguments.key, "FILE",
                   "Read the private key of --tls-cert from this PEM file (default: the same).");
-    options.value("--tls-ca", a.ca, "FILE", "Require TLS, and trust the CAs in this PEM file.");
-    options.flag("--tls-client-auth", a.client_auth,
+    options.value("--tls-ca", arguments.ca, "FILE",
+                  "Require TLS, and trust the CAs in this PEM file.");
+    options.flag("--tls-client-auth", arguments.client_auth,
                  "Require TLS and a client certificate, and generate one.");
-    options.flag("--print-acls", a.print_acls,
+    options.flag("--print-acls", arguments.print_acls,
                  "Print the ACLs that the clients needed, as kafka-acls commands.");
 }
 
 std::vector<std::string> with_security_settings(std::vector<std::string> settings,
-                                                SecurityArguments const& a)
+                                                SecurityArguments const& arguments)
 {
     std::set<std::string> names;
-    for (std::string const& user : a.users)
+    for (std::string const& user : arguments.users)
         settings.push_back(user_setting(user, names));
-    if (a.tls)
+    if (arguments.tls)
         settings.emplace_back("/security/tls/enabled=true");
     for (auto const& [field, path] :
-         {std::pair{"certificate", a.certificate}, std::pair{"key", a.key}, std::pair{"ca", a.ca}})
+         {std::pair{"certificate", arguments.certificate}, std::pair{"key", arguments.key},
+          std::pair{"ca", arguments.ca}})
         if (!path.empty())
             settings.push_back(fmt::format("/security/tls/{}={}", field,
                                            std::filesystem::absolute(path).string()));
-    if (a.client_auth)
+    if (arguments.client_auth)
         settings.emplace_back("/security/tls/clientAuth=required");
-    if (a.print_acls)
+    if (arguments.print_acls)
         settings.emplace_back("/security/printAcls=true");
     return settings;
 }

@@ -18,10 +18,11 @@ struct SecurityArguments {
     bool print_acls{false};
 };
 
-void add_security_options(Options& options, SecurityArguments& a);
+void add_security_options(Options& options, SecurityArguments& arguments);
 
-// Appends the options to the arguments of --set, with hashed passwords. Throws a UserError (64).
+// Appends the options to the arguments of --set, with hashed passwords. Throws a UserError (exit
+// code 64).
 std::vector<std::string> with_security_settings(std::vector<std::string> settings,
-                                                SecurityArguments const& a);
+                                                SecurityArguments const& arguments);
 
 }  // namespace odradek::cli

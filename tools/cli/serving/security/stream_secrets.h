@@ -1,6 +1,6 @@
-// Keeps credentials in the streams between programs out of the simulation, and thus out of its
-// recording, trace and results. The cluster carries as many asterisks instead, and a receiving
-// program gets the original bytes.
+// Keeps credentials in streams (TCP connections between programs) out of the simulation, and thus
+// out of its recording, trace and results. The cluster carries as many asterisks instead, and a
+// receiving program gets the original bytes.
 #pragma once
 
 #include <cstdint>
@@ -34,14 +34,15 @@ private:
         std::string name_;
     };
 
-    // The cluster delivers each write as one output, in order, and none after a lost one.
+    // One end of a stream. The cluster delivers each write as one output, in order, and delivers
+    // nothing after a lost write.
     struct End {
         bool calls_registry{false};
         HeaderScanner headers;
-        std::string tail;  // A password may continue in the next write.
+        std::string tail;  // The end of the last write; a password may continue in the next.
         std::uint64_t writes{0};
         std::uint64_t deliveries{0};
-        std::map<std::uint64_t, std::string> originals;  // By the number of their delivery.
+        std::map<std::uint64_t, std::string> originals;  // The unmasked bytes, by delivery number.
     };
 
     std::string without_passwords(End& sender, std::string const& bytes) const;

@@ -21,9 +21,10 @@ public:
     void shut_down();
     std::string take_output();  // For the client: handshake messages, alerts and data.
 
-    // Empty unless the session has failed. It continues a sentence about the client.
+    // The reason why the session failed, as the end of a sentence about the client; otherwise
+    // empty.
     std::string const& problem() const { return problem_; }
-    bool has_close_notice() const;  // From the client.
+    bool has_close_notice() const;  // True if the client has sent close_notify.
     // The subject of the client's verified certificate, as in RFC 2253.
     std::optional<std::string> peer_name() const;
 

@@ -18,7 +18,7 @@ class BrokerListener {
 public:
     using OnAccept = std::function<void(boost::asio::ip::tcp::socket)>;
 
-    // Starts listening; port 0 picks a free port. Throws a UserError (74) if that fails.
+    // Starts listening; port 0 picks a free port. Throws a UserError (exit code 74) if that fails.
     BrokerListener(boost::asio::io_context& context, boost::asio::ip::tcp::endpoint endpoint,
                    ServerLog& log, OnAccept on_accept);
 

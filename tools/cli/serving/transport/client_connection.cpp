@@ -12,7 +12,7 @@ namespace odradek::cli {
 using boost::asio::ip::tcp;
 using boost::system::error_code;
 
-// ACLs compare this text.
+// The address as Java prints it, because ACLs compare this text.
 static std::string java_address_text(boost::asio::ip::address const& address)
 {
     if (address.is_v4())

@@ -20,15 +20,16 @@ namespace odradek::cli {
 
 class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
 public:
-    // Shared by all connections of a transport.
+    // The state that all connections of a transport share.
     struct Table {
         ServerLog& log;
         std::uint64_t max_frame_bytes{0};
         BrokerTls const* tls{nullptr};
         ClientEndpoint* cluster{nullptr};
-        std::function<void()> before_input{};
+        std::function<void()> before_input{};  // See TcpTransport::attach().
         std::map<kafka::ConnectionId, std::shared_ptr<ClientConnection>> open{};
-        std::set<kafka::ConnectionId> blocked{};  // They hold a request until there is room.
+        // Connections whose next request waits for room in the cluster.
+        std::set<kafka::ConnectionId> blocked{};
     };
 
     ClientConnection(Table& table, boost::asio::ip::tcp::socket socket, kafka::ConnectionId id,

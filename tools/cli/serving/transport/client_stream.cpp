@@ -55,7 +55,8 @@ void ClientStream::append(std::string_view bytes)
         fail(tls_->problem());
 }
 
-// The size of a first request is far below 16 MiB, so it begins with a zero.
+// Detects a client with the wrong security protocol. The size of a first request is far below 16
+// MiB, so plaintext begins with a zero.
 void ClientStream::check_protocol(std::string_view first_bytes)
 {
     if (first_bytes.empty() || is_closed_ || std::exchange(has_input_, true))
@@ -84,7 +85,7 @@ void ClientStream::fail(std::string problem)
 }
 
 // Node.js rejects a certificate by closing the socket, but only after reading the whole handshake.
-// A probe ends its session in good order.
+// A client that only tests the TLS port ends its session in good order.
 void ClientStream::close()
 {
     if (!std::exchange(is_closed_, true) && tls_ && has_input_ && !has_plaintext_ &&

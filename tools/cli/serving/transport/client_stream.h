@@ -16,17 +16,17 @@ namespace odradek::cli {
 
 class ClientStream {
 public:
-    // It tells `cluster` about the client's certificate and about a wrong security protocol.
+    // The stream reports the client's certificate and a wrong security protocol to `cluster`.
     ClientStream(ClientEndpoint& cluster, kafka::ConnectionId id, std::uint64_t max_frame_bytes,
                  BrokerTls const* tls);
 
     // Space for the next read. It stays valid until the next call of this function.
     std::span<char> prepare();
-    void commit(std::size_t size);
+    void commit(std::size_t size);  // Accepts `size` bytes that were read into that space.
     void append(std::string_view bytes);
     // Call it before closing the connection in the cluster.
     void close();
-    // The client has closed its socket without reading all of our output.
+    // The client has closed its socket without reading all of the broker's output.
     void on_unread_output() { has_unread_output_ = true; }
     void discard_input() { is_closed_ = true; }
 

@@ -1,6 +1,6 @@
 // The event loop of a server: one timer, stop requests and a background thread. It hides Asio,
-// which is slow to compile. All callbacks except background work run on the thread that calls
-// run_one().
+// which is slow to compile. All callbacks except background work run on the thread that runs the
+// loop.
 #pragma once
 
 #include <chrono>
@@ -24,9 +24,9 @@ public:
     EventLoop& operator=(EventLoop const&) = delete;
 
     boost::asio::io_context& context();
-    // Waits for one event and handles it. Exceptions from callbacks propagate.
-    // Waits for work, and runs all that is ready. If a wake-up is due within `batch`, sockets wait
-    // for it, because waking the process costs more than a request.
+    // Waits for work, and runs all that is ready. Exceptions from callbacks propagate. If a wake-up
+    // is due within `batch`, sockets wait for it, because waking the process costs more than a
+    // request.
     void run_ready(Clock::duration batch);
     void run_while(std::function<bool()> const& condition, Clock::duration limit);
 

@@ -17,6 +17,7 @@ public:
 
     // Space for the next read. It stays valid until the next call of this function.
     std::span<char> prepare();
+    // Accepts bytes read into that space.
     void commit(std::size_t size) { end_ += size; }
     void append(std::string_view bytes);
     void discard() { begin_ = end_; }

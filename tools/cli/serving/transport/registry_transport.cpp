@@ -128,14 +128,14 @@ RegistryTransport::RegistryTransport(EventLoop& loop, std::string const& address
                                      std::vector<BrokerPort> const& clients, ServerLog& log)
     : state_(new State{log})
 {
-    for (BrokerPort const& one : clients)
+    for (BrokerPort const& client_port : clients)
         try {
             auto const port = static_cast<std::uint16_t>(
                 first_port == 0 ? 0 : first_port + state_->listeners.size());
             state_->listeners.try_emplace(
-                one.client, loop.context(),
+                client_port.client, loop.context(),
                 tcp::endpoint{boost::asio::ip::make_address(address), port}, log,
-                [this, client = one.client](tcp::socket socket) {
+                [this, client = client_port.client](tcp::socket socket) {
                     state_->accept(client, std::move(socket));
                 });
         } catch (UserError& error) {

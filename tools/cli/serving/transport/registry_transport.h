@@ -1,5 +1,5 @@
-// Connects HTTP clients to the built-in schema registry. It relays their bytes as streams, so they
-// are recorded and cross the simulated network.
+// Connects HTTP clients to the built-in schema registry. It relays their bytes as simulated TCP
+// streams, so they are recorded and cross the simulated network.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,8 @@ namespace odradek::cli {
 
 class RegistryTransport {
 public:
-    // It must advance the cluster to the present, submit the input, and schedule its outputs.
+    // This callback must advance the cluster to the present, submit the input, and schedule its
+    // outputs.
     using Submit = std::function<void(kafka::ExternalInput)>;
 
     // Binds a port for each client in `clients`, from `first_port` or else free ones. Throws a

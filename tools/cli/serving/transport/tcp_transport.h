@@ -1,4 +1,4 @@
-// Connects Kafka clients to a served cluster over TCP.
+// Connects real Kafka clients to the simulated cluster over TCP.
 #pragma once
 
 #include <cstdint>
