@@ -70,7 +70,8 @@ TestDetails describe_program_run(ProgramRun const& run, ProgramSettings const& s
     return details;
 }
 
-// The digest covers the times of printed lines, but not their text. Empty if all logs are equal.
+// The first program log that differs in the rerun, or an empty string. The digest covers the times
+// of printed lines, but not their text.
 std::string first_changed_log(TestDetails const& details)
 {
     using Bytes = std::istreambuf_iterator<char>;
@@ -103,7 +104,8 @@ TestDetails::Repeat classify_rerun(RunRecord const& first, RunRecord const& seco
                : TestDetails::Repeat::different;
 }
 
-// A replay writes the trace, so passing runs do not pay for it. It also verifies the recording.
+// Writes the trace by replaying the run, so that passing runs do not pay for tracing. The replay
+// also verifies the recording.
 void save_replayed_trace(ProgramRun& run, RunFolder& folder)
 {
     RunRecord& record = run.record;
@@ -120,7 +122,7 @@ void save_replayed_trace(ProgramRun& run, RunFolder& folder)
             record.result.digest, replay.result.digest);
 }
 
-// Concurrent tests must not mix their files.
+// Locks the scenario's output directory, because concurrent tests must not mix their files.
 FileLock reserve_scenario_directory(std::string const& directory)
 {
     if (auto lock = FileLock::reserve_output(directory))
@@ -251,7 +253,7 @@ RunRecord ProgramExecutor::rerun(std::size_t run) const
                              {.first_difference = first_rerun_difference(
                                   campaign_.scenario_of(run), folder_of(run), directory)});
         return std::move(second.record);
-    } catch (std::exception const& error) {  // It must not hide the result of the first run.
+    } catch (std::exception const& error) {  // A failed rerun must not hide the first run's result.
         RunRecord record;
         record.outcome = Outcome::broken;
         record.error = error.what();

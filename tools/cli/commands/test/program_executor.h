@@ -19,8 +19,8 @@ inline constexpr char const* default_test_directory = "out";
 
 class ProgramExecutor final : public RunExecutor {
 public:
-    // `choices` has an element for each part of the campaign. Creates the output directory, so that
-    // all runs see the same files in the working directory.
+    // `choices` has an element for each Campaign::Part (a variant of a scenario). Creates the
+    // output directory, so that all runs see the same files in the working directory.
     ProgramExecutor(Campaign const& campaign, SweepArguments const& arguments,
                     SweepOptions const& options, std::vector<ProgramChoice> choices);
 

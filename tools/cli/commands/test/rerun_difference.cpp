@@ -22,7 +22,7 @@ using RecordedInput = std::optional<kafka::ExternalInput>;
 
 bool is_same_input(kafka::ExternalInput const& a, kafka::ExternalInput const& b)
 {
-    // The check command runs in real time, so its output may differ.
+    // The output of the scenario's check command may differ, because it runs in real time.
     return std::tie(a.kind, a.time, a.connection, a.client, a.broker, a.status, a.port) ==
                std::tie(b.kind, b.time, b.connection, b.client, b.broker, b.status, b.port) &&
            (a.bytes == b.bytes || a.kind == kafka::ExternalInput::Kind::check_result);

@@ -6,7 +6,7 @@
 
 namespace odradek::cli {
 
-// Create it before any thread. If it cannot start, the next test removes the files.
+// Create it before any thread. If the child cannot start, the next test removes the files.
 class ScratchCleaner {
 public:
     ScratchCleaner();

@@ -1,4 +1,5 @@
-// `odradek test FILE -- COMMAND`: a sweep whose runs include the user's programs.
+// `odradek test FILE -- COMMAND`: runs a scenario over many seeds, together with the user's
+// programs.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -38,7 +39,7 @@ struct TestArguments : SweepArguments {
     bool schema_registry{false};
 };
 
-// A run folder has its seed in run.json, not in scenario.json. Empty for any other file.
+// The seed of a run folder's scenario.json, from the run.json beside it. Empty for any other file.
 std::string seed_of_saved_scenario(std::string const& file)
 {
     if (!is_of_saved_run(file))
@@ -88,7 +89,7 @@ SweepArguments complete_test_arguments(SweepArguments arguments)
 ProgramChoice prepare_programs(SweepArguments const& arguments, kafka::Scenario const& scenario)
 {
     ProgramChoice choice = choose_programs(arguments.programs, scenario, {});
-    make_broker_tls(scenario.security, {}, std::nullopt);  // It reports a bad file.
+    make_broker_tls(scenario.security, {}, std::nullopt);  // Called only to report a bad file.
     if (arguments.plan_only)
         return choice;
     if (choice.settings.real_time && scenario.has_services()) {
@@ -103,7 +104,7 @@ ProgramChoice prepare_programs(SweepArguments const& arguments, kafka::Scenario 
     return choice;
 }
 
-// Settings are part of every repeat command.
+// Refuses a password in --set, because the printed commands that repeat a run include all settings.
 void refuse_password_in_setting(std::string const& setting)
 {
     std::string const key = setting.substr(0, setting.find('='));
@@ -116,18 +117,18 @@ void refuse_password_in_setting(std::string const& setting)
                           "export it, and pass it with --env NAME");
 }
 
-ExitCode test_programs(TestArguments const& typed)
+ExitCode test_programs(TestArguments const& command_line)
 {
-    SweepArguments given = typed;
+    SweepArguments given = command_line;
     read_output_options(given);
     catch_interrupts();
     ScratchCleaner const cleaner;
-    given.set = with_security_settings(given.set, typed.security);
-    if (typed.schema_registry)
+    given.set = with_security_settings(given.set, command_line.security);
+    if (command_line.schema_registry)
         given.set.emplace_back(schema_registry_setting);
-    if (selects_starter(given, typed.starter)) {
-        std::vector<std::string> const settings = std::exchange(given.set, typed.set);
-        return write_starter_scenario(given, typed.starter, settings);
+    if (selects_starter(given, command_line.starter)) {
+        std::vector<std::string> const settings = std::exchange(given.set, command_line.set);
+        return write_starter_scenario(given, command_line.starter, settings);
     }
     SweepArguments const arguments = complete_test_arguments(given);
     SweepOptions const options = read_sweep_options(arguments);

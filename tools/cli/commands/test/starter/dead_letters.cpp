@@ -22,7 +22,8 @@ FieldValues flow_input_ids(DraftJson const& input, Probe const& probe)
     return values_by_field(items)[input.value("id", "")];
 }
 
-// An offset or a number of attempts can equal a small ID.
+// The field of a dead-letter record that holds the item's ID, or an empty string. Offsets and
+// attempt counts are skipped, because they can equal a small ID.
 std::string observed_dead_letter_id(ProbedStore const& topic, FieldValues const& ids)
 {
     static importer::Pattern const counter("(?i)offset|partition|attempt|retr|count$");
@@ -38,7 +39,8 @@ std::string observed_dead_letter_id(ProbedStore const& topic, FieldValues const&
     return best;
 }
 
-// Spring Kafka copies a record of TOPIC unchanged to TOPIC.DLT or TOPIC-dlt.
+// The ID field of an empty dead-letter topic, taken from its source topic. Spring Kafka copies a
+// record of TOPIC unchanged to TOPIC.DLT or TOPIC-dlt.
 std::string copied_dead_letter_id(std::string const& topic, DraftJson const& input,
                                   std::vector<ProposedFlow> const& flows)
 {

@@ -1,5 +1,5 @@
-// Gives flows the dead-letter topic to which the programs divert the items that they cannot
-// process.
+// Adds dead-letter topics, to which programs divert the items that they cannot process, to the
+// proposed flows (see flow_proposal.h).
 #pragma once
 
 #include <string>

@@ -17,7 +17,8 @@ namespace {
 
 using importer::add_once;
 
-// Kafka Streams creates its internal topics itself, with its own partition counts.
+// False for invalid names and internal topics, including those that Kafka Streams creates itself
+// with its own partition counts.
 bool is_application_topic(std::string const& topic)
 {
     return !topic.starts_with("__") && kafka::wrong_topic_name(topic).empty() &&
@@ -61,7 +62,8 @@ bool add_service_address(ScenarioDraft& draft, importer::ServiceKind const& kind
     return true;
 }
 
-// The name itself, or a URL in a variable, shows the kind of its server.
+// Adds an address for a host whose lookup failed. The name itself, or a URL in a variable, shows
+// the kind of its server.
 bool add_missed_host(ScenarioDraft& draft, std::string const& host, std::string const& variables)
 {
     static importer::Pattern const valid(R"([a-zA-Z][\w.-]*)");
@@ -79,7 +81,7 @@ bool add_missed_host(ScenarioDraft& draft, std::string const& host, std::string 
            add_once(draft.json["application"]["brokerAliases"], host);
 }
 
-// Beside an installed server on 5432, a developer chooses 5433, 15432 or 54320.
+// True for a variation of the usual port. If 5432 is taken, developers choose 5433, 15432 or 54320.
 bool resembles_port(int port, int usual)
 {
     return (port >= usual && port < usual + 10) || port % 10'000 == usual || port / 10 == usual;
@@ -136,7 +138,7 @@ void find_migrations(std::filesystem::path const& folder, int depth, std::set<st
         }
 }
 
-// A README may ask the user to run such a file, whatever its name.
+// Finds the SQL files that create tables. A README may ask the user to run one, whatever its name.
 void find_table_scripts(std::filesystem::path const& folder, int depth,
                         std::set<std::string>& found)
 {
@@ -147,7 +149,7 @@ void find_table_scripts(std::filesystem::path const& folder, int depth,
             found.insert(entry);
 }
 
-// Empty unless the program uses Django or Alembic.
+// The command that applies the program's migrations. Empty unless it uses Django or Alembic.
 importer::Words migration_command(DraftJson const& program, ScenarioDraft const& draft)
 {
     std::filesystem::path const folder = program.value("cwd", ".");
@@ -162,7 +164,8 @@ importer::Words migration_command(DraftJson const& program, ScenarioDraft const&
     return {};
 }
 
-// It runs once with the variables of a client of the database, before all those clients.
+// Adds a program that migrates the database. It runs once, before all the database's clients, with
+// the variables of one of them.
 bool add_migration_program(ScenarioDraft& draft, std::string const& service,
                            std::vector<std::string> const& clients)
 {
@@ -185,7 +188,8 @@ bool add_migration_program(ScenarioDraft& draft, std::string const& service,
     return false;
 }
 
-// Only a database without tables gets them, because many programs apply their own migrations.
+// Adds the repository's migrations to a database, but only if it has no tables, because many
+// programs apply their own migrations.
 bool add_migrations(ScenarioDraft& draft, Probe const& probe, std::string const& name,
                     ProgramArguments const& arguments)
 {
@@ -208,7 +212,8 @@ bool add_migrations(ScenarioDraft& draft, Probe const& probe, std::string const&
         find_migrations(draft.root, 1, found);
     if (!clients.empty() && found.empty())
         find_table_scripts(draft.root, depth, found);
-    if (std::ranges::any_of(found, importer::is_folder))  // A file beside them is often their dump.
+    // A file beside migration folders is often a dump of them.
+    if (std::ranges::any_of(found, importer::is_folder))
         std::erase_if(found, [](std::string const& path) { return !importer::is_folder(path); });
     for (std::string const& path : found)
         draft.remark(fmt::format(

@@ -1,4 +1,5 @@
-// Completes a draft with the topics, databases and names that its programs looked for.
+// Completes a draft scenario with the topics, databases and host names that its programs looked for
+// in a probe (a trial run; see probe.h).
 #pragma once
 
 #include "tools/cli/commands/test/starter/probe.h"
@@ -13,7 +14,8 @@ bool complete_from_probe(ScenarioDraft& draft, Probe const& probe,
 // The files and folders below `folder`, without dependencies, build outputs and tests.
 std::vector<std::filesystem::path> source_paths(std::filesystem::path const& folder, int depth);
 
-// Migrations may need their own tool. Returns false if the error is about something else.
+// Removes the migrations that a database could not load, which may need their own tool. Returns
+// false if the error is about something else.
 bool withdraw_migrations(ScenarioDraft& draft, UserError const& error);
 
 }  // namespace odradek::cli

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t max_other_fields = 4;
 
-// The unchanged query or form, and then each of its texts replaced.
+// Templates of a query string or form: unchanged, then with {uuid} for each textual value in turn.
 std::vector<DraftJson> marked_parameters(std::string const& text)
 {
     static importer::Pattern const parameter(R"(=([^&{]*[A-Za-z][^&{]*)(?:&|$))");
@@ -29,7 +29,8 @@ std::vector<DraftJson> marked_parameters(std::string const& text)
     return texts;
 }
 
-// Each value keeps its form. The prefix tells a number from the counters of the programs.
+// Makes the values at `pointers` unique, and keeps the form of each. The prefix 7300 distinguishes
+// a number from the programs' own counters.
 DraftJson body_with_marks(DraftJson body, std::vector<std::string> const& pointers)
 {
     static importer::Pattern const uuid("[[:xdigit:]]{8}(?:-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}");
@@ -85,7 +86,7 @@ std::string item_noun(std::string_view path_or_topic)
     return found;
 }
 
-// In a JSON template, "{id}" would lose its quotes.
+// A body with a quoted "{id}" stays text, because a JSON template would drop those quotes.
 DraftJson body_template(std::string const& body)
 {
     DraftJson json = parse_shallow_json(body);
@@ -97,7 +98,7 @@ DraftJson body_template(std::string const& body)
 std::vector<DraftJson> marked_bodies(std::string const& body, std::string const& noun)
 {
     static importer::Pattern const free_text("content|text|message|msg|title|comment");
-    importer::Pattern const own(fmt::format(
+    importer::Pattern const id_field_name(fmt::format(
         "{0}|(?:{0}|event|message|request|correlation|transaction|idempotency|external)?"
         "(?:id|uuid|key|number|ref|reference)|email|username",
         noun));
@@ -116,7 +117,7 @@ std::vector<DraftJson> marked_bodies(std::string const& body, std::string const&
         std::string const name = plain_field_name(pointer);
         if (importer::contains_one_of(value, {"{"}) || name.starts_with("topic"))
             continue;
-        if (own.matches(name) && (pointer.rfind('/') == 0 || name == noun + "id"))
+        if (id_field_name.matches(name) && (pointer.rfind('/') == 0 || name == noun + "id"))
             ids.push_back(pointer);
         else if (name.ends_with("id"))
             others.insert(others.begin(), pointer);
@@ -144,7 +145,8 @@ std::vector<DraftJson> marked_paths(std::string const& path)
                                                                : marked_parameters(path);
 }
 
-// "token" also finds access_token, and "cartId" finds the id in the response to /carts.
+// Captures a field of an earlier response, and returns the template reference to it. "token" also
+// finds access_token, and "cartId" finds the id in the response to /carts.
 std::optional<std::string> ExampleCaller::capture(std::string const& name)
 {
     std::string const wanted = plain_field_name(name);

@@ -1,4 +1,5 @@
-// Turns the user's example request or record into a workload whose items differ from each other.
+// Turns the user's example request or record into a workload whose items differ from each other. A
+// template is "marked" if it has {id} or {uuid}, which get a new value for each item.
 #pragma once
 
 #include "tools/cli/commands/test/starter/probe.h"
@@ -10,12 +11,12 @@ namespace odradek::cli {
 std::string item_noun(std::string_view path_or_topic);
 
 // Templates of a body, in the order in which to try them: with its IDs or its text made unique,
-// unchanged, and with one other field made unique. A program may reject any change, as of a
-// product's ID. A body that has {id} or {uuid} is the only result.
+// unchanged, and with one other field made unique. A program may reject any change, such as an
+// unknown product ID. A body that has {id} or {uuid} is the only result.
 std::vector<DraftJson> marked_bodies(std::string const& body, std::string const& noun);
 // Likewise for a path, whose query may carry the item.
 std::vector<DraftJson> marked_paths(std::string const& path);
-DraftJson body_template(std::string const& body);  // Unchanged.
+DraftJson body_template(std::string const& body);  // The body as a template, without added marks.
 
 // Builds an HTTP workload from its requests, in their order.
 class ExampleCaller {
@@ -28,7 +29,7 @@ public:
     std::string last_path() const { return steps_.back().json.value("path", ""); }
     std::optional<std::string> const& last_body() const { return last_body_; }
 
-    // The last request gets the members of `changes`.
+    // The workload's JSON. The members of `changes` override those of the last request.
     DraftJson workload(DraftJson const& changes) const;
 
 private:

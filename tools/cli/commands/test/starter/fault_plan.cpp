@@ -13,8 +13,8 @@ constexpr std::int64_t inputs_before_faults = 12;
 
 std::string plan_seconds(std::int64_t seconds) { return fmt::format("{}s", seconds); }
 
-// A receiver that needs the database too accepts no call during the outage. So the outage begins
-// when a call's record is on its way to the consumer.
+// The trigger that starts the database outage. A program that needs the database to accept calls
+// accepts none during the outage, so it begins when a call's record is on its way to the consumer.
 DraftJson database_outage_trigger(Probe const& probe, std::int64_t start)
 {
     sim::Instant const time{(start + inputs_before_faults / probe_rate) * 1'000'000'000};

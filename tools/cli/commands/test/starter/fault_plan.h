@@ -1,4 +1,5 @@
-// The faults of a starter scenario: a long database outage, random faults, and a long Kafka outage.
+// Adds faults to a starter scenario (see starter_scenario.h): a long database outage, random
+// faults, and a long Kafka outage.
 #pragma once
 
 #include <cstdint>

@@ -15,7 +15,8 @@ namespace odradek::cli {
 
 namespace {
 
-// A response can also have a unique timestamp or total.
+// The input fields that could be an item's ID, with their values. A response field also needs an
+// ID-like name, because a timestamp or total can be unique too.
 ValuesByField identifying_fields(FlowInput const& input)
 {
     static importer::Pattern const id_name(".*(?:id|key|number|ref|reference|code)");
@@ -39,21 +40,21 @@ struct FieldMatch {
     int score{0};
 };
 
-// Any two counters agree until a fault separates them, so small numbers also need matching names.
-// Returns 0 without such evidence.
+// Rates the evidence that an input field and an output field hold the same ID; 0 means none. Any
+// two counters agree until a fault separates them, so small numbers also need matching names.
 int match_score(FieldMatch const& match, FieldValues const& ids, FlowInput const& input,
                 ProbedStore const& store)
 {
     static importer::Pattern const small(R"(\d{1,4})");
     std::string const from = plain_field_name(match.input);
     std::string const to = plain_field_name(match.output);
-    std::string const place = plain_field_name(store.name);
+    std::string const store_name = plain_field_name(store.name);
     bool const is_generic = to == "id" || to == "key" || to == "value";
     bool const is_named =
         to == input.noun || to == input.noun + "id" || (to == from && !is_generic);
     bool const is_own_store = store.service.empty()
-                                  ? place.find(input.noun) != std::string::npos
-                                  : place == input.noun || place == input.noun + "s";
+                                  ? store_name.find(input.noun) != std::string::npos
+                                  : store_name == input.noun || store_name == input.noun + "s";
     bool const is_counter = small.matches(*ids.begin());
     bool const counts_items = from == "id" || from == "key" || from == "value" ||
                               from.starts_with(input.noun) || from == to;
@@ -84,22 +85,24 @@ FieldMatch best_field_match(ValuesByField const& ids, FlowInput const& input,
     return best;
 }
 
-// In a topic with other events too, a field such as their type selects ours.
+// A flow's output in a topic. If the topic also has unrelated events, a filter on a field such as
+// the event type selects the records with these IDs.
 DraftJson topic_endpoint(ProbedStore const& topic, std::string const& field, FieldValues const& ids)
 {
     constexpr std::size_t max_types = 4;
     DraftJson endpoint{{"topic", topic.name}, {"id", field}};
-    std::vector<ItemFields> ours;
+    std::vector<ItemFields> matching;
     std::vector<ItemFields> others;
     for (ItemFields const& item : topic.items)
-        (item.contains(field) && ids.contains(item.at(field)) ? ours : others).push_back(item);
+        (item.contains(field) && ids.contains(item.at(field)) ? matching : others).push_back(item);
     ValuesByField const other_values = values_by_field(others);
-    for (auto const& own : values_by_field(ours))
-        if (own.second.size() <= max_types && other_values.contains(own.first) &&
-            std::ranges::none_of(own.second, [&](auto const& value) {
-                return other_values.at(own.first).contains(value) || contains_env_secret(value);
+    for (auto const& candidate : values_by_field(matching))
+        if (candidate.second.size() <= max_types && other_values.contains(candidate.first) &&
+            std::ranges::none_of(candidate.second, [&](auto const& value) {
+                return other_values.at(candidate.first).contains(value) ||
+                       contains_env_secret(value);
             })) {
-            endpoint["filter"][own.first] = own.second;
+            endpoint["filter"][candidate.first] = candidate.second;
             break;
         }
     return endpoint;
@@ -148,8 +151,8 @@ private:
         return ids;
     }
 
-    // A failed call requires no output, but must not leave a row without its record, or the
-    // reverse.
+    // Adds flows in both directions between the table and the topic that a call writes. A failed
+    // call requires no output, but must not leave a row without its record, or the reverse.
     void add_dual_write()
     {
         if (!receiver_rows_)
@@ -169,7 +172,7 @@ private:
         result_.flows.insert(result_.flows.end(), {to_topic, to_table});
     }
 
-    // Empty if there is none.
+    // The consuming program that updates the table's rows, or an empty string.
     std::string updating_consumer(ProbedStore const& table) const
     {
         for (auto const& [name, program] : probe_.programs)
@@ -260,7 +263,8 @@ private:
         mark_writer_as_checked(table);
         if (result_.flows.back().consumers.empty()) {
             result_.may_miss_updates |= !state && !consumers.empty();
-            if (!receiver_rows_ || label.size() < receiver_rows_->label.size())  // Not its details.
+            // The shortest name is the main table, not a table of its details.
+            if (!receiver_rows_ || label.size() < receiver_rows_->label.size())
                 receiver_rows_ = ReceiverRows{
                     label, table_endpoint(table, match.output, ids, unfailed_row_state(table)),
                     result_.flows.size() - 1};
@@ -269,7 +273,8 @@ private:
             result_.flows.back().consumers.insert(updater);
     }
 
-    // Beside a table, Redis is usually a cache, which may miss an item.
+    // Adds a flow to a Redis key that the consumer can reach, and returns true if it finds one. If
+    // the consumer also writes a table, Redis is usually a cache, which may miss an item.
     bool add_redis_keys(std::string const& consumer)
     {
         if (probe_.writers.writes_tables(consumer))
@@ -297,7 +302,8 @@ private:
         return !program.servers.empty() || program.written_topics.size() > input_topics;
     }
 
-    // A line is the last resort: a program that detects repeated records may never print it.
+    // Adds a flow to a line that the program prints. This is the last resort: a program that
+    // detects repeated records may never print the line.
     void add_lines(std::string const& program)
     {
         static importer::Pattern const small(R"(\d{1,4})");
@@ -307,13 +313,13 @@ private:
                     find_line_pattern(wanted, sent_ids(location), program, probe_);
                 !line.empty() && (!small.matches(*wanted.begin()) || named.occurs_in(line))) {
                 add(fmt::format("line `{}` of {}", line, program), location, {{"line", line}});
-                if (!may_write_outputs(program))  // It may precede a failed write.
+                if (!may_write_outputs(program))  // The line may precede a failed write.
                     result_.flows.back().consumers.insert(program);
                 return;
             }
     }
 
-    // The main table that the receiver of a call fills.
+    // The main table that the program which receives a call fills.
     struct ReceiverRows {
         std::string label;
         DraftJson endpoint;

@@ -1,33 +1,37 @@
-// Finds the topics, tables and lines in which the IDs of all inputs of a probe appear.
+// Proposes flows, each of which requires every input to yield an output with the same ID. The
+// outputs are the topics, tables and printed lines that had all input IDs in a probe (see probe.h).
 #pragma once
 
 #include "tools/cli/commands/test/starter/probe.h"
 
 namespace odradek::cli {
 
+// The calls or records that a probe sent to the programs.
 struct FlowInput {
-    std::string noun;
-    DraftJson endpoint;                // Without "id".
-    std::vector<ItemFields> items;     // Those that require an output.
+    std::string noun;                  // The name of one item, such as "order".
+    DraftJson endpoint;                // The flow's "input" object, without "id".
+    std::vector<ItemFields> items;     // The inputs that require an output.
     std::vector<ItemFields> others{};  // Unfinished calls, and the programs' own records.
 };
 
 struct ProposedFlow {
-    std::string store;  // For the user: "topic orders".
-    DraftJson json;
-    std::set<std::string> consumers{};  // Its output would be missing without their work.
-    std::string source{};               // For the user, if the input is a store.
+    std::string store;                  // The output's name for the user: "topic orders".
+    DraftJson json;                     // The flow as it appears in the scenario.
+    std::set<std::string> consumers{};  // The programs whose work the output depends on.
+    std::string source{};               // The input's name for the user, if it is a topic or table.
 };
 
 struct ProposedFlows {
     std::vector<ProposedFlow> flows;
-    std::vector<std::string> remarks;  // On the stores that get no flow.
-    bool has_partial_output{false};    // A store has only some of the IDs, or of their updates.
-    bool may_miss_updates{false};      // Probe::unconsumed_stores would show them.
+    std::vector<std::string> remarks;  // Explanations for the topics and tables that get no flow.
+    bool has_partial_output{false};    // An output has only some of the IDs, or of their updates.
+    // Consumers may update rows in a way that only Probe::unconsumed_stores would show.
+    bool may_miss_updates{false};
 };
 
 ProposedFlows propose_flows(FlowInput const& input, Probe const& probe, ScenarioDraft const& draft);
 
+// The consuming programs whose work none of the flows checks.
 std::vector<std::string> unchecked_consumers(std::vector<ProposedFlow> const& flows,
                                              Probe const& probe);
 

@@ -1,4 +1,5 @@
-// Replaces a program that only generates records with the example, whose records have unique IDs.
+// Replaces a user's program that only generates records with a simulated producer of the example
+// record, so that the records have unique IDs. See probe.h for probes and drafts.
 #pragma once
 
 #include <string>
@@ -8,8 +9,8 @@
 
 namespace odradek::cli {
 
-// `probe` had no input. Without an example, the first generated record becomes one. Returns the
-// programs that were removed from the draft.
+// `probe` ran without an example input. If the user gave no example, the first generated record
+// becomes the example. Returns the programs that were removed from the draft.
 std::vector<std::string> replace_own_producers(ScenarioDraft& draft, Probe const& probe,
                                                StarterExample& example);
 

@@ -9,8 +9,8 @@ namespace odradek::cli {
 
 namespace {
 
-// Times, offsets, partitions and threads may be constant in a probe, but not under faults. The
-// numbers within a printed payload come from the example.
+// The end of the text before an ID, after any time, offset, partition or thread: these may be
+// constant in a probe, but not under faults. Numbers in a payload stay; they come from the example.
 std::string stable_line_prefix(std::string_view text)
 {
     static importer::Pattern const metadata(
@@ -55,7 +55,8 @@ std::string_view shared_line_prefix(std::string_view text, std::vector<LineParts
     return text.substr(start == 0 ? 0 : std::min(text.find_first_of(" ,\"'", start), text.size()));
 }
 
-// A pattern that also matched the sender's line would hide every loss.
+// True if the pattern finds every ID, and only in this program's lines. A pattern that also matched
+// the sender's line would hide every loss.
 bool matches_each_item_once(std::string const& text, FieldValues const& ids,
                             FieldValues const& sent, std::string const& program, Probe const& probe)
 {

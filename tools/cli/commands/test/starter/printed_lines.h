@@ -1,4 +1,4 @@
-// Derives the pattern of the line that a consumer prints for each item.
+// Derives the pattern of the line that a consumer prints for each item in a probe (see probe.h).
 #pragma once
 
 #include <string>
@@ -7,8 +7,8 @@
 
 namespace odradek::cli {
 
-// The last kind of line in which the program prints every ID, and which no other line resembles.
-// It may also print the other IDs in `sent`. Empty if there is none.
+// The pattern of the last kind of line in which the program prints all `ids`, and which no other
+// line resembles. The line may also have the other IDs in `sent`. Empty if there is no such line.
 std::string find_line_pattern(FieldValues const& ids, FieldValues const& sent,
                               std::string const& program, Probe const& probe);
 

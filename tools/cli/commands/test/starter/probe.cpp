@@ -23,7 +23,8 @@ namespace odradek::cli {
 
 namespace {
 
-// It runs as the check, while the databases are up. A table that it cannot read yields no flow.
+// A script that copies all topics and tables to `folder`. It runs as the check command, while the
+// databases are up. A table that it cannot read yields no flow.
 ProgramSettings::Command dump_command(kafka::Scenario const& scenario, std::string const& folder)
 {
     std::string script =
@@ -139,7 +140,8 @@ void read_probed_tables(std::filesystem::path const& file, std::vector<ProbedSto
         stores.push_back(std::move(table));
 }
 
-// Other programs may wait for one that runs once or has a port.
+// Pauses the programs that produce too many records. It spares those that run once or have a port,
+// because other programs may wait for them.
 void pause_fast_producers(kafka::Scenario const& scenario, ProgramSettings& settings,
                           std::set<std::string>& paused)
 {

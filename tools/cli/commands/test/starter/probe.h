@@ -1,4 +1,5 @@
-// One run of a draft without faults, and everything that the starter can observe in it.
+// A probe is a short trial run of the draft, the scenario that the starter is building (see
+// starter_scenario.h). It collects the programs' calls, records, rows and printed lines.
 #pragma once
 
 #include <cstdint>
@@ -18,13 +19,14 @@ namespace odradek::cli {
 using importer::DraftJson;
 using importer::ScenarioDraft;
 
-// The values of a call, record or row, by their location in a flow or by their column.
+// The values of an item (a call, record or row), by column or by a location such as "json:/id".
 using ItemFields = std::map<std::string, std::string>;
 
 // The header that marks the calls to observe. Its value is {id}.
 inline constexpr char const* probe_header = "x-odradek-probe";
-inline constexpr std::int64_t probe_rate = 2;                // Inputs per second.
-inline constexpr std::int64_t fast_producer_records = 1000;  // In a probe without input.
+inline constexpr std::int64_t probe_rate = 2;  // Inputs per second.
+// A probe without input pauses a program that produces more records than this.
+inline constexpr std::int64_t fast_producer_records = 1000;
 
 struct ProbedCall {
     unsigned status{0};
@@ -40,19 +42,22 @@ struct ProbedStore {
     std::string name;
     std::string service;  // Empty for a topic.
     std::vector<ItemFields> items;
-    std::map<std::string, std::string> queries;        // By column.
-    std::map<std::size_t, std::string> opaque_values;  // By item. They have no schema, and no JSON.
+    std::map<std::string, std::string> queries;  // The query that reads each column.
+    // Record values that are not JSON and have no schema, by index into `items`.
+    std::map<std::size_t, std::string> opaque_values;
 };
 
 struct ProbedProgram {
-    std::vector<std::string> last_lines;  // Of the start that failed, or of the last one.
-    std::string failure;                  // Empty unless it did not stay up.
+    std::vector<std::string> last_lines;  // From the start that failed, or else the last start.
+    std::string failure;                  // Its exit status as text; empty if it stayed up.
     std::set<std::string> servers;        // The services and programs that it connected to.
     std::vector<std::string> lines;
-    std::size_t invalid_statements{0};  // Their syntax, table or column is wrong.
-    std::string statement_error;        // The last one.
-    bool fetches{false};  // Among the replicas of a consumer, only the first; it has all lines.
-    bool is_replica{false};
+    std::size_t invalid_statements{0};  // SQL statements with a wrong syntax, table or column.
+    std::string statement_error;        // The error of the last such statement.
+    // The program consumes. Among replicas, only the first has this flag, and it has all their
+    // lines.
+    bool fetches{false};
+    bool is_replica{false};  // An earlier program has the same command and groups.
     bool produces{false};
     std::set<std::string> written_topics;
 };
@@ -61,13 +66,14 @@ struct Probe {
     ProgramRun run;
     std::map<std::string, std::string> variables;  // For ${NAME} in requests.
     kafka::ProgramUsage usage;
-    std::map<std::string, ProbedProgram> programs;  // And services.
-    // Pairs of a service and a name that it refused.
+    std::map<std::string, ProbedProgram> programs;  // By name. Includes services.
+    // Pairs of a service and a user or database name that it refused.
     std::set<std::pair<std::string, std::string>> unknown_users;
     std::set<std::pair<std::string, std::string>> unknown_databases;
     std::vector<ProbedCall> calls;
     std::vector<ProbedStore> stores;
-    std::vector<ProbedStore> unconsumed_stores;  // From a probe without fetches, if one was needed.
+    // The stores in a probe whose fetches were dropped, if such a probe was needed.
+    std::vector<ProbedStore> unconsumed_stores;
     StoreWriters writers;
     std::map<std::string, std::int32_t> requested_partitions;  // In CreateTopics, by topic.
     std::vector<sim::Instant> produce_times;
@@ -83,7 +89,7 @@ using ValuesByField = std::map<std::string, FieldValues>;
 ValuesByField values_by_field(std::vector<ItemFields> const& items);
 
 kafka::ReadOptions draft_read_options();
-// Throws a UserError that quotes the first error.
+// Parses the draft as a scenario. Throws a UserError that quotes the first error.
 kafka::Scenario read_draft(DraftJson const& json, std::vector<std::string> const& settings = {});
 
 struct ProbeOptions {
@@ -101,7 +107,7 @@ void read_probe_recording(Probe& probe);  // A step of run_probe().
 // Adds the strings and integers of a JSON text as PREFIX/POINTER. It ignores any other text.
 void add_json_fields(std::string const& prefix, std::string const& text, ItemFields& fields);
 
-// Discarded if the text is not JSON, or is nested too deeply.
+// Parses JSON. The result is_discarded() if the text is not JSON, or is nested too deeply.
 DraftJson parse_shallow_json(std::string const& text);
 
 // The last part of a location in lower case, without punctuation: "orderid" for "json:/order_id".

@@ -1,4 +1,4 @@
-// Reads the calls, lines, failures and writes of a probe from its recording.
+// Reads the calls, lines, failures and writes of a probe (see probe.h) from its recording.
 #include <algorithm>
 #include <any>
 #include <iterator>
@@ -45,7 +45,7 @@ void add_probed_call(std::string const& request, std::string const& received, Pr
     probe.calls.push_back(std::move(call));
 }
 
-// The errors with which PostgreSQL and MariaDB refuse a login. MariaDB accepts every user.
+// Records the user or database that PostgreSQL or MariaDB refused. MariaDB accepts every user.
 void add_refused_login(std::string const& service, std::string_view bytes, Probe& probe)
 {
     static importer::Pattern const user(R"re(\x00VFATAL\x00C28000\x00M[^"]*"([\w.-]+)")re");
@@ -57,8 +57,8 @@ void add_refused_login(std::string const& service, std::string_view bytes, Probe
         probe.unknown_databases.emplace(service, (*name)[1]);
 }
 
-// SQLSTATE class 42, in PostgreSQL's or MariaDB's form. The migrations of a second start may find
-// their objects.
+// Counts the errors for a wrong syntax or a missing object (SQLSTATE class 42). "Already exists"
+// does not count, because a restarted program may repeat its migrations.
 void add_statement_error(std::string_view bytes, ProbedProgram& client)
 {
     static importer::Pattern const error(R"((?:\x00VERROR\x00C42(?:601|703|883|P01)\x00M)"
@@ -69,7 +69,7 @@ void add_statement_error(std::string_view bytes, ProbedProgram& client)
     }
 }
 
-// Or a blank line. They would push the error out of the last lines.
+// Also true for a blank line. Such lines would push the error out of ProbedProgram::last_lines.
 bool is_stack_frame(std::string_view line)
 {
     static importer::Pattern const frame(R"(\s+(?:at\s|File\s"|'?/|\.\.\.\s\d).*|-\s/.*|[\s^~]*)");
@@ -148,7 +148,8 @@ private:
         }
     }
 
-    // Programs with the same command and groups share their work, so one stands for all.
+    // The first program with the same command and groups. They share their work, so it stands for
+    // all.
     std::string first_replica(std::string const& name) const
     {
         auto const identity = [&](std::string const& workload_name) {
@@ -213,7 +214,8 @@ private:
             probe_.writers.on_statement(first_replica(client), server, input.bytes, input.time);
     }
 
-    // A program with a restart policy may rely on it to wait for another one.
+    // Records that a program has failed. One with a restart policy may fail twice, because it may
+    // rely on restarts to wait for another program.
     void on_failure(kafka::ExternalInput const& input)
     {
         constexpr int tolerated = 2;
@@ -223,7 +225,7 @@ private:
             return program(input).last_lines.clear();
         program(input).failure = kafka::serving::exit_status_text(input.status);
         if (!restarts)
-            stop_time_ = input.time;  // The others are stopped now.
+            stop_time_ = input.time;  // The other programs are stopped now.
     }
 
     ProbedProgram& program(kafka::ExternalInput const& input)
@@ -233,17 +235,17 @@ private:
 
     Probe& probe_;
     kafka::Scenario const& scenario_;
-    std::vector<kafka::Workload> workloads_;               // By client.
-    std::map<std::string, std::set<std::string>> groups_;  // By program.
+    std::vector<kafka::Workload> workloads_;               // By client index.
+    std::map<std::string, std::set<std::string>> groups_;  // The consumer groups of each program.
     kafka::Names names_;
-    std::string receiver_;  // Of the calls.
+    std::string receiver_;  // The program that receives the HTTP calls.
     sim::Instant input_start_;
     sim::Instant stop_time_;
     std::set<std::pair<kafka::ExternalInput::Kind, std::uint32_t>> started_;
     std::map<std::uint32_t, int> failures_;
     std::map<kafka::ConnectionId, std::string> kafka_clients_;
     std::map<kafka::ConnectionId, std::string> stream_clients_;
-    std::map<kafka::ConnectionId, std::string> servers_;  // By stream.
+    std::map<kafka::ConnectionId, std::string> servers_;  // The server's name, by stream.
     std::map<kafka::ConnectionId, std::string> responses_;
 };
 

@@ -28,7 +28,7 @@ struct RepositoryMessage {
     }
 };
 
-// Any folder above the file may be the root of its imports.
+// Adds the message types of a .proto file. Any folder above it may be the root of its imports.
 void add_repository_messages(std::filesystem::path const& file,
                              std::vector<RepositoryMessage>& messages, ScenarioDraft& draft)
 try {
@@ -56,7 +56,8 @@ try {
     draft.remark(fmt::format("{} was not read: {}", file.string(), error.what()));
 }
 
-// Several messages often have the same fields. A lower number is a better name for the topic.
+// Rates how well a message's name fits the topic; lower is better. The name decides because several
+// messages often have the same fields.
 std::pair<int, std::size_t> message_name_distance(std::string const& topic, std::string const& name)
 {
     int missing = 0;

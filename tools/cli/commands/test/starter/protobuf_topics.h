@@ -1,4 +1,5 @@
-// Finds the message types of topics without a registry in the repository's .proto files.
+// Searches the repository's .proto files for the message types of topics that use no schema
+// registry. See probe.h for probes and drafts.
 #pragma once
 
 #include <string>

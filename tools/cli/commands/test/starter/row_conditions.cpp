@@ -14,7 +14,8 @@ namespace odradek::cli {
 
 namespace {
 
-// A probe without faults rarely shows these outcomes. Like a dead letter, they are no silent loss.
+// Row states that report a failure, which a probe without faults rarely shows. Like a dead letter,
+// such a row is not a silent loss.
 constexpr char const* failure_states =
     "fail|error|reject|declin|denied|cancel|expired|refund|dead|dlq|out.of|insufficient";
 
@@ -38,7 +39,7 @@ bool is_plain_row_value(std::string const& value)
     return plain.matches(value) && !contains_env_secret(value);
 }
 
-// Empty unless the store has SQL.
+// The column's SQL expression, or an empty string if the database does not use SQL.
 std::string sql_column(ProbedStore const& table, std::string const& column)
 {
     static importer::Pattern const selected(R"(SELECT\s(\S+)\sFROM\s)");
@@ -46,7 +47,8 @@ std::string sql_column(ProbedStore const& table, std::string const& column)
     return std::string{name ? (*name)[1] : ""};
 }
 
-// CONCAT turns an enumeration into text, and only MariaDB's names have backquotes.
+// An SQL test that the column matches a pattern. CONCAT turns an enumeration into text, and
+// backquotes identify MariaDB.
 std::string sql_pattern_test(std::string const& name, std::string const& pattern)
 {
     return fmt::format("CONCAT({}) {} '{}'", name, name.starts_with('`') ? "RLIKE" : "~*", pattern);
@@ -71,9 +73,9 @@ std::size_t filled_row_count(ProbedStore const& table, std::string const& column
 RowCondition other_value_condition(ProbedStore const& table, std::string const& column,
                                    std::string const& value)
 {
-    DraftJson forms = DraftJson::array({value});  // A probe has no types.
-    if (DraftJson const typed = parse_shallow_json(value); !typed.is_discarded())
-        forms.push_back(typed);
+    DraftJson forms = DraftJson::array({value});  // A probe reads all values as text.
+    if (DraftJson const parsed = parse_shallow_json(value); !parsed.is_discarded())
+        forms.push_back(parsed);
     std::string const name = sql_column(table, column);
     bool const is_boolean = forms.back().is_boolean();  // PostgreSQL's CONCAT abbreviates it.
     return {fmt::format("its {} does not stay {}", column, value),
@@ -81,8 +83,10 @@ RowCondition other_value_condition(ProbedStore const& table, std::string const& 
             {{column, {{"$nin", forms}}}}};
 }
 
-// The rows of the schema have no input. Empty if there are none, or they cannot be excluded.
-std::string own_rows_condition(std::string_view column, FieldValues const& ids, FieldValues others)
+// An SQL condition that excludes the rows which no input caused, such as seed data. Empty if there
+// are none, or they cannot be excluded.
+std::string input_rows_condition(std::string_view column, FieldValues const& ids,
+                                 FieldValues others)
 {
     constexpr std::size_t max_excluded = 20;
     std::erase_if(others, [&](std::string const& value) { return ids.contains(value); });
@@ -191,7 +195,7 @@ DraftJson table_endpoint(ProbedStore const& table, std::string const& column,
     std::string query = table.queries.at(column);
     std::string const name = sql_column(table, column);
     std::vector<std::string> conditions{
-        own_rows_condition(name, ids, values_by_field(table.items)[column]),
+        input_rows_condition(name, ids, values_by_field(table.items)[column]),
         condition ? condition->sql : ""};
     std::erase(conditions, "");
     if (!name.empty() && !conditions.empty())

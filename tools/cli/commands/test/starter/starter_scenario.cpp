@@ -137,7 +137,7 @@ void print_starter_list(std::string const& label, Values const& values)
     print_starter_row(label, fmt::format("{}", fmt::join(values, ", ")));
 }
 
-// Also copies the remarks into the scenario.
+// Prints the draft for the user, and copies its remarks into the scenario.
 void print_draft(ScenarioDraft& draft, ProgramArguments const& programs)
 {
     for (auto const& entry : draft.json["workloads"].items())
@@ -181,7 +181,8 @@ void require_built_programs(ScenarioDraft& draft, ProgramArguments const& progra
                     "NAME=COMMAND or --without NAME"};
 }
 
-// An orderly shutdown can follow the error with many lines.
+// Prints the last lines, and earlier errors too, because an orderly shutdown can follow it with
+// many lines.
 void print_log_excerpt(std::span<std::string const> lines, std::size_t tail)
 {
     static importer::Pattern const error(R"((?i)(?:error|exception|fatal|panic|failed)\b)");
@@ -222,7 +223,7 @@ void print_findings(StarterFindings const& found, ScenarioDraft const& draft)
         if (notice.name == saved_secret_notice || notice.name == "host-unreachable" ||
             notice.name == "request-rejected")
             print_starter_row("warning", notice.what);
-    for (int number = 0; ProposedFlow const& flow : found.flows)  // As a result numbers them.
+    for (int number = 0; ProposedFlow const& flow : found.flows)  // Numbered as in a test result.
         print_starter_row(found.flows.size() == 1 ? "flow" : fmt::format("flow {}", ++number),
                           fmt::format("each {} {} reaches the {}", flow.json.value("name", ""),
                                       flow.source.empty()
@@ -305,7 +306,7 @@ ExitCode write_starter_scenario(SweepArguments const& arguments, StarterArgument
     ProgramArguments const programs = with_project_tools(arguments.programs, draft);
     require_built_programs(draft, programs);
     apply_starter_settings(draft, settings);
-    if (!arguments.files.empty())  // It refuses the file's commands without --allow-programs.
+    if (!arguments.files.empty())  // Without --allow-programs, `test` refuses commands from a file.
         choose_programs(programs, read_draft(draft.json), {});
     FileVersions const files = file_versions(draft.root);
     StarterFindings found;

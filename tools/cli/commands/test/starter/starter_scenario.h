@@ -1,5 +1,6 @@
-// `odradek test compose.yaml` and `odradek test -- COMMAND`: starts the system without faults,
-// follows an example input through it, and writes a scenario with flows.
+// The starter (`odradek test compose.yaml` or `odradek test -- COMMAND`) writes a first scenario
+// for the user's system. It runs the system without faults, follows an example input through it,
+// and adds flows: checks that each input yields an output with the same ID.
 #pragma once
 
 #include "tools/cli/host/exit_code.h"
@@ -20,11 +21,12 @@ struct StarterArguments {
 
 void add_starter_options(Options& options, StarterArguments& starter);
 
-// Throws a UserError if the starter's options come with a scenario.
+// True if the arguments ask for a starter scenario instead of a test. Throws a UserError if the
+// starter's options come with a scenario.
 bool selects_starter(SweepArguments const& arguments, StarterArguments const& starter);
 
-// Overwrites nothing. It has tested nothing either, so it never returns ExitCode::held. `settings`
-// are those of --schema-registry and the security options.
+// Overwrites no file, and never returns ExitCode::held (passed), because no test has run.
+// `settings` are the --set arguments that --schema-registry and the security options stand for.
 ExitCode write_starter_scenario(SweepArguments const& arguments, StarterArguments const& starter,
                                 std::vector<std::string> const& settings);
 

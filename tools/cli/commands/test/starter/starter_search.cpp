@@ -28,7 +28,8 @@ std::string one_line_json(DraftJson const& json)
     return json.dump(-1, ' ', false, DraftJson::error_handler_t::replace);
 }
 
-// The progress line would cut a long example before the fields in which its variants differ.
+// Describes a variant of the example for the progress line. A long example is reduced to its unique
+// fields, because the line would be cut before them.
 std::string variant_text(DraftJson const& example)
 {
     constexpr std::size_t max_whole_bytes = 60;
@@ -90,7 +91,8 @@ public:
     }
 
 private:
-    // The next probes do not pause them, so the user must not have to wait for the remarks.
+    // Warns at once, not only in the final remarks, because later probes do not pause these
+    // producers and may be slow.
     void warn_of_fast_producers()
     {
         for (std::string const& name : found_.probe.paused_producers) {
@@ -120,7 +122,8 @@ private:
             draft_.json["tags"].push_back(std::string{unchecked_tag} + name);
     }
 
-    // The first probe has read the env files.
+    // Replaces secrets in the example with variables, or refuses the example. Call it after the
+    // first probe, which reads the env files.
     void remove_secrets_from_example()
     {
         std::string rest = example_.record;
@@ -149,7 +152,8 @@ private:
         return workload;
     }
 
-    // The user has permitted the draft's commands. The probes add only databases and queries.
+    // Runs one probe. It may allow programs, because the user has permitted the draft's commands,
+    // and probes add only databases and queries.
     Probe probe(std::string const& subject, DraftJson const& json, std::uint64_t seed) const
     {
         if (!is_quiet_)
@@ -159,7 +163,7 @@ private:
         permitted.allow_programs = true;
         Watch watch{interrupted_flag()};
         std::future<void> printer;
-        std::promise<void> end;  // Its destruction stops the printer.
+        std::promise<void> end;  // Destroying it stops the printer.
         if (!is_quiet_)
             printer = std::async(std::launch::async, print_probe_progress, end.get_future(),
                                  std::cref(watch));
@@ -178,7 +182,8 @@ private:
         return json;
     }
 
-    // The input stops after a quarter of the time, so that delayed outputs are seen too.
+    // Repeats a probe until it finds nothing more to add to the draft. The input stops after a
+    // quarter of the time, so that delayed outputs are seen too.
     void probe_until_complete(std::string const& subject, DraftJson const& input,
                               std::int64_t seconds)
     {
@@ -202,7 +207,7 @@ private:
         }
     }
 
-    // Returns the successful calls.
+    // Probes with the request as input, and returns the successful calls.
     std::vector<ProbedCall> call(importer::CurlRequest const& request, DraftJson changes,
                                  std::int64_t seconds)
     {
@@ -213,7 +218,7 @@ private:
         probe_until_complete(title + variant, caller_.workload(changes), seconds);
         std::vector<ProbedCall> calls = found_.probe.calls;
         auto const failed = std::ranges::find_if_not(calls, &ProbedCall::has_succeeded);
-        found_.obstacle = calls.empty()           ? title + " was not sent: " + reason(found_.probe)
+        found_.obstacle = calls.empty() ? title + " was not sent: " + failure_reason(found_.probe)
                           : failed == calls.end() ? ""
                           : failed->status == 0
                               ? title + " got no response."
@@ -268,13 +273,15 @@ private:
         for (ProbedStore const& store : found_.probe.stores)
             if (store.service.empty() && store.name == topic && !found_.probe.has_failed_program())
                 for (ItemFields const& item : store.items) {
-                    bool const is_ours = item.contains("key") && item.at("key").starts_with("7300");
-                    (is_ours ? input.items : input.others).push_back(item);
+                    bool const is_example =
+                        item.contains("key") && item.at("key").starts_with("7300");
+                    (is_example ? input.items : input.others).push_back(item);
                 }
         return input;
     }
 
-    // A message of gRPC can also fit a JSON record, so Protobuf gets only the first attempt.
+    // Finds the flows of an example record. A gRPC message type can also fit a JSON record, so
+    // Protobuf gets only the first attempt.
     void follow_record()
     {
         draft_.add_topic(example_.topic, draft_.default_partitions);
@@ -305,8 +312,8 @@ private:
         return propose_flows(input, found_.probe, draft_);
     }
 
-    // Keeps the variant with the most flows. An ID that reaches no consumer's output, such as that
-    // of a response, is worth one more attempt. Without a flow, it keeps the unchanged example.
+    // Probes the variants of the example, and keeps the one with the most flows, or else the
+    // unchanged example. If the flows leave a consumer unchecked, it tries one more variant.
     void try_variants(std::vector<DraftJson> const& variants, DraftJson const& unchanged,
                       std::function<FlowInput(DraftJson const&)> const& send)
     {
@@ -347,7 +354,8 @@ private:
                 "with {id} or {uuid}, or write the flow yourself.";
     }
 
-    // The high rate leaves items in flight, even if their receiver needs the database too.
+    // Crashes the databases to find dead-letter topics. The high rate leaves items in flight, even
+    // if the program that accepts them needs the database too.
     void find_dead_letters()
     try {
         if (std::ranges::none_of(found_.probe.programs,
@@ -373,8 +381,8 @@ private:
                       "to the flows as \"deadLetter\".");
     }
 
-    // Empty if the run passed.
-    static std::string reason(Probe const& probe)
+    // The reason why the probe failed, or an empty string if it passed.
+    static std::string failure_reason(Probe const& probe)
     {
         kafka::RunResult const& result = probe.run.record.result;
         if (probe.run.record.outcome == Outcome::held)
@@ -383,23 +391,26 @@ private:
                                          : result.violations.front().what;
     }
 
-    // Another seed and twice the inputs show a coincidence.
+    // Tests the flows, and returns the failure or an empty string. Another seed and twice the
+    // inputs expose a match that was a coincidence.
     std::string verify(std::string const& subject, std::vector<ProposedFlow> const& flows) const
     {
         DraftJson json = draft_.json;
         json["run"]["duration"] = after_start(30);
         for (ProposedFlow const& flow : flows)
             json["application"]["flows"].push_back(flow.json);
-        return reason(probe(subject, json, 2));
+        return failure_reason(probe(subject, json, 2));
     }
 
-    // The flows before a broken consumer would pass, although it loses every item.
+    // Adds the flows that pass without faults to the draft. It adds none if a consumer's SQL keeps
+    // failing: the flows before that consumer would pass, although it loses every item.
     void keep_flows_that_hold()
     {
-        constexpr std::size_t frequent = 20;  // Of 30 inputs.
+        // Failed statements; a probe has 30 inputs.
+        constexpr std::size_t min_failed_statements = 20;
         for (auto const& [name, program] : found_.probe.programs)
             if ((program.fetches || found_.flows.empty()) &&
-                program.invalid_statements >= frequent) {
+                program.invalid_statements >= min_failed_statements) {
                 found_.flows.clear();
                 found_.obstacle = fmt::format(
                     "The SQL of {0} fails even without faults. That is a bug, unless its tables "
@@ -413,13 +424,14 @@ private:
             found_.obstacle = "The test fails even without faults: " + failure;
             bool const is_only = found_.flows.size() == 1;
             std::erase_if(found_.flows, [&](ProposedFlow const& flow) {
-                std::string const own = is_only ? failure : verify("the " + flow.store, {flow});
-                if (!own.empty())
+                std::string const flow_failure =
+                    is_only ? failure : verify("the " + flow.store, {flow});
+                if (!flow_failure.empty())
                     draft_.remark(
                         fmt::format("The flow {}to the {} does not hold without faults: {}",
                                     flow.source.empty() ? "" : "from the " + flow.source + " ",
-                                    flow.store, own));
-                return !own.empty();
+                                    flow.store, flow_failure));
+                return !flow_failure.empty();
             });
         }
         if (!found_.flows.empty())
@@ -434,7 +446,7 @@ private:
     bool is_quiet_;
     SlowRunListener slow_run_printer_{is_quiet_ ? nullptr : make_slow_run_printer()};
     std::string sender_;          // The name of the example's workload.
-    std::int64_t start_{0};       // Of the input, in seconds.
+    std::int64_t start_{0};       // The time of the first input, in seconds.
     std::int64_t extra_wait_{0};  // For the outputs of a slow consumer, in seconds.
     ExampleCaller caller_;
     StarterFindings found_;

@@ -1,5 +1,5 @@
-// The starter's sequence of probes: until the programs stay up, then with the example input, and
-// last with the proposed flows.
+// Searches for a starter scenario's flows (see flow_proposal.h) with a series of probes (see
+// probe.h): first until the programs stay up, then with the example input, and last with the flows.
 #pragma once
 
 #include "tools/cli/commands/test/starter/example_input.h"
@@ -7,6 +7,7 @@
 
 namespace odradek::cli {
 
+// The user's example input: HTTP requests, or a record for a topic.
 struct StarterExample {
     std::vector<importer::CurlRequest> requests;
     std::size_t logins{0};  // This many of the requests come first and run once.
@@ -15,7 +16,7 @@ struct StarterExample {
 };
 
 struct StarterFindings {
-    Probe probe;  // The most informative one.
+    Probe probe;  // The most informative probe.
     std::vector<ProposedFlow> flows;
     std::string obstacle;  // The reason if there is no flow.
 };

@@ -6,7 +6,7 @@
 
 namespace odradek::cli {
 
-// Without its database, schema and quotes.
+// The table's name in lower case, without its database, schema and quotes.
 static std::string plain_table_name(std::string_view name)
 {
     std::string plain = kafka::lower(name.substr(name.find_last_of("/.") + 1));
@@ -33,7 +33,7 @@ void StoreWriters::on_produce(std::string const& program, std::set<std::string> 
     is_published_ = true;
 }
 
-// In SQL, or as the first element of a MongoDB command.
+// Finds the written table in SQL, or in the first element of a MongoDB command.
 void StoreWriters::on_statement(std::string const& program, std::string const& service,
                                 std::string_view bytes, sim::Instant time)
 {
@@ -54,7 +54,8 @@ void StoreWriters::on_response(std::string const& program, sim::Instant time)
     last_responses_[program] = time;
 }
 
-// Any client may have written through a procedure, or a statement that it prepared at its start.
+// If no statement names the store, all clients count as its writers: any of them may have used a
+// procedure, or a statement that it prepared at its start.
 StoreWriters::Store StoreWriters::writers_of(ProbedStore const& store) const
 {
     if (!servers_.contains(store.service))
@@ -65,7 +66,8 @@ StoreWriters::Store StoreWriters::writers_of(ProbedStore const& store) const
     return found != server.stores.end() ? found->second : Store{server.clients, {}};
 }
 
-// The receiver of a call may publish a record and then write, before it responds.
+// True if the program writes as a result of consuming. Order alone does not show this: a program
+// that handles a call may publish a record and then write, before it responds.
 bool StoreWriters::writes_as_consumer(Writers const& writers, std::string const& service,
                                       std::string const& program) const
 {

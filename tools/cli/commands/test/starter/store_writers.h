@@ -1,4 +1,5 @@
-// Finds the programs that write each topic and table in a probe, from the bytes that they send.
+// Finds the programs that write each store (a topic or table) in a probe (see probe.h), from the
+// bytes that they send.
 #pragma once
 
 #include <map>
@@ -12,7 +13,7 @@ namespace odradek::cli {
 
 struct ProbedStore;
 
-// It must be given only the traffic from the first input on, in its order.
+// Pass it only the traffic from the first input on, in time order.
 class StoreWriters {
 public:
     void on_example_record() { is_published_ = true; }
@@ -25,15 +26,16 @@ public:
     // True if the store gets its items only from this program, after it has consumed them.
     bool is_filled_by(ProbedStore const& store, std::string const& consumer) const;
     bool is_updated_by(ProbedStore const& table, std::string const& consumer) const;
+    // True if the program has responded to the example's HTTP calls.
     bool is_receiver(std::string const& program) const { return last_responses_.contains(program); }
     bool writes_tables(std::string const& consumer) const;
-    // True if statements had this text only after the first record.
+    // True if database statements had this text only after the first Kafka record was produced.
     bool is_later_value(std::string const& value) const;
     // True if a program removed elements from this Redis key, as from a queue or a capped list.
     bool is_trimmed(std::string const& key) const;
 
 private:
-    // For each writer, whether its first write followed the first record.
+    // For each writing program, whether its first write followed the first Kafka record.
     using Writers = std::map<std::string, bool>;
     struct Store {
         Writers inserters;
@@ -42,18 +44,20 @@ private:
     struct Server {
         std::map<std::string, Store> stores;
         Writers clients;
-        std::set<std::string> background_clients;  // They also used it right after a response.
+        // Programs that used the server right after a response.
+        std::set<std::string> background_clients;
     };
 
+    // Records that the program used the server.
     Server& use(std::string const& program, std::string const& service, sim::Instant time);
     Store writers_of(ProbedStore const& store) const;
     bool writes_as_consumer(Writers const& writers, std::string const& service,
                             std::string const& program) const;
 
-    bool is_published_{false};
+    bool is_published_{false};               // The first Kafka record has been produced.
     std::map<std::string, Server> servers_;  // Kafka has the empty name.
-    std::map<std::string, sim::Instant> last_responses_;
-    std::string earlier_statements_;
+    std::map<std::string, sim::Instant> last_responses_;  // By program.
+    std::string earlier_statements_;                      // Sent before the first Kafka record.
     std::string later_statements_;
 };
 
