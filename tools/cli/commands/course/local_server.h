@@ -15,7 +15,7 @@ using WebRequest = web::Request;
 using WebResponse = web::Response;
 
 // Serves until `stop` is set, calling `handler` on several threads. Port 0 selects a free port, and
-// `ready` receives the bound port. Throws a UserError (74) if the port is in use.
+// `ready` receives the bound port. Throws a UserError with exit code 74 if the port is in use.
 void serve_locally(std::uint16_t port, std::function<void(std::uint16_t)> const& ready,
                    std::function<WebResponse(WebRequest const&)> const& handler,
                    std::atomic<bool> const& stop);

@@ -38,7 +38,7 @@ private:
     std::map<std::string, Group> groups_;
     std::map<std::uint32_t, std::string> group_by_client_;
     kafka::OffsetStore offsets_;  // Holds the pending offsets of open transactions.
-    std::uint64_t position_{0};
+    std::uint64_t position_{0};   // Orders the commits in `offsets_`, as log offsets would.
 };
 
 // Tracks group membership over time. The log does not record the author of a commit, so a commit to
@@ -50,7 +50,8 @@ public:
 
 private:
     std::map<std::uint32_t, std::string> group_by_client_;
-    std::map<std::string, std::map<std::uint32_t, std::int32_t>> members_;  // Generations.
+    // Each member's generation, by group and client.
+    std::map<std::string, std::map<std::uint32_t, std::int32_t>> members_;
 };
 
 }  // namespace odradek::cli

@@ -163,7 +163,7 @@ bool Journal::Facts::try_add(ReplicaChanges const& replica_changes)
         for (std::string const& bytes : log.batches)
             if (auto const batch = kafka::BatchReader(bytes).next())
                 for (kafka::Observation& observation :
-                     coordinators.written(log.broker, log.partition.partition, *batch))
+                     coordinators.state_changes_in(log.broker, log.partition.partition, *batch))
                     add_observation(now, since, std::move(observation));
     if (is_internal(log.partition.topic))
         return true;

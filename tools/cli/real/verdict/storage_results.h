@@ -1,5 +1,5 @@
-// The result tables and final metrics of a real run's tiers and log directories. They are a subset
-// of a simulated run's, with the same keys.
+// The result tables and final metrics of a real run's tiered storage and log directories. They are
+// a subset of a simulated run's, with the same keys.
 #pragma once
 
 #include <cstdint>

@@ -8,9 +8,9 @@
 
 namespace odradek::cli {
 
-std::vector<kafka::Observation> TransactionFacts::written(kafka::BrokerId coordinator,
-                                                          std::int32_t partition,
-                                                          kafka::BatchInFile const& batch)
+std::vector<kafka::Observation> TransactionFacts::state_changes_in(kafka::BrokerId coordinator,
+                                                                   std::int32_t partition,
+                                                                   kafka::BatchInFile const& batch)
 {
     std::vector<kafka::Observation> observations;
     if (batch.control())
@@ -22,7 +22,7 @@ std::vector<kafka::Observation> TransactionFacts::written(kafka::BrokerId coordi
             continue;
         auto const id = nlohmann::json::parse(in_file.key).at("transactionalId").get<std::string>();
         if (!in_file.value) {
-            ids_.erase(id);
+            latest_state_by_id_.erase(id);
             continue;
         }
         auto const value = nlohmann::json::parse(*in_file.value);
@@ -36,7 +36,7 @@ std::vector<kafka::Observation> TransactionFacts::written(kafka::BrokerId coordi
         event.producer_epoch = value.at("producerEpoch").get<std::int16_t>();
         for (auto const& topic : value.at("transactionPartitions"))
             event.partitions += topic.at("partitionIds").size();
-        auto const [known, is_new] = ids_.try_emplace(id, event);
+        auto const [known, is_new] = latest_state_by_id_.try_emplace(id, event);
         if (!is_new)
             event.from = std::exchange(known->second, event).to;
         observations.emplace_back(std::move(event));
@@ -56,8 +56,9 @@ std::optional<kafka::Observation> TransactionFacts::observe(kafka::Observation c
     if (ended == nullptr || ended->error == kafka::Error::none)
         return std::nullopt;
     auto const id = id_by_client_.find(ended->client);
-    auto const known = id == id_by_client_.end() ? ids_.end() : ids_.find(id->second);
-    if (known == ids_.end())
+    auto const known = id == id_by_client_.end() ? latest_state_by_id_.end()
+                                                 : latest_state_by_id_.find(id->second);
+    if (known == latest_state_by_id_.end())
         return std::nullopt;
     kafka::TransactionStateChanged const& last = known->second;
     return kafka::EndRefused{last.broker,      last.coordinator_epoch, id->second,

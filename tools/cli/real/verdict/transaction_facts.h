@@ -18,15 +18,17 @@ inline constexpr char const* transaction_log_name = "__transaction_state";
 class TransactionFacts {
 public:
     // The state changes in a batch that a coordinator wrote to __transaction_state.
-    std::vector<kafka::Observation> written(kafka::BrokerId coordinator, std::int32_t partition,
-                                            kafka::BatchInFile const& batch);
+    std::vector<kafka::Observation> state_changes_in(kafka::BrokerId coordinator,
+                                                     std::int32_t partition,
+                                                     kafka::BatchInFile const& batch);
     // Infers EndRefused from a client's report that its transaction ended with an error.
     std::optional<kafka::Observation> observe(kafka::Observation const& observation);
 
 private:
-    std::map<std::string, kafka::TransactionStateChanged> ids_;  // Latest, by transactional.id.
-    std::map<std::uint32_t, std::string> id_by_client_;          // The transactional.id, by client.
-    std::map<std::uint32_t, std::int16_t> epochs_;               // The producer epoch, by client.
+    // By transactional.id.
+    std::map<std::string, kafka::TransactionStateChanged> latest_state_by_id_;
+    std::map<std::uint32_t, std::string> id_by_client_;  // The transactional.id, by client.
+    std::map<std::uint32_t, std::int16_t> epochs_;       // The producer epoch, by client.
 };
 
 }  // namespace odradek::cli

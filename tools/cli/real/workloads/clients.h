@@ -55,7 +55,7 @@ private:
 
     ClusterHost& host_;
     std::string log_;
-    std::vector<std::unique_ptr<HostedProcess>> processes_;  // The first has the admin.
+    std::vector<std::unique_ptr<HostedProcess>> processes_;  // The first runs the admin client.
     std::map<std::string, std::size_t> pausable_;            // Index into processes_, by client.
     std::vector<nlohmann::json> output_;
     std::int64_t last_command_id_{0};

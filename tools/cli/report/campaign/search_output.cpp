@@ -121,7 +121,7 @@ Table search_table(std::vector<VariantRuns> const& variants)
             continue;
         SearchCounts const counts = combined_counts(variant.runs);
         TableRow& row = table.rows.emplace_back();
-        row.group = variant.group;
+        row.group = variant.comparison_set;
         row.cells.emplace_back(variant.name);
         for (std::uint64_t const count :
              {std::uint64_t{complete_count(variant.runs)}, counts.runs, counts.failed_runs,

@@ -26,7 +26,7 @@ static TableRow test_table_row(VariantRuns const& variant)
     return {{variant.name, static_cast<std::int64_t>(variant.runs.size()), failed, inconclusive,
              cell(total.inputs), cell(total.outputs),
              is_missing_known ? cell(total.missing) : TableCell{}, cell(total.duplicated)},
-            variant.group,
+            variant.comparison_set,
             variant.run};
 }
 

@@ -32,6 +32,7 @@ public:
     // Called in the main process, in this order. A discarded run was started, but does not count.
     virtual void discard(std::size_t /*run*/) const {}
     virtual std::vector<std::size_t> choose_reruns(RunsDone const& done) const = 0;
+    // Records in `first` how its rerun, `second`, differs from it.
     virtual void compare(RunRecord& first, RunRecord const& second) const = 0;
     virtual void finish(RunsDone const& /*done*/) const {}
 };

@@ -14,8 +14,8 @@ namespace odradek::cli {
 
 struct CauseCount {
     std::optional<kafka::explain::Cause> cause;  // Without one, failures are grouped by name.
-    bool accepted{false};
-    std::vector<std::string> failures;  // As in FailureKind.
+    bool accepted{false};  // The scenario allows this cause, so it does not fail a run.
+    std::vector<std::string> failures;  // The names of the failed checks.
     std::uint64_t runs{0};
     std::uint64_t first_seed{0};
 

@@ -17,9 +17,9 @@ using Is = TableColumn::Is;
 using Better = TableColumn::Better;
 
 // The totals over a variant's runs. A `has_` flag is false if no run provided those values.
-struct VariantSums {
+struct VariantAggregates {
     ClientSum clients;
-    bool has_account{false};
+    bool has_record_counts{false};
     kafka::check::RecordAccount records;
     sim::Duration leaderless{};
     sim::Duration unwritable{};
@@ -31,7 +31,7 @@ struct VariantSums {
         for (kafka::ClientResult const& client : run.result.clients)
             clients.add(client);
         if (run.result.records) {
-            has_account = true;
+            has_record_counts = true;
             records += *run.result.records;
         }
         kafka::OutageResult const& outages = run.result.availability.outages;
@@ -51,7 +51,7 @@ struct VariantSums {
 
 struct VariantMetrics {
     std::size_t runs{0};
-    VariantSums sums;
+    VariantAggregates sums;
 };
 
 TableCell count_cell(std::uint64_t value) { return static_cast<std::int64_t>(value); }
@@ -61,9 +61,9 @@ TableCell latency_cell(VariantMetrics const& row, std::int64_t us)
     return row.sums.clients.acknowledged == 0 ? TableCell{} : TableCell{us * 1000};
 }
 
-TableCell account_cell(VariantMetrics const& row, std::uint64_t value)
+TableCell record_count_cell(VariantMetrics const& row, std::uint64_t value)
 {
-    return row.sums.has_account ? count_cell(value) : TableCell{};
+    return row.sums.has_record_counts ? count_cell(value) : TableCell{};
 }
 
 TableCell group_cell(VariantMetrics const& row, std::int64_t value)
@@ -71,14 +71,14 @@ TableCell group_cell(VariantMetrics const& row, std::int64_t value)
     return row.sums.has_groups ? TableCell{value} : TableCell{};
 }
 
-struct Criterion {
+struct MetricColumn {
     TableColumn column;
     TableCell (*cell)(VariantMetrics const&);
 };
 
-std::array<Criterion, 13> const& criteria()
+std::array<MetricColumn, 13> const& metric_columns()
 {
-    static std::array<Criterion, 13> const all{{
+    static std::array<MetricColumn, 13> const all{{
         {{"runs", "runs", Is::count, Better::neither},
          [](VariantMetrics const& row) { return count_cell(row.runs); }},
         {{"acked", "acknowledged", Is::count, Better::more},
@@ -86,9 +86,11 @@ std::array<Criterion, 13> const& criteria()
         {{"failed", "failed", Is::count, Better::less},
          [](VariantMetrics const& row) { return count_cell(row.sums.clients.failed); }},
         {{"lost", "lost", Is::count, Better::less},
-         [](VariantMetrics const& row) { return account_cell(row, row.sums.records.lost); }},
+         [](VariantMetrics const& row) { return record_count_cell(row, row.sums.records.lost); }},
         {{"duplicated", "doubled", Is::count, Better::less},
-         [](VariantMetrics const& row) { return account_cell(row, row.sums.records.duplicated); }},
+         [](VariantMetrics const& row) {
+             return record_count_cell(row, row.sums.records.duplicated);
+         }},
         {{"p50", "latencyP50", Is::time, Better::less},
          [](VariantMetrics const& row) { return latency_cell(row, row.sums.clients.p50_us); }},
         {{"p99", "latencyP99", Is::time, Better::less},
@@ -116,10 +118,10 @@ std::array<Criterion, 13> const& criteria()
 }
 
 // For a pipeline these two matter most, so they come first.
-void add_pipeline_columns(Table& table, std::vector<VariantSums> const& rows)
+void add_pipeline_columns(Table& table, std::vector<VariantAggregates> const& rows)
 {
     if (std::none_of(rows.begin(), rows.end(),
-                     [](VariantSums const& sums) { return sums.groups.has_pipelines; }))
+                     [](VariantAggregates const& sums) { return sums.groups.has_pipelines; }))
         return;
     table.columns.insert(
         table.columns.begin() + 1,
@@ -141,10 +143,10 @@ Table variants_table(std::vector<VariantRuns> const& variants)
 {
     Table table;
     table.columns.push_back({"", "variant", Is::text, Better::neither});
-    for (Criterion const& criterion : criteria())
-        table.columns.push_back(criterion.column);
+    for (MetricColumn const& metric : metric_columns())
+        table.columns.push_back(metric.column);
     std::size_t max_runs = 0;
-    std::vector<VariantSums> sums;
+    std::vector<VariantAggregates> sums;
     for (VariantRuns const& variant : variants) {
         VariantMetrics row;
         for (RunRecord const* run : variant.runs)
@@ -157,11 +159,11 @@ Table variants_table(std::vector<VariantRuns> const& variants)
             continue;
         sums.push_back(row.sums);
         TableRow& cells = table.rows.emplace_back();
-        cells.group = variant.group;
+        cells.group = variant.comparison_set;
         cells.run = variant.run;
         cells.cells.emplace_back(variant.name);
-        for (Criterion const& criterion : criteria())
-            cells.cells.push_back(criterion.cell(row));
+        for (MetricColumn const& metric : metric_columns())
+            cells.cells.push_back(metric.cell(row));
     }
     add_pipeline_columns(table, sums);
     if (max_runs > 1)

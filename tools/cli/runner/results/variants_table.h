@@ -1,4 +1,4 @@
-// A table that compares the results of a sweep's variants.
+// Builds a table that compares the counts and latencies of a sweep's variants (its configurations).
 #pragma once
 
 #include <cstddef>
@@ -14,7 +14,7 @@ namespace odradek::cli {
 struct VariantRuns {
     std::string name;
     std::vector<RunRecord const*> runs;
-    std::size_t group{0};              // Variants of one scenario are compared.
+    std::size_t comparison_set{0};     // Only variants with the same value are compared.
     std::optional<std::size_t> run{};  // The index of the variant's example run in a report.
 };
 

@@ -43,7 +43,7 @@ CallTable::CallTable() : handlers_(first_missing_number)
 
 void CallTable::add_untimed(std::string_view names, Handler const& handler)
 {
-    for (int const number : call_numbers(names))
+    for (int const number : syscall_numbers(names))
         handlers_.at(static_cast<std::size_t>(number)) = handler;
 }
 
@@ -61,7 +61,7 @@ try {
     if (number >= handlers_.size())
         return -ENOSYS;
     if (!handlers_[number])
-        throw unsupported("uses the system call " + call_name(call.number()));
+        throw unsupported("uses the system call " + syscall_name(call.number()));
     return handlers_[number](call);
 } catch (BadAddress) {
     return -EFAULT;
@@ -84,7 +84,7 @@ void handle_call(Machine& machine, Thread& thread)
 
 std::vector<sock_filter> const& traced_call_filter()
 {
-    static auto const filter = compile_call_filter(call_numbers(untraced_calls));
+    static auto const filter = compile_syscall_filter(syscall_numbers(untraced_calls));
     return filter;
 }
 

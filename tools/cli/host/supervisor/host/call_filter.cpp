@@ -14,14 +14,14 @@
 
 namespace odradek::supervisor {
 
-std::string call_name(long number)
+std::string syscall_name(long number)
 {
     std::unique_ptr<char, void (*)(void*)> const name(
         ::seccomp_syscall_resolve_num_arch(SCMP_ARCH_NATIVE, static_cast<int>(number)), std::free);
     return name ? name.get() : "number " + std::to_string(number);
 }
 
-std::vector<int> call_numbers(std::string_view names)
+std::vector<int> syscall_numbers(std::string_view names)
 {
     std::vector<int> numbers;
     std::istringstream words{std::string{names}};
@@ -36,7 +36,7 @@ std::vector<int> call_numbers(std::string_view names)
 }
 
 // seccomp_load() allocates, which the child of a process with threads must not do.
-std::vector<sock_filter> compile_call_filter(std::vector<int> const& untraced)
+std::vector<sock_filter> compile_syscall_filter(std::vector<int> const& untraced)
 {
     auto const check = [](int result) {
         errno = -result;

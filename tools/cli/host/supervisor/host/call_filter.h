@@ -9,11 +9,11 @@
 
 namespace odradek::supervisor {
 
-std::string call_name(long number);
+std::string syscall_name(long number);
 // `names` is separated by spaces.
-std::vector<int> call_numbers(std::string_view names);
+std::vector<int> syscall_numbers(std::string_view names);
 
 // Stops a thread at every system call except the given ones.
-std::vector<sock_filter> compile_call_filter(std::vector<int> const& untraced);
+std::vector<sock_filter> compile_syscall_filter(std::vector<int> const& untraced);
 
 }  // namespace odradek::supervisor

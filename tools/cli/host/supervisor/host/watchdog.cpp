@@ -52,7 +52,7 @@ std::string current_call_name(pid_t thread)
 {
     long number = -1;
     std::ifstream(fmt::format("/proc/{}/syscall", thread)) >> number;
-    return call_name(number);
+    return syscall_name(number);
 }
 
 }  // namespace
