@@ -203,7 +203,7 @@ void Cluster::after_event()
     if (parts_->waiting.any_for(node))
         Actions(*this).clients.send_queued(node);
     if (node == roster_.admin() && parts_->operators.has_pending_resets())
-        Actions(*this).clients.advance_resets();
+        Actions(*this).clients.advance_offset_resets();
     if (!engine_->running(node) && roster_.is_server(node))
         restart_after_exit(node);
     if (engine_->machine(node) != nullptr && engine_->running(node))

@@ -3,7 +3,7 @@ sources += files(
   'branch.cpp',
   'coverage.cpp',
   'data_loss_limit.cpp',
-  'landmarks.cpp',
+  'baseline_events.cpp',
   'moves.cpp',
   'plan.cpp',
   'search.cpp',

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "model/analysis/guided/landmarks.h"
+#include "model/analysis/guided/baseline_events.h"
 #include "model/analysis/guided/random.h"
 #include "model/scenario/scenario.h"
 

@@ -40,7 +40,7 @@ public:
     virtual ~ClientDriver() = default;
 
     virtual void send(NodeId client, Order command) = 0;
-    virtual void member_changed(NodeId /*client*/, bool /*starts*/) {}
+    virtual void trace_client_start_or_stop(NodeId /*client*/, bool /*starts*/) {}
 };
 
 class RestartDriver {

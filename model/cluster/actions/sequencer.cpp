@@ -255,10 +255,10 @@ void Sequencer::scale(Roster::Client const& client, bool wanted)
     ProcessStates::State const& process = state_.processes[client.node];
     bool const runs = processes_.is_running(client.node) && !process.stopping;
     if (wanted && !runs && !process.must_stay_down() && agenda_.now() >= client.start) {
-        drivers_.clients.member_changed(client.node, true);
+        drivers_.clients.trace_client_start_or_stop(client.node, true);
         processes_.start(client.node);
     } else if (!wanted && runs) {
-        drivers_.clients.member_changed(client.node, false);
+        drivers_.clients.trace_client_start_or_stop(client.node, false);
         processes_.shut_down(client.node);
     }
 }

@@ -12,7 +12,7 @@ void SimulatedClients::send(NodeId client, Order command)
     context_.observer.process_called();
 }
 
-void SimulatedClients::member_changed(NodeId client, bool starts)
+void SimulatedClients::trace_client_start_or_stop(NodeId client, bool starts)
 {
     context_.note(words::MemberChanged{client, starts});
 }
@@ -54,10 +54,10 @@ void SimulatedClients::reset_offsets(ResetOffsetsDetails const& details)
     if (names_share_group(context_.cluster, details.group))
         reset.for_share_group();
     admin_.begin(std::move(reset));
-    advance_resets();
+    advance_offset_resets();
 }
 
-void SimulatedClients::advance_resets()
+void SimulatedClients::advance_offset_resets()
 {
     // An intermediate request may fail without failing the step: the reset reports the outcome.
     std::optional<Asked> const step = admin_.attribute_to(std::nullopt);

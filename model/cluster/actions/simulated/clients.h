@@ -17,11 +17,11 @@ public:
 
     void send(NodeId client, Order command) override;
     // Only writes a trace event: a timeline step starts or stops the client.
-    void member_changed(NodeId client, bool starts) override;
+    void trace_client_start_or_stop(NodeId client, bool starts) override;
     void send_queued(NodeId client);
     void submit(AdminPlan plan);
     void reset_offsets(ResetOffsetsDetails const& details);
-    void advance_resets();  // Sends the next admin request of an offset reset in progress.
+    void advance_offset_resets();  // Sends the next admin request of an offset reset in progress.
     bool has_admin_work() const;
 
     // Attributes later requests and rejections to this timeline step. Returns the previous step.

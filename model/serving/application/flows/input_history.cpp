@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "model/serving/application/flows/failure_share.h"
+#include "model/serving/application/flows/failure_rate.h"
 
 namespace odradek::kafka::serving {
 

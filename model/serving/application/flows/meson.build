@@ -1,7 +1,7 @@
 sources += files(
-  'failure_share.cpp',
+  'failure_rate.cpp',
   'flow_checker.cpp',
-  'flow_review.cpp',
+  'flow_check_context.cpp',
   'id_location.cpp',
   'input_history.cpp',
   'item_stream.cpp',

@@ -2,7 +2,7 @@
 // their encoding, and that each has an input.
 #pragma once
 
-#include "model/serving/application/flows/flow_review.h"
+#include "model/serving/application/flows/flow_check_context.h"
 
 namespace odradek::kafka::serving {
 

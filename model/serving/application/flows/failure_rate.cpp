@@ -1,4 +1,4 @@
-#include "model/serving/application/flows/failure_share.h"
+#include "model/serving/application/flows/failure_rate.h"
 
 #include <algorithm>
 

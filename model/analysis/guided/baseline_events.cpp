@@ -1,4 +1,4 @@
-#include "model/analysis/guided/landmarks.h"
+#include "model/analysis/guided/baseline_events.h"
 
 namespace odradek::kafka::guided {
 

@@ -1,4 +1,4 @@
-#include "model/serving/application/flows/flow_review.h"
+#include "model/serving/application/flows/flow_check_context.h"
 
 #include <algorithm>
 
