@@ -203,7 +203,11 @@ void Metadata::refreshed(Env const& env)
     if (failures_ != 0)  // Metadata.failedUpdate
         without_progress_ = 0;
     last_attempt_ = env.now;
-    not_before_ = env.now + backoff(env);
+    // When the wait ends, Kafka draws again, and goes on waiting if that backoff is longer.
+    Duration wait = backoff(env);
+    for (Duration next = backoff(env); next > wait; next = backoff(env))
+        wait = next;
+    not_before_ = env.now + wait;
 }
 
 // How long to wait after a response or a failure. Without failures and with progress that is one

@@ -57,7 +57,8 @@ class Accounts(unittest.TestCase):
 
         given = healthy(timeline=[{"at": "10s", "do": "crash", "target": "brokers", "for": "34s"}])
         given["workloads"]["shop"]["config"] = {"delivery.timeout.ms": 2000,
-                                                "request.timeout.ms": 1000}
+                                                "request.timeout.ms": 1000,
+                                                "metadata.recovery.strategy": "none"}
         self.assertGreater(account(first_run(given, code=0), "shop")["rejected"], 100)
 
     def test_declared_aborts_do_not_excuse_timeouts(self):

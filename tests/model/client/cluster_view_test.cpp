@@ -39,16 +39,6 @@ TEST_CASE("the same epoch may bring news of the leader, but is no progress")
     CHECK_FALSE(view.leader_node(orders_0));
 }
 
-TEST_CASE("a rebootstrap forgets the leaders until the next update")
-{
-    ClusterView view;
-    view.update(test::metadata_of(3, 1, Epoch{5}));
-    view.rebootstrap(view.nodes());
-    CHECK_FALSE(view.leader_node(orders_0));
-    view.update(test::metadata_of(3, 1, Epoch{5}));
-    CHECK(view.leader_node(orders_0));
-}
-
 TEST_CASE("a topic deleted and created again starts its epochs anew")
 {
     ClusterView view;
@@ -110,6 +100,8 @@ TEST_CASE("the bootstrap addresses are asked until brokers are known")
     CHECK(view.nodes() == test::nodes(3));
     view.rebootstrap(test::nodes(1));
     CHECK(view.nodes() == test::nodes(1));
+    CHECK_FALSE(view.leader_node(orders_0));
+    view.update(test::metadata_of(3, 1));
     REQUIRE(view.leader_node(orders_0) != nullptr);
     CHECK(*view.leader_node(orders_0) == sim::NodeId{1});
 }
