@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from launcher import call, call_json, main
+from launcher import ROOT, call, call_json, first_run, main
 
 PRODUCER: dict = {"type": "producer", "topic": "t", "rate": "5/s", "start": "5s"}
 TRANSACTIONAL: dict = {**PRODUCER, "transactions": {"records": 10},
@@ -344,6 +344,36 @@ class Operators(Case):
         case["expect"] = {"metrics": [{"metric": "partition.isr", "labels": {"topic": "t"},
                                        "window": ["5s", "90s"], "min": {"min": 2}}]}
         self.assertEqual(self.result(with_zookeeper(case))["outcome"], "held")
+
+
+class ClientsAfterOutages(Case):
+    def test_send_blocks_in_some_seeds_while_all_brokers_are_down(self):
+        # After a rebootstrap, only the records that were already queued time out.
+        config = {"request.timeout.ms": 2000, "delivery.timeout.ms": 6000}
+        case = scenario(step(10, "crash", "brokers", 12), p={**PRODUCER, "config": config})
+        runs = call_json("run", case, "--seeds", 10)[1]["variants"][0]["runs"]
+        self.assertLess(min(per_client(run, "recordsFailed")["p"] for run in runs), 15)
+
+    def test_on_3_9_a_producer_that_loses_its_id_during_a_commit_cannot_abort(self):
+        # These counts are those of Kafka 3.9.1.
+        run = first_run(ROOT / "tests/real/differences/unmapped-producer-id.json")
+        self.assertEqual([per_client(run, field)["shop"]
+                          for field in ("recordsSent", "recordsAcknowledged")], [22, 19])
+        self.assertEqual({error for call, error in errors(run) if call != "attempt"},
+                         {"INVALID_PRODUCER_ID_MAPPING"})
+
+
+class Bounds(Case):
+    def test_an_isr_that_shrinks_for_a_few_milliseconds_fails_its_bound(self):
+        shrunk = {"metric": "partition.isr", "op": "==", "value": 1}
+        case = scenario(step(10, "pause", "broker:2"),
+                        {"when": shrunk, "do": "resume", "target": "broker:2"},
+                        topic={"assignment": {"0": [1, 2]}},
+                        config={"replica.lag.time.max.ms": 2000})
+        case["expect"] = {"metrics": [{"metric": "partition.isr", "window": ["8s", "20s"],
+                                       "min": {"min": 2}}]}
+        runs = call_json("run", case, "--seeds", 5)[1]["variants"][0]["runs"]
+        self.assertEqual({run["outcome"] for run in runs}, {"violated"})
 
 
 class Differences(Case):
