@@ -155,6 +155,8 @@ class SearchResults(unittest.TestCase):
         for finding in failures(result):
             self.assertEqual(finding["topics"], ["__consumer_offsets"])
         self.assertIn("min.insync.replicas=2", failures(result)[0]["remedy"]["change"])
+        # With the remedy, the topic is no longer weak.
+        self.assertEqual(failures(result)[0]["remedy"]["otherCombinations"], "not-searched")
 
     def test_topics_without_a_producer_share_the_finding_and_its_remedy(self):
         self.config["min.insync.replicas"] = 1

@@ -112,7 +112,11 @@ static std::optional<Reproduction> reproduce_in_one_run(Faults& faults, sim::Dur
                                                         Subject const& subject,
                                                         Context const& context)
 {
-    constexpr sim::Duration margin = 2_s;
+    // A later moment can follow a timer, whose phase differs between the scenarios.
+    bool const waits_again = std::any_of(faults.begin() + 1, faults.end(), [](Fault const& fault) {
+        return fault.moment.is_event();
+    });
+    sim::Duration const margin = waits_again ? context.space.duration : 2_s;
     Faults expected = faults;
     for (Fault& fault : expected)
         fault.at = fault.at + std::max(shift, 0_s) + margin;
