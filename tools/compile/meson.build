@@ -80,8 +80,8 @@ endforeach
 cold_level = as_library or profile != 'none' ? '1' : 'g'
 cold_level = optimization == '3' ? cold_level : optimization
 cold_optimization = 'optimization=' + cold_level
-# clang's -Og is its -O1, and its -O1 is about as fast as g++'s -O2 with the options below. The tests
-# and these units are not optimized at all, because no benchmark depends on them.
+# clang's -Og is its -O1, and its -O1 is about as fast as g++'s -O2 with the options below. The
+# tests and these units are not optimized at all, because no benchmark depends on them.
 is_clang_release = jumbo and cold_level == 'g' and optimization == '3' and cxx.get_id() == 'clang'
 unoptimized_units = ['runner', 'real']
 test_optimization = is_clang_release ? 'optimization=0' : cold_optimization
