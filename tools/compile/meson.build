@@ -80,10 +80,9 @@ endforeach
 cold_level = as_library or profile != 'none' ? '1' : 'g'
 cold_level = optimization == '3' ? cold_level : optimization
 cold_optimization = 'optimization=' + cold_level
-# clang's -Og is its -O1, and its -O1 is about as fast as g++'s -O2 with the options below. The
-# tests and these units are not optimized at all, because no benchmark depends on them.
+# clang's -O1, which is also its -Og, is about as fast as g++'s -O2 with the options below. Only the
+# tests use -O0: the linker could give the simulator a unit's unoptimized copy of a template.
 is_clang_release = jumbo and cold_level == 'g' and optimization == '3' and cxx.get_id() == 'clang'
-unoptimized_units = ['runner', 'real']
 test_optimization = is_clang_release ? 'optimization=0' : cold_optimization
 level_of = {}
 sources_at = {cold_level: as_library ? [] : main_source}
@@ -91,8 +90,6 @@ foreach row : units
   level = optimization != '3' or row[2] == 'g' ? cold_level : row[2]
   if is_clang_release and level == '2'
     level = '1'
-  elif is_clang_release and row[0] in unoptimized_units
-    level = '0'
   elif profile != 'none' and row[1] == 'model' and row[2] != 'g'
     level = 'profiled'
   endif
@@ -112,9 +109,8 @@ foreach dep : model_deps + cli_deps + format_deps
 endforeach
 target_at = {}
 foreach level, level_sources : sources_at
-  is_cold = level in [cold_level, '0'] and optimization == '3'
   target_at += {level: static_library('level_' + level, level_sources, generated_headers,
-    cpp_pch: 'precompiled' / (is_cold ? 'tools.h' : 'model.h'),
+    cpp_pch: 'precompiled' / (level == cold_level and optimization == '3' ? 'tools.h' : 'model.h'),
     cpp_args: jumbo_args + args_at.get(level, []),
     dependencies: header_deps,
     override_options: ['optimization=' + (level == 'profiled' ? '2' : level), 'unity=off'] +
