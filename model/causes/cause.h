@@ -35,7 +35,8 @@ struct Cause {
     // An occurrence of the violation that this cause explains.
     std::shared_ptr<check::Violation const> example{};
     // Set if the cause was found by reverting a setting. `expect.allow` cannot accept such a cause,
-    // but can name the violation or notice given here. Empty for a bound or final state.
+    // but can name the violation or notice given here. The string is empty for a bound or final
+    // state.
     std::optional<std::string> reverted_for{};
 };
 

@@ -1,6 +1,6 @@
-// Records each time that the faulty branch of a known Kafka bug changed behaviour (a hit). Also
-// tracks the links between partitions, groups and clients along which a hit can lead to a
-// violation.
+// Records each time that the faulty branch of a known Kafka bug changed behaviour (a hit; see
+// model/base/switches/hits.h). Also tracks the links between partitions, groups and clients along
+// which a hit can lead to a violation.
 #pragma once
 
 #include <map>

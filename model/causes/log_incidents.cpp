@@ -377,7 +377,8 @@ void LogIncidents::reload_producers(TopicPartition id, BrokerId broker)
 
 void LogIncidents::on_refusal(BatchRefused const& refusal)
 {
-    // A partition remembers five batches per producer, and a snapshot restores only one.
+    // A partition remembers five batches per producer, and a snapshot restores only one. This many
+    // more refill the five.
     constexpr std::int64_t refill = 4;
     Replica& replica = partitions_[refusal.partition].replicas[refusal.broker];
     if (refusal.error != Error::out_of_order_sequence_number ||

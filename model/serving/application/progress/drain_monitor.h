@@ -1,5 +1,5 @@
-// Decides when the user's programs have caught up. That ends the drain phase, the time that they
-// get after the faults to finish their work.
+// Decides when the user's programs have caught up, which ends the drain phase early. That phase is
+// the time that they get after the faults to finish their work.
 //
 // The weaker the evidence that they are done, the longer they must have been quiet.
 #pragma once

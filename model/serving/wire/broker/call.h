@@ -66,8 +66,8 @@ public:
     std::string const& host() const;
     std::int32_t port(BrokerId broker) const;
 
-    // -- Authorization. These return Error::none, or the denial for that type of resource. Also
-    // reports the ACL as one that the client needs.
+    // -- Authorization. These return Error::none, or the denial for that type of resource. They
+    // also report the ACL as one that the client needs.
     Error authorize(AclOperation operation, AclResource resource, std::string_view name) const;
     Error authorize_topic(AclOperation operation, std::string_view name) const;
     Error authorize_cluster(AclOperation operation) const;

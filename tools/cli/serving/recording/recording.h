@@ -29,7 +29,8 @@ private:
 
 // The scenario, set up to replay the inputs that the folder contains now. A `settle` input begins
 // the final recovery and checks. Without one, the replay settles at `settle_at`, or else after the
-// last input, and then counts as incomplete. `scenario` excludes the steps added live.
+// last input. Only in the latter case does the recording count as incomplete. `scenario` excludes
+// the steps added live.
 std::shared_ptr<kafka::Scenario const> with_recording(kafka::Scenario const& scenario,
                                                       std::string const& folder,
                                                       sim::Instant settle_at = {});

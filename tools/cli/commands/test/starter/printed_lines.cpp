@@ -55,8 +55,9 @@ std::string_view shared_line_prefix(std::string_view text, std::vector<LineParts
     return text.substr(start == 0 ? 0 : std::min(text.find_first_of(" ,\"'", start), text.size()));
 }
 
-// True if the pattern finds every ID, and only in this program's lines. A pattern that also matched
-// the sender's line would hide every loss.
+// True if the pattern finds all `ids`, no ID outside `sent`, and only this program's lines. A
+// pattern that also matched the sender's line would hide every loss, so a program that produces
+// must not repeat an ID.
 bool matches_each_item_once(std::string const& text, FieldValues const& ids,
                             FieldValues const& sent, std::string const& program, Probe const& probe)
 {

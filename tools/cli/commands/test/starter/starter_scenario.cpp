@@ -181,8 +181,8 @@ void require_built_programs(ScenarioDraft& draft, ProgramArguments const& progra
                     "NAME=COMMAND or --without NAME"};
 }
 
-// Prints the last lines, and earlier errors too, because an orderly shutdown can follow it with
-// many lines.
+// Prints the last lines, and earlier errors too, because an orderly shutdown can follow an error
+// with many lines.
 void print_log_excerpt(std::span<std::string const> lines, std::size_t tail)
 {
     static importer::Pattern const error(R"((?i)(?:error|exception|fatal|panic|failed)\b)");

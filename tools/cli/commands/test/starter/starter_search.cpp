@@ -313,7 +313,8 @@ private:
     }
 
     // Probes the variants of the example, and keeps the one with the most flows, or else the
-    // unchanged example. If the flows leave a consumer unchecked, it tries one more variant.
+    // unchanged example. If the flows leave a consumer unchecked, it tries one more variant,
+    // because the ID, such as that of a response, may reach no consumer's output.
     void try_variants(std::vector<DraftJson> const& variants, DraftJson const& unchanged,
                       std::function<FlowInput(DraftJson const&)> const& send)
     {
