@@ -147,12 +147,12 @@ def generated_summary(path: pathlib.Path) -> str:
     fresh = first_attempts([line for line in read_lines(path) if line["number"] in chosen])
     if len(fresh) < FRESH_COUNT:
         return simple_summary(path)
+    unanimous = sum(list(line.get("simulated", {})) == [line.get("verdict")] for line in fresh)
     return textwrap.fill(
-        f"In {len(fresh)} hard scenarios that were not used to correct the model, "
-        f"{agreement_text(fresh)} Each has three brokers and two to four faults within seconds, on "
-        "Kafka 4.4.0, or 3.9.1 with ZooKeeper. None has tiered storage, disk faults or clock "
-        f"faults. They come from {len(FRESH_POOL):,} generated scenarios: two thirds for their "
-        "rare behaviour in the simulator, and a third at random.", 120)
+        f"In {len(fresh)} generated scenarios that were not used to correct the model, "
+        f"{agreement_text(fresh)} All twenty seeds had the verdict in {unanimous}. Each scenario "
+        "has three brokers and two to four faults within seconds, on Kafka 4.4.0 or 3.9.1. None "
+        "has tiered storage, disk faults or clock faults.", 120)
 
 
 def simple_summary(path: pathlib.Path) -> str:

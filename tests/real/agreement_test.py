@@ -153,11 +153,11 @@ class Agreement(unittest.TestCase):
             generated.append(record, same | {"number": number})
         failed = {"number": numbers[0], "agrees": False}
         generated.append(record, failed | {"differences": ["interrupted"]})
-        self.assertNotIn("hard", generated_summary(record))
+        self.assertIn("simple", generated_summary(record))
         generated.append(record, failed)
         generated.append(record, failed | same)
         self.assertEqual(re.findall(r"\s(\d+)\.?\s", generated_summary(record)),
-                         ["30", "29", "0", "29"])
+                         ["30", "29", "0", "29", "29"])
 
     def test_a_page_keeps_its_table_until_every_scenario_was_run(self):
         page = self.folder / "page.md"
