@@ -304,9 +304,11 @@ class Outages(Case):
                         config={"share.coordinator.state.topic.num.partitions": 1},
                         c={"type": "share-group", "group": "g", "topics": ["t"]})
         case["run"]["maxSettleExtension"] = "0s"
-        names = {each["name"] for each in self.result(case, code=1)["violations"]}
-        self.assertIn("share-group-drains", names)
-        self.assertNotIn("share-record-skipped", names)
+        # In some seeds, the consumer fails before any leader tries to load the state.
+        for run in call_json("run", case, "--seeds", 8)[1]["variants"][0]["runs"]:
+            names = {each["name"] for each in run["violations"]}
+            self.assertIn("share-group-drains", names)
+            self.assertNotIn("share-record-skipped", names)
 
     def test_brokers_whose_sessions_expire_together_are_fenced_in_any_order_from_4_0_on(self):
         case = scenario(step(6, "crash", "brokers", 20), step(6, "crash", "controllers", 1))

@@ -46,6 +46,8 @@ void Account::on_truncation(Offset log_end)
 {
     if (first_offset_ && log_end < *first_offset_)
         first_offset_ = log_end;
+    // The stored start offset may be lost too, so it skips no new record until a leader loads it.
+    start_ = std::min(start_, log_end);
     update(log_end, max_offset, [](Offset, Offset, Record& record) {
         record.passed = {};
         if (record.outcome == Fate::before_start)

@@ -77,8 +77,6 @@ public:
     void on_first_fetch(sim::Instant time) { fetched_at_ = std::min(fetched_at_, time); }
     void on_append(Offset offset, Stamp now);
     void on_truncation(Offset log_end);
-    // The stored start offset may be lost, so it skips no record until a leader loads it again.
-    void on_load_failure() { start_ = std::min(start_, first_offset_.value_or(start_)); }
     // The group must receive all records from `offset` on, unless it already has a start.
     void expect_from(Offset offset, check::Proof reason);
     // `leader` is null if the partition is offline or deleted.

@@ -167,11 +167,8 @@ void Checker::on_leader(Reporter const& reporter, SharePartitionChanged const& e
             checks.stored.on_leader_loaded();
     }
     auto const leader = checks.leaders.find(id);
-    if (leader == checks.leaders.end()) {
-        if (event.change == ShareChange::unloaded && event.error == Error::unknown_server_error)
-            checks.account.on_load_failure();
+    if (leader == checks.leaders.end())
         return;
-    }
     if (event.change == ShareChange::acquired)
         checks.deadlock_at_exit.reset();
     if (event.change == ShareChange::unloaded && event.error == Error::none)
