@@ -200,7 +200,7 @@ def compare_shortcuts(scenario, options, short, totals):
 
 def check_saved_findings(result, totals):
     for finding in result["findings"]:
-        if finding["fails"] and finding["category"] in ("loss", "invariant"):
+        if finding["fails"] and finding["file"] and finding["category"] in ("loss", "invariant"):
             totals["saved findings"] += 1
             if odradek("run", finding["file"], "-q").returncode != 1:
                 totals["missed"] += 1

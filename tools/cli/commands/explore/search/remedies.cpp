@@ -191,7 +191,9 @@ bool helps_reduced_scenario(Subject const& changed, Finding const& finding, Cont
         retime(adapt_faults(finding.reduced_faults, changed, context), changed, context);
     RunRecord const run =
         Trial{changed, context.branch_scenario(changed, faults), context}.finish();
-    return !find_symptom(run, finding.reduced_symptom, {changed.topic}, context.outage);
+    // The same violation with another cause may be particular to this run.
+    auto const left = find_symptom(run, finding.reduced_symptom, {changed.topic}, context.outage);
+    return !left || !left->same_as(finding.reduced_symptom);
 }
 
 // Nothing if the faults still cause the finding, or cause a new violation.
