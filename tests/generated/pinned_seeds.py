@@ -45,11 +45,9 @@ REGRESSIONS = {
                 (("offset-epoch-unique", "same-epoch-again"),
                  ("lost-processing", "data-lost-on-disk"))),
     20861: State(
-        "an acknowledgement after its transaction was aborted",
-        sometimes=in_order(FIRST_APPEND, event("TransactionAborted"),
-                           event("RecordsAcknowledged", topic="events", partition=0),
-                           event("TransactionCommitted")),
-        # A coordinator that has lost its state makes the producer abort without EndTxn.
+        "an abort that a coordinator without state cannot complete",
+        sometimes=in_order(FIRST_APPEND, event("RecordsAcknowledged", topic="events", partition=0),
+                           event("TransactionAborted")),
         sections={
             "topics": {"events": {"assignment": {"0": [2, 3], "1": [3, 2]}},
                        "__transaction_state": {"assignment": {"0": [1]},

@@ -261,9 +261,11 @@ TEST_CASE(
 
 TEST_CASE("every law is put to the test by one crash of a leader")
 {
+    // After its pause, the reader gets several batches in one poll.
     RunResult const result =
         ModelCluster({R"(/timeline=[{ "at": "20s", "do": "crash", "target": "leader:orders-0",
-                "for": "15s" }])"})
+                "for": "15s" }, { "at": "10s", "do": "pause", "target": "client:audit",
+                "for": "1s" }])"})
             .finish();
     // But those of what does not happen then: snapshots of the metadata, a quorum that is cut, a
     // leader that is asked for its end, eligible leader replicas, reassignment, flushes,
