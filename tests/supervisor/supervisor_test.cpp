@@ -139,8 +139,9 @@ TEST_CASE("probes print the same natively and under the supervisor")
     int count = 0;
     for (std::string name; names >> name; ++count) {
         INFO(name);
-        CHECK(Host().probe(name, "linux_probes.py") ==
-              native_output(probe_command("linux_probes.py", name)));
+        // A Host would adopt the orphans of the native probe, so it is created afterwards.
+        std::string const native = native_output(probe_command("linux_probes.py", name));
+        CHECK(Host().probe(name, "linux_probes.py") == native);
     }
     CHECK(count > 10);
 }
