@@ -228,7 +228,7 @@ class Forms(Explanation):
             self.explains("leader-crash"),
             "No violations: all invariants",
             "No records were lost; orders-0 was unavailable for writes for 8.2 s.",
-            "audit received records of orders-0 up to 8.3 s late",
+            "Writes of payments took up to 8.7 s",
             "20.000000 s broker-2 crashes",
             "is elected leader of orders-0 in epoch 1",
             "waited:",
