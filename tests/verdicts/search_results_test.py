@@ -41,6 +41,18 @@ class SearchResults(unittest.TestCase):
     def allow(self, *causes):
         self.scenario["expect"] = {"allow": [{"cause": name, "because": "test"} for name in causes]}
 
+    def test_a_zookeeper_controller_that_returns_before_its_successor_starts(self):
+        self.scenario["run"]["kafka"] = "3.9"
+        self.cluster["controllers"] = {"mode": "zookeeper"}
+        for seed, kind in enumerate(("power-loss", "lost-disk", "power-loss"), 1):
+            self.scenario["run"]["seed"] = seed
+            loss = failures(self.explore(1, 1, kind))[0]
+            self.assertEqual((loss["category"], loss["cause"]["name"], len(loss["faults"])),
+                             ("loss", "data-lost-on-disk", 1))
+        self.explore(0, 1, "crash")
+        self.allow("data-lost-on-disk", "same-epoch-again")
+        self.assertTrue(self.explore(0, 1, "power-loss")["accepted"])
+
     def test_a_power_loss_just_after_a_roll(self):
         disk = {"powerLoss": "lose-random-unsynced", "fsync": "200ms"}
         self.scenario["storage"] = {"default": disk}

@@ -11,7 +11,6 @@ namespace odradek::cli::explore {
 namespace {
 
 constexpr unsigned max_reseeded_attempts = 32;
-constexpr std::uint64_t max_candidate_seeds = 256;
 
 void attempt_confirmation(Finding& finding, Faults const& faults, Subject const& full,
                           Exploration const& all)
@@ -33,7 +32,8 @@ void attempt_confirmation(Finding& finding, Faults const& faults, Subject const&
     }
 }
 
-// Faults name their servers, so another seed must not move the replicas.
+}  // namespace
+
 Subject with_fixed_placement(Subject full, Placement const& placement)
 {
     for (kafka::Topic& topic : full.scenario.topics)
@@ -45,14 +45,12 @@ Subject with_fixed_placement(Subject full, Placement const& placement)
     return full;
 }
 
-auto initial_controller(Subject const& subject, Context const& context)
+std::optional<std::size_t> initial_controller(Subject const& subject, Context const& context)
 {
     Trial trial{subject, subject.scenario, context};
     trial.advance_to(subject.start);
     return active_controller(trial.cluster());
 }
-
-}  // namespace
 
 void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
                      Exploration const& all)

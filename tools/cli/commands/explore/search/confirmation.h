@@ -2,11 +2,20 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
+#include <optional>
 
 #include "tools/cli/commands/explore/search/exploration.h"
 
 namespace odradek::cli::explore {
+
+inline constexpr std::uint64_t max_candidate_seeds = 256;
+
+// Faults name their servers, so another seed must not move the replicas.
+Subject with_fixed_placement(Subject full, Placement const& placement);
+// The index of the server that is the active controller when the faults can begin.
+std::optional<std::size_t> initial_controller(Subject const& subject, Context const& context);
 
 // Uses the seed of the search. `origin` is the class that the faults are aimed at.
 void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,

@@ -13,6 +13,7 @@
 #include "model/base/config/server_config.h"
 #include "model/base/observations/any.h"
 #include "tools/cli/commands/explore/search/confirmation.h"
+#include "tools/cli/commands/explore/search/failover_race.h"
 #include "tools/cli/commands/explore/search/internal_topics.h"
 #include "tools/cli/commands/explore/search/operations.h"
 #include "tools/cli/commands/explore/search/own_timeline.h"
@@ -339,6 +340,7 @@ std::optional<kafka::Scenario> search_cluster(Exploration& all)
         run_own_timeline(all);
         search_classes(all);
         search_quorum_races(all);
+        search_failover_race(all);
         confirm_remaining_failures(all);
     });
     if (!finished)

@@ -2,6 +2,7 @@ sources += files(
   'class_search.cpp',
   'confirmation.cpp',
   'exploration.cpp',
+  'failover_race.cpp',
   'internal_topics.cpp',
   'operations.cpp',
   'own_timeline.cpp',
