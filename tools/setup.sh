@@ -361,8 +361,7 @@ release_compiler() {
 # configure_release DIR: Meson remembers a header it did not find, so it looks for doctest only
 # once tools/test has installed it.
 configure_release() {
-  (CXX=$(release_compiler) && export CXX &&
-    configure "$1" --buildtype=release "-Djumbo=$(jumbo)" -Dtests=disabled)
+  CXX=$(release_compiler) configure "$1" --buildtype=release "-Djumbo=$(jumbo)" -Dtests=disabled
 }
 
 # memory Total|Available: this machine's, in GB; nothing where the system does not say.
