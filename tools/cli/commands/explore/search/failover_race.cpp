@@ -22,12 +22,17 @@ std::size_t leader_index(Subject const& subject, FaultSpace const& space)
         space.servers.begin());
 }
 
+bool is_replicated_user_class(PartitionClass const& group)
+{
+    return !group.is_internal() && group.full.replicas.size() > 1;
+}
+
 // A replicated partition whose leader is the controller. Any broker can be, with another seed.
 std::optional<Subject> partition_on_controller(Exploration const& all)
 {
     std::optional<Subject> other;
     for (PartitionClass const& group : all.classes) {
-        if (group.is_internal() || group.full.replicas.size() == 1)
+        if (!is_replicated_user_class(group))
             continue;
         if (all.placement.controller == leader_index(group.full, all.context.space))
             return group.full;
@@ -77,17 +82,23 @@ void search_failover_race(Exploration& all)
 {
     Context const& context = all.context;
     FaultSpace const& space = context.space;
-    // A lost disk also loses flushed records, so it comes first.
-    auto const kind = std::find_if(space.kinds.rbegin(), space.kinds.rend(), destroys_data);
-    if (!all.baseline.scenario.cluster.zookeeper || kind == space.kinds.rend() ||
+    // A lost disk also loses flushed records, so it is preferred.
+    FaultKind const kind = std::ranges::count(space.kinds, FaultKind::lost_disk) != 0
+                               ? FaultKind::lost_disk
+                               : FaultKind::power_loss;
+    if (!all.baseline.scenario.cluster.zookeeper || std::ranges::count(space.kinds, kind) == 0 ||
+        std::ranges::none_of(all.classes, is_replicated_user_class) ||
         (std::ranges::any_of(all.findings, &Finding::is_failure) && !context.keep_going))
         return;
     PhaseProgress const phase = context.begin_phase("restarting a broker during a failover");
     std::optional<Subject> const subject = partition_on_controller(all);
-    if (!subject)
+    if (!subject) {
+        all.gaps.emplace_back("no seed lets the controller lead a partition, so its failover was "
+                              "not searched");
         return;
+    }
     std::size_t const server = leader_index(*subject, space);
-    Fault fault{.kind = *kind,
+    Fault fault{.kind = kind,
                 .targets = {server},
                 .cut_from = {},
                 .target_text = space.servers[server].selector +
@@ -96,7 +107,7 @@ void search_failover_race(Exploration& all)
                 .at = subject->start,
                 .duration = std::max(space.duration, space.longest_duration)};
     std::optional<sim::Duration> const duration = duration_until_expiry(fault, *subject, context);
-    if (!duration || *duration <= 0_s)
+    if (!duration || *duration <= 0_s)  // The faults or the session are too short for this race.
         return;
     // A controller sees a registration a few round trips after ZooKeeper has stored it.
     for (sim::Duration const delay : {6_ms, 3_ms, 10_ms, 20_ms, 60_ms}) {
