@@ -52,9 +52,6 @@ if jumbo and cxx.get_id() == 'gcc'
   # cost. Other builds omit this option, because the clang-based tools that read their compile
   # commands do not know it.
   jumbo_args += cxx.get_supported_arguments('-mstringop-strategy=libcall')
-elif jumbo
-  # Instantiates the templates of a precompiled header once, and not in each unit.
-  jumbo_args += cxx.get_supported_arguments('-fpch-instantiate-templates')
 endif
 
 # Profile-guided optimization of sim/ and model/ (tools/optimize). The profile is in the build

@@ -21,7 +21,7 @@ if cxx.get_id() == 'clang' and cxx.version().version_compare('>=22')
     compile_args: '-DDOCTEST_COUNTER=__COUNTER__')
 endif
 
-test_options = [test_optimization]
+test_options = [cold_optimization]
 test_unity = jumbo ? ['unity=on', 'unity_size=100'] : []
 test_main = static_library('test_main', 'main.cpp',
   dependencies: doctest_dep, override_options: test_options)

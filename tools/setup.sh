@@ -65,7 +65,6 @@ page  cmd:npm                npm                 npm                 npm        
 browser cmd:chromium         chromium            chromium            chromium        chromium      chromium               -
 clang cmd:clang++                clang               clang               clang           clang         clang                  -
 sanitizers runtime:address       libclang-rt-dev     compiler-rt         compiler-rt     compiler-rt   -                      -
-release cmd:clang++-19           clang-19            -                   -               -             -                      -
 optimize cmd:clang++-19          clang-19            -                   -               -             -                      -
 optimize cmd:ld.lld-19           lld-19              -                   -               -             -                      -
 optimize cmd:llvm-profdata-19    llvm-19             -                   -               -             -                      -
@@ -348,22 +347,6 @@ configure() {
   rm -f "$dir.log"
 }
 
-# release_compiler: prints the compiler for a new build/release. clang 19 needs a third less time
-# than g++ 12, for an equally fast program.
-release_compiler() {
-  if [ -z "${CXX:-}" ] && (need release) && is_there cmd:clang++-19; then
-    echo clang++-19
-  else
-    echo "${CXX:-c++}"
-  fi
-}
-
-# configure_release DIR: Meson remembers a header it did not find, so it looks for doctest only
-# once tools/test has installed it.
-configure_release() {
-  CXX=$(release_compiler) configure "$1" --buildtype=release "-Djumbo=$(jumbo)" -Dtests=disabled
-}
-
 # memory Total|Available: this machine's, in GB; nothing where the system does not say.
 memory() {
   awk -v row="Mem$1:" '$1 == row { print int($2 / 1000000) }' /proc/meminfo 2>/dev/null || :
@@ -404,7 +387,8 @@ build_targets() (
 # build_release_targets TARGET...: builds them in build/release, even beside an optimized build.
 build_release_targets() {
   say "building $* in build/release"
-  [ -f "$root/build/release/build.ninja" ] || configure_release "$root/build/release"
+  [ -f "$root/build/release/build.ninja" ] ||
+    configure "$root/build/release" --buildtype=release "-Djumbo=$(jumbo)" -Dtests=disabled
   build_targets "$root/build/release" "$@"
 }
 

@@ -18,8 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite:
-          [sanitizers, gcc, newest, libc++, arm64, packages, clients, applications, cpython, real]
+        suite: [sanitizers, newest, libc++, arm64, packages, clients, applications, cpython, real]
     steps:
       - name: Install Git
         run: |

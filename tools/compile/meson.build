@@ -80,17 +80,11 @@ endforeach
 cold_level = as_library or profile != 'none' ? '1' : 'g'
 cold_level = optimization == '3' ? cold_level : optimization
 cold_optimization = 'optimization=' + cold_level
-# clang's -O1, which is also its -Og, is about as fast as g++'s -O2 with the options below. Only the
-# tests use -O0: the linker could give the simulator a unit's unoptimized copy of a template.
-is_clang_release = jumbo and cold_level == 'g' and optimization == '3' and cxx.get_id() == 'clang'
-test_optimization = is_clang_release ? 'optimization=0' : cold_optimization
 level_of = {}
 sources_at = {cold_level: as_library ? [] : main_source}
 foreach row : units
   level = optimization != '3' or row[2] == 'g' ? cold_level : row[2]
-  if is_clang_release and level == '2'
-    level = '1'
-  elif profile != 'none' and row[1] == 'model' and row[2] != 'g'
+  if profile != 'none' and row[1] == 'model' and row[2] != 'g'
     level = 'profiled'
   endif
   level_of += {row[0]: level}

@@ -1,7 +1,6 @@
 """Compiles a sample of sources alone, for tools/lint: compile_sample.py BUILD-FOLDER FILE-LIST
 
-Unity builds and precompiled headers hide a missing include. The folder has the system's compiler,
-so this also tries g++ when the release is built with clang. A file's contents decide whether it is
+Unity builds and precompiled headers hide a missing include. A file's contents decide whether it is
 in the sample, which therefore changes only with the code.
 """
 
