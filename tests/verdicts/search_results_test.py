@@ -49,6 +49,7 @@ class SearchResults(unittest.TestCase):
             loss = failures(self.explore(1, 1, kind))[0]
             self.assertEqual((loss["category"], loss["cause"]["name"], len(loss["faults"])),
                              ("loss", "data-lost-on-disk", 1))
+        self.explore(1, 1, "power-loss", "--set", "/network/default/latency=30ms")
         self.explore(0, 1, "crash")
         self.allow("data-lost-on-disk", "same-epoch-again")
         self.assertTrue(self.explore(0, 1, "power-loss")["accepted"])

@@ -109,8 +109,9 @@ void search_failover_race(Exploration& all)
     std::optional<sim::Duration> const duration = duration_until_expiry(fault, *subject, context);
     if (!duration || *duration <= 0_s)  // The faults or the session are too short for this race.
         return;
-    // A controller sees a registration a few round trips after ZooKeeper has stored it.
-    for (sim::Duration const delay : {6_ms, 3_ms, 10_ms, 20_ms, 60_ms}) {
+    // A controller sees a registration a few round trips after ZooKeeper has stored it. That delay
+    // and the window both grow with the latency, so the delays grow by a factor.
+    for (sim::Duration delay = 2_ms; delay < 2_s; delay = delay * 3 / 2) {
         fault.duration = 1_ms * duration->ms() + delay;
         Reproduction const result =
             reproduce(*subject, with_faults(subject->scenario, {fault}, space), context);
