@@ -71,7 +71,8 @@ OutageLimit outage_limit_for(Faults const& faults, OutageLimit limit)
     return limit;
 }
 
-// Such a topic has its own class, with its real placement.
+// Whether the symptom affects only the output topics of transforms. It is then ignored here,
+// because each output topic is searched in its own class, with its real placement.
 bool concerns_only_outputs(Symptom const& symptom, Subject const& subject)
 {
     return !symptom.partitions.empty() && symptom.internal_topic.empty() && symptom.cause &&

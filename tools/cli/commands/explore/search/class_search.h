@@ -20,11 +20,12 @@ struct Coverage {
     std::uint64_t runs{0};
     std::uint64_t pruned{0};
     std::set<Category> seen;
-    // A symptom fails the gate. Those of internal topics do not count, as all classes share them.
+    // Some symptom makes `explore` fail. Symptoms of internal topics do not count, as all classes
+    // share them.
     bool has_failure{false};
     AcceptedFailures accepted;
     std::string gap;  // The first reason why a part of the search proves nothing.
-    std::optional<std::size_t> covered_by;  // The class whose combinations stand for these.
+    std::optional<std::size_t> covered_by;  // Another class whose results also apply to this one.
 };
 
 class ClassSearch {

@@ -17,7 +17,8 @@ Subject with_fixed_placement(Subject full, Placement const& placement);
 // The index of the server that is the active controller when the faults can begin.
 std::optional<std::size_t> initial_controller(Subject const& subject, Context const& context);
 
-// Uses the seed of the search. `origin` is the class that the faults are aimed at.
+// Tries to reproduce the finding with the seed of the search. `origin` is the index of the class
+// that the faults are aimed at.
 void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
                      Exploration const& all);
 

@@ -85,7 +85,8 @@ void check_without_faults(Exploration& all, RunRecord const& run)
     all.add_failures({all.baseline.scenario, run}, {});
 }
 
-// Faults would only repeat this failure, in runs that last until every timeout has expired.
+// Whether the clients fail even without faults. A search would only repeat that failure, in runs
+// that last until every timeout has expired.
 bool work_fails_without_faults(RunRecord const& run)
 {
     for (std::size_t i = 0; i < run.result.violations.size(); ++i)
@@ -96,7 +97,8 @@ bool work_fails_without_faults(RunRecord const& run)
     });
 }
 
-// Classes with the same durability settings share a finding. True if that is confirmed.
+// Adds the symptom to a matching finding or to a new one, and tries to confirm it. Classes with the
+// same durability settings share a finding. Returns whether the finding is confirmed.
 bool add_candidate(Exploration& all, std::size_t origin, Faults const& faults,
                    Symptom const& symptom)
 {
@@ -194,7 +196,8 @@ void search_classes(Exploration& all)
         }
 }
 
-// Whether `other` is a confirmed failure that says as much, with no more faults.
+// Whether `other` makes `finding` redundant: it is a confirmed failure with the same symptom or
+// cause, in at least the same topics, and with no more faults.
 bool is_covered_by(Finding const& finding, Finding const& other, Exploration const& all)
 {
     Symptom const& symptom = finding.symptom;
@@ -209,7 +212,8 @@ bool is_covered_by(Finding const& finding, Finding const& other, Exploration con
         return false;
     std::set<std::string> topics = all.topics_of(finding);
     std::erase_if(topics, is_kafka_topic);
-    // A finding of the search has a remedy, so the timeline's does not replace it.
+    // Only findings of the search get a remedy, so one from the file's timeline cannot replace
+    // them.
     if (finding.confirmed && finding.is_searched() && !is_side_effect &&
         symptom.internal_topic.empty())
         return other.is_searched() && std::ranges::includes(other.classes, finding.classes);
@@ -263,8 +267,9 @@ void remove_repeated_findings(Exploration& all)
             all.findings.erase(all.findings.begin() + static_cast<std::ptrdiff_t>(i));
 }
 
-// Cutting a combined node from its followers also cuts it from the quorum, so its ISR cannot
-// shrink. Followers that merely lag have no such effect.
+// Whether the search can miss a loss with an ISR of one replica. Cutting a combined broker and
+// controller from its followers also cuts it from the quorum, so its ISR cannot shrink. In
+// production, followers that merely lag do shrink it.
 bool hides_single_replica_isr(Subject const& subject, FaultSpace const& space)
 {
     auto const voters = std::ranges::count_if(space.servers, [&](Server const& server) {

@@ -18,7 +18,7 @@
 namespace odradek::cli::explore {
 
 struct Remedy {
-    // The result of a new search with as many faults.
+    // Whether another combination of the same number of faults has the symptom despite the change.
     enum class Others : std::uint8_t { not_searched, none_found, found };
 
     std::string change;
@@ -31,18 +31,20 @@ struct Remedy {
 struct Finding {
     Symptom symptom;
     Symptom reduced_symptom;
-    std::size_t origin{0};          // The class that the faults are aimed at.
-    std::set<std::size_t> classes;  // Those with its settings that break with as many faults.
-    Faults faults;                  // Timed for the full scenario.
+    std::size_t origin{0};  // The class that the faults are aimed at.
+    // The classes that show the same symptom with the same number of faults. For a loss, duplicates
+    // or an outage, only classes with the durability settings of `origin` are grouped.
+    std::set<std::size_t> classes;
+    Faults faults;  // Timed for the full scenario.
     Faults reduced_faults;
     Reproduction full;
     std::optional<Subject>
         reseeded;  // Replaces the subject of the class if another seed confirmed it.
-    // An attempt to confirm it that failed, perhaps in another way.
+    // A confirmation run that had a violation, though not necessarily with this symptom.
     std::optional<std::pair<Reproduction, Faults>> other_failure;
     kafka::Scenario reduced;
     bool confirmed{false};
-    unsigned attempts{0};  // To confirm it.
+    unsigned attempts{0};  // Confirmation runs on the full scenario.
     bool remedies_tried{false};
     std::optional<Remedy> remedy;
     std::string file;
@@ -62,7 +64,7 @@ struct Exploration {
     std::vector<Finding> findings;
     std::uint64_t race_runs{0};  // See quorum_races.h.
     AcceptedFailures accepted;
-    std::vector<std::string> gaps;  // Each one rules out a pass.
+    std::vector<std::string> gaps;  // Reasons why the search is incomplete. Each rules out a pass.
     std::string run_options;        // Needed to run the saved scenarios.
 
     // Records a run of the full scenario that was not aimed at a class.

@@ -27,7 +27,8 @@ bool is_replicated_user_class(PartitionClass const& group)
     return !group.is_internal() && group.full.replicas.size() > 1;
 }
 
-// A replicated partition whose leader is the controller. Any broker can be, with another seed.
+// A replicated partition whose leader is the controller. If there is none, this tries other seeds,
+// which elect other controllers.
 std::optional<Subject> partition_on_controller(Exploration const& all)
 {
     std::optional<Subject> other;

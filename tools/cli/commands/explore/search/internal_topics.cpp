@@ -112,7 +112,9 @@ void add_internal_topics(Exploration& all)
                     ? fmt::format("give it {}", std::min(advised, static_cast<std::size_t>(
                                                                       cluster.brokers.count)))
                     : "more replicas need more brokers"));
-        else if (subjects.empty() || topic == "__transaction_state")  // Its losses rarely show.
+        // A search rarely notices lost transaction state, so that topic gets a gap even if
+        // searched.
+        else if (subjects.empty() || topic == "__transaction_state")
             all.gaps.push_back(
                 fmt::format("{} may lose data with {}; {}", topic, counted(tolerated + 1, "fault"),
                             std::cmp_less(internal.min_isr, needed)

@@ -12,9 +12,11 @@ namespace odradek::cli::explore {
 struct RaceResult {
     Coverage coverage;
     std::optional<Symptom> failure;
-    std::uint64_t seed{0};     // Of the last run.
-    Faults faults;             // Likewise.
-    bool is_hazardous{false};  // Only the order of the vote requests has prevented a loss.
+    std::uint64_t seed{0};  // Of the last run.
+    Faults faults;          // Of the last run.
+    // In some run, a voter voted after losing its log. If nothing failed, only the order of the
+    // vote requests prevented a loss.
+    bool is_hazardous{false};
 };
 
 // Runs the faults with one seed and timing after another, until one fails or loses metadata.

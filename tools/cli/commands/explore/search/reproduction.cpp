@@ -63,7 +63,7 @@ private:
         scenario_.timeline = planned.timeline;
         if (state_) {
             trial_->extend(scenario_);
-        } else {  // An earlier trial has passed the time of a fault while it waited.
+        } else {  // No trial yet, or it ran past a fault's time while awaiting a moment.
             trial_.emplace(subject_, scenario_, context_);
             trial_->watch_incidents();
         }

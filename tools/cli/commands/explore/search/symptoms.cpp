@@ -89,7 +89,8 @@ std::vector<Symptom> violation_symptoms(RunRecord const& run, std::set<std::stri
     return symptoms;
 }
 
-// A transform processes its input again after a failed send, and its account shows the success.
+// Counts failed sends by error. A transform processes its input again after a failed send, so the
+// transforms' failures are omitted if all their inputs succeeded in the end.
 std::map<std::string, std::uint64_t> abandoned_sends_of(kafka::RunResult const& result)
 {
     std::map<std::string, std::uint64_t> counts = failed_sends_of(result);

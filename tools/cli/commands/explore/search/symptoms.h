@@ -50,13 +50,14 @@ struct OutageLimit {
 
 struct Symptom {
     Category category{};
-    bool fails{true};    // The gate.
-    std::string name{};  // Of the invariant or bound, in those two categories.
+    bool fails{true};    // Makes `explore` fail. If false, the symptom is only reported.
+    std::string name{};  // Set for Category::invariant and Category::bound.
     std::string detail{};
     std::optional<kafka::explain::Attribution> cause{};
     std::set<std::string> partitions{};  // Those with a violation.
     std::string internal_topic{};        // Set if that topic failed.
-    // Set if the symptom is no failure of the run itself. Recognizes it in a rerun.
+    // Recognizes the symptom in a rerun. Set only for symptoms that `odradek run` does not count as
+    // failures: failed sends and dropped records.
     bool (*occurs_in)(kafka::RunResult const&){nullptr};
 
     std::string cause_name() const { return cause ? cause->cause.name : ""; }

@@ -156,7 +156,8 @@ RunRecord Trial::finish()
         run_while([] { return true; });
         context_.conclude(cluster_, scenario_, record, watch_.get());
     });
-    // The transform would repeat these sends. The class of its input checks that it does.
+    // Ignores the errors of producers that stand in for a transform, which would repeat the failed
+    // sends. The search of the transform's input topic checks that it does.
     std::erase_if(record.result.client_errors, [&](kafka::ClientErrorResult const& error) {
         return subject_.repeating_writers.contains(error.workload);
     });

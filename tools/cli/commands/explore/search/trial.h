@@ -37,6 +37,7 @@ struct Finding;
 struct Context {
     FaultSpace space;
     OutageLimit outage;
+    // How much longer an outage could last with another timing of the same faults.
     sim::Duration outage_margin;
     unsigned max_faults{0};
     bool keep_going{false};
@@ -66,7 +67,8 @@ public:
     // `scenario` is the subject's, with faults.
     Trial(Subject const& subject, kafka::Scenario scenario, Context const& context);
 
-    // For a run that will probably fail. Call it first, and neither copy nor move the trial.
+    // Detects causes during the run, which saves a replay if it fails. Call it first, and neither
+    // copy nor move the trial.
     void watch_incidents();
     // Runs to just before `time`, and restarts the recording of moments there.
     void advance_to(sim::Instant time);
@@ -95,7 +97,8 @@ private:
     kafka::Cluster cluster_;
     std::shared_ptr<kafka::explain::IncidentWatch> watch_;
     State state_;
-    bool has_weak_acks_;  // Then only acknowledgements without acks=all are moments.
+    // Some producer uses acks=0 or acks=1. Only its acknowledgements then count as moments.
+    bool has_weak_acks_;
     bool awaits_roll_{false};
     std::vector<State> moments_;
     std::optional<kafka::Offset> first_new_offset_;  // Since the last fault or partition change.

@@ -12,7 +12,7 @@ namespace odradek::cli::explore {
 
 struct Baseline {
     kafka::Scenario scenario;
-    sim::Instant start;                // All clients are running.
+    sim::Instant start;                // Faults can begin here: all clients are running.
     std::vector<std::string> changes;  // Differences from the file that permit a pass.
     std::vector<std::string> gaps;     // Differences that do not.
     kafka::Scenario original;

@@ -144,6 +144,8 @@ std::string target_with_roles(FaultTarget const& target, State const& state,
                                : fmt::format("rack {} [{}]", target.rack, fmt::join(names, ", "));
 }
 
+// A fault's part of canonical_form(): a letter for its kind and whether it is still active, the
+// number of later faults, and a mark for an unusual duration.
 std::string fault_form(Fault const& fault, State const& state, Faults const& faults)
 {
     auto const later =
@@ -175,7 +177,8 @@ void add_serverless_faults(Faults& faults, Fault const& pattern, State const& st
                 fmt::format("share consumer {}[0]", workload));
 }
 
-// Empty if the server does not matter to the partition.
+// A server's part of canonical_form(); empty if the server does not matter to the partition. The
+// letters mean leader, in the ISR, in the ELR, other replica, and active controller.
 std::string server_form(std::size_t index, State const& state, Faults const& faults,
                         Server const& server)
 {
@@ -241,7 +244,7 @@ void add_other_durations(Faults& faults, State const& state, bool is_first, Faul
                 faults.emplace_back(fault).duration = brief_fault;
     if (!is_first || state.moment != Moment{Moment::Kind::acknowledgement})
         return;
-    // Every timeout lies between these two.
+    // Single faults also get a duration below every timeout, and one above every timeout.
     for (sim::Duration const duration :
          {std::min(shortest_fault, space.duration), space.longest_duration})
         for (Fault const& fault : usual)

@@ -33,7 +33,8 @@ bool is_cut(FaultKind kind);          // Between servers.
 bool is_partial_cut(FaultKind kind);  // The controller does not notice it.
 bool destroys_data(FaultKind kind);
 bool hits_consumer(FaultKind kind);
-// It lasts as long as a partial cut, to outlast a record lock or the restart of a broker.
+// Whether faults of this kind last FaultSpace::partial_cut_duration. Some need that time to outlast
+// a record lock or the restart of a broker.
 bool is_long(FaultKind kind);
 
 // A server that restarts after this time has not lost its session.
@@ -103,7 +104,7 @@ struct Fault {
     sim::Duration duration;
     std::string selector{};  // Of a directory or a client; it replaces `targets` in the step.
     std::string role{};      // Set if the server was chosen only for this FeatureState role.
-    bool is_combined{true};  // With further faults.
+    bool is_combined{true};  // False if it is tried only as a single fault.
 
     sim::Instant end() const { return at + duration; }
 };

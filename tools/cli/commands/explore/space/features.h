@@ -21,7 +21,8 @@ void prepare_features(Baseline& baseline);
 // Keeps the topics and settings that the features need.
 void reduce_features(kafka::Scenario& reduced, Subject const& full);
 
-// A power loss can keep a new segment, and lose the end of the previous one.
+// Whether the topic rolls segments within a run. A power loss can then keep a new segment, and lose
+// the end of the previous one.
 bool rolls_during_search(Subject const& subject);
 bool loses_writes_at_random(kafka::Scenario const& scenario);
 inline constexpr sim::Duration roll_interval{2'000'000'000};

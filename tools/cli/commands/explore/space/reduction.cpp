@@ -79,6 +79,7 @@ kafka::Workload reduce_workload(kafka::Workload workload, std::string const& top
     return workload;
 }
 
+// A key that is equal for workloads whose reduced forms differ only in names and IDs.
 std::string anonymous_text(kafka::Workload const& workload, kafka::Scenario const& scenario)
 {
     kafka::Scenario holder;

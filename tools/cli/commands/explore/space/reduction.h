@@ -19,7 +19,7 @@ struct Subject {
     std::string topic;
     std::int32_t partition{0};
     Replicas replicas;
-    sim::Instant start;          // All clients are running.
+    sim::Instant start;          // Faults can begin here: all clients are running.
     std::string client_topic{};  // For an internal topic: the topic whose clients use it.
     Replicas client_replicas{};
     // In a reduced scenario: the producers that replace transforms that repeat failed sends, and
