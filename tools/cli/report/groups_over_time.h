@@ -38,7 +38,8 @@ private:
     };
 
     Group& group(std::string const& name);
-    // Call these before and after a change, respectively.
+    // Call the first before each change of `owners`, to save the previous assignment if it is due,
+    // and the second after the change.
     void record_partition_owners(sim::Instant now, Group& group) const;
     static void note_change(sim::Instant now, Group& group);
     void observe_transaction(sim::Instant now, std::string const& id, std::string state);

@@ -50,7 +50,7 @@ RecordedOutput record_program_output(RunToRecord const& run, RecordedRun const& 
     for (RecordedFinding const& finding : recorded.findings)
         times.merge(times_of_finding(finding, end));
 
-    cli::NearestItems<RecordedOutput::Line> nearest(run.moments / 2);
+    cli::NearestItems<RecordedOutput::Line> nearest(run.max_log_samples / 2);
     std::uint64_t printed = 0;
     kafka::Cluster cluster(run.scenario, run.seed);
     cluster.listen_to_programs([&](kafka::ProgramEvent const& event) {

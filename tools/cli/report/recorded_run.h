@@ -170,6 +170,8 @@ struct RecordedStep {
     std::vector<Place> causes;  // Earlier steps.
 };
 
+// A violation or an unmet expectation. `law` is the invariant's name, `promise` its statement,
+// `about` the affected partition or other subject, and `because` the lines of evidence.
 struct RecordedFinding {
     std::string law;
     std::string about;
@@ -212,7 +214,7 @@ struct RecordedRun {
     std::string kafka;
     std::string digest;
     sim::Instant end;
-    sim::Instant settling;  // The time at which all faults are healed.
+    sim::Instant settling;  // The start of the settle phase, in which no fault is active.
     std::string verdict;
     std::vector<std::string> summary;
     std::vector<RecordedProcess> processes;
@@ -231,7 +233,8 @@ struct RecordedRun {
     std::vector<RecordedFinding> findings;
     std::vector<RecordedMessage> messages;
     std::vector<TimeSpan> message_windows;  // The periods in which `messages` is complete.
-    // Only in a run with programs.
+    // Only in a run with programs. At `draining`, the faults end and the programs begin to catch
+    // up.
     sim::Instant draining;
     std::optional<RecordedOutput> output;
 };

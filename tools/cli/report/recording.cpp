@@ -78,9 +78,10 @@ public:
                 observe_partition(observation);
     }
 
-    void finish(kafka::RunResult const& result, std::size_t moments, RecordedRun& run)
+    void finish(kafka::RunResult const& result, std::size_t max_log_samples, RecordedRun& run)
     {
-        std::move(partitions_).finish(cluster_, std::move(logs_).finish(cluster_, moments), run);
+        std::move(partitions_)
+            .finish(cluster_, std::move(logs_).finish(cluster_, max_log_samples), run);
         std::move(groups_).finish(run);
         std::move(charts_).finish(result, run);
         run.sections = result.sections;
@@ -170,7 +171,7 @@ std::optional<RecordedRun> record_steps_if_passed(RunToRecord const& run, cli::R
         recorded->settling = cluster.settle_begin();
         recorded->summary = summary_of(record, {});
         add_steps(chronicle, {}, record, recorder.elections(), {}, recorder.processes(), *recorded);
-        recorder.finish(record.result, run.moments, *recorded);
+        recorder.finish(record.result, run.max_log_samples, *recorded);
     });
     return recorded;
 }
@@ -207,12 +208,13 @@ RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrup
     recorded.settling = cluster.settle_begin();
     recorded.verdict = verdict_of(record);
     recorded.summary = summary_of(record, failures);
-    if (!failures.empty())  // Each needs another run, so only the worst gets it.
+    // Decoding a failure's record needs another run, so only the worst failure gets it.
+    if (!failures.empty())
         cli::add_decoded_record(run.scenario, run.seed, failures.front());
     if (chronicle)
         add_steps(*chronicle, failures, record, recorder.elections(), run.found_out,
                   recorder.processes(), recorded);
-    recorder.finish(record.result, run.moments, recorded);
+    recorder.finish(record.result, run.max_log_samples, recorded);
     if (run.scenario->external && run.scenario->has_program_workload()) {
         recorded.draining = cluster.heal_time();
         recorded.output = record_program_output(run, recorded, interrupted);

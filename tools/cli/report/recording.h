@@ -39,15 +39,16 @@ struct RunToRecord {
     // The result of an earlier execution. If null, an extra run computes it first.
     cli::RunRecord const* known{nullptr};
     // The total number of log samples to keep. Reports of several runs keep fewer per run.
-    std::size_t moments{20'000};
+    std::size_t max_log_samples{20'000};
     std::vector<FoundOut> found_out{};
 };
 
 // Stops early if `interrupted` is set.
 RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrupted);
 
-// Runs it once, to its end, and sets `record`. If it has no finding, returns its summary, steps,
-// processes and outages. The steps of a finding need a second run, which knows what to look for.
+// Runs the scenario to completion and sets `record`. If the run has no finding, returns its
+// summary, steps, processes and outages. A run with a finding needs record_run(), because the steps
+// that led to it can be recorded only once it is known.
 std::optional<RecordedRun> record_steps_if_passed(RunToRecord const& run, cli::RunRecord& record);
 
 }  // namespace odradek::report

@@ -35,7 +35,7 @@ void record_runs(ReportData& data, std::vector<RunToRecord> runs, std::function<
     cli::in_order(
         runs.size(), cli::read_jobs(""),
         [&](std::size_t i) {
-            runs[i].moments = total_log_samples / runs.size();
+            runs[i].max_log_samples = total_log_samples / runs.size();
             data.runs[i] = record_run(runs[i], interrupted);
         },
         [](std::size_t) {}, tick, interrupted);

@@ -1,5 +1,6 @@
-// Explains the course of a passing run: its summary, the most important steps, the causes of
-// repeated processing, and the delays of the slowest record.
+// The overview that `explain` gives of a passing run: its summary, the most important steps, the
+// causes of repeated processing, and the delays of the slowest record. "Course" means the course of
+// events here, not the lessons of `odradek course`.
 #pragma once
 
 #include <cstddef>
@@ -39,11 +40,15 @@ struct Course {
     std::vector<CourseStep> steps;  // In chronological order.
     std::vector<RepeatedInGroup> repeated;
     std::optional<kafka::RecordDelay> slowest{};  // The slowest acknowledged write.
-    std::optional<kafka::RecordDelay> longest{};  // The record that the text follows.
+    // The record whose latency the explanation breaks down: the longest notable delay of any
+    // producer or consumer, or else the longest delay (see featured_delay()).
+    std::optional<kafka::RecordDelay> longest{};
+    // The heading for `longest`, such as "Group billing processed records up to 43.0 s late".
     std::string longest_title{};
 };
 
-// A run without a failure, and the inputs that repeat it.
+// The inputs that repeat a run, and its result. The run has passed, except when it is given to
+// run_with_course(), which has yet to execute it.
 struct RunThatWentWell {
     std::shared_ptr<kafka::Scenario const> scenario;
     std::uint64_t seed{0};
@@ -56,9 +61,10 @@ std::optional<kafka::RecordDelay> slowest_write(kafka::RunResult const& result);
 // Whether the failure is a violated latency bound.
 bool asks_where_time_went(kafka::Scenario const& scenario, Complaint const& complaint);
 
-// Repeats the run.
+// Repeats a passing run to record its overview.
 Course course_of(RunThatWentWell const& run);
-// Makes the first run, to its end, and sets `run.record`. Returns its course if it has no finding.
+// Runs the scenario to completion and sets `run.record`. Returns the overview if the run has no
+// violation or unmet expectation, which saves the rerun of course_of().
 std::optional<Course> run_with_course(RunThatWentWell& run);
 
 }  // namespace odradek::cli

@@ -39,7 +39,7 @@ bool may_have_schemas(kafka::Scenario const& scenario);
 // nothing if the record has no schema or is never appended.
 std::string decoded_record(std::shared_ptr<kafka::Scenario const> const& scenario,
                            std::uint64_t seed, std::string const& record_name);
-// Adds that to the sentence of a violation, for the first record that it names.
+// Appends the decoded key and value of the violation's first record to its message.
 void add_decoded_record(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed,
                         Complaint& violation);
 

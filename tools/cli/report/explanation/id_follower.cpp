@@ -118,7 +118,8 @@ void IdFollower::on_observation(kafka::check::Fact const& observed)
     }
 }
 
-// A flow tells the exact location. In other topics, the ID may be anywhere.
+// In a topic of a flow, only the flow's ID field is searched. In other topics, or if that field is
+// empty, the ID may be anywhere in the record.
 bool IdFollower::has_id(std::string const& topic, kafka::RecordInFile const& record) const
 {
     bool is_declared = false;

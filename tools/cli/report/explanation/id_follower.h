@@ -25,6 +25,7 @@ private:
     struct RecordPosition {
         kafka::TopicPartition partition;
         std::int64_t offset{0};
+        // The groups that have committed an offset beyond this record.
         std::set<std::string> passing_groups{};
     };
 

@@ -181,6 +181,8 @@ export interface Step {
 /** An interval in which a partition was unavailable or degraded. */
 export type Outage = [partition: Place, from: Time, to: Time | null, kind: string];
 
+// A violation. `law` is the invariant's name, `promise` its statement, and `because` the evidence.
+// It would not occur without the `needed` steps, and was inevitable after the step `turn`.
 export interface Finding {
   law: string;
   about?: string;
@@ -191,7 +193,7 @@ export interface Finding {
   unit?: string;
   expected?: boolean;
   t: Time;
-  /** The steps are then the nearest faults, not causes. */
+  /** An application invariant is violated. `steps` are then the nearest faults, not causes. */
   application?: boolean;
   steps?: Place[];
   needed?: Place[];

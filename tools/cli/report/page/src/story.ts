@@ -14,7 +14,9 @@ export interface StoryMoment {
   isTurn: boolean;
 }
 
+// The usual maximum number of key events.
 const longest = 9;
+// A "deed" is a fault or another action that the scenario applied to the cluster.
 const mostDeeds = 8;
 
 /** Excludes the cluster's startup. */

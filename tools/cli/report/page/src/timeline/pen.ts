@@ -7,6 +7,7 @@ export interface Hue {
   text: string;
 }
 
+// The colour palette. `paper` is the background, `wash` a faint fill, and `soft` secondary text.
 export interface Ink {
   paper: string;
   wash: string;

@@ -15,7 +15,7 @@ export interface Row {
   /** The y offset at which overlays attach to this row. Defaults to its centre. */
   anchor?: number;
   draw: (pen: Pen, top: number) => void;
-  /** The tooltip text for a time. */
+  /** The tooltip text for time `t`. Events within `reach` of it count as under the pointer. */
   says: (t: Time, reach: Time) => string;
   choose?: () => void;
   /** Whether the row is expanded; undefined if it cannot be. */

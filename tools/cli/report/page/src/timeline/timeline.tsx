@@ -113,6 +113,7 @@ interface PartitionLanesSettings {
 function PartitionLanes({ viewer, run, isShown, filter }: PartitionLanesSettings) {
   const chosen = useView(viewer, (view) => view.partition);
   const [isAll, setIsAll] = useState(false);
+  // The partitions that the user has toggled from their default, expanded or collapsed.
   const [turned, setTurned] = useState<ReadonlySet<Place>>(new Set());
   useEffect(() => {
     setTurned(new Set());
