@@ -23,7 +23,8 @@ constexpr bool is_complete = ODRADEK_COMPLETE;
 constexpr bool has_real = ODRADEK_REAL;
 char** original_arguments = nullptr;
 
-// Only the scenario's text shows this need, and standard input cannot be read again.
+// The base program learns that it needs the schema compiler only after it has read the scenario. It
+// then restarts as the complete program, which fails if the scenario came from standard input.
 void compile_schemas_in_complete_program(kafka::Decoder&)
 {
     for (char** argument = original_arguments; *argument != nullptr; ++argument)

@@ -6,6 +6,7 @@ namespace odradek::cli {
 
 namespace {
 
+// Whether this build links a command. The base program has only the essential commands.
 constexpr bool base = true;
 constexpr bool complete = ODRADEK_COMPLETE;
 

@@ -26,7 +26,8 @@ FoundExhibit by_rules_of(FoundExhibit found, kafka::KafkaVersion version);
 
 struct RealVisit {
     Visit visit;
-    std::vector<std::vector<RealRun::TimelineEntry>> flawed;  // The actions applied in each run.
+    // The actions applied in each run with the bug (`flawed`), and in each control run (`fixed`).
+    std::vector<std::vector<RealRun::TimelineEntry>> flawed;
     std::vector<std::vector<RealRun::TimelineEntry>> fixed;
 };
 

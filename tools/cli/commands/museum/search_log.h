@@ -16,7 +16,7 @@
 namespace odradek::cli {
 
 enum class MissReason : std::uint8_t {
-    not_reached,  // No run had a hit, or differed from the same run with the fix.
+    not_reached,  // No run triggered the bug or differed from the same run with the fix.
     no_harm,      // The bug took effect, but the exhibit's checks did not distinguish it.
     masked,       // The same, because most runs failed those checks with the fix too.
 };
@@ -31,8 +31,9 @@ public:
     void add_failed_control() { ++failed_controls_; }
 
     std::uint64_t runs_with_hits() const { return runs_with_hits_; }
-    // Only the bugs of supported Kafka versions record hits. Without a hit, this repeats the
-    // searches on `fixed` until a run differs. Returns nothing if it is interrupted.
+    // A hit records that a bug was triggered, but only bugs of supported Kafka versions record
+    // hits. Without a hit, this repeats the searches on `fixed` until a run differs. Returns
+    // nothing if it is interrupted.
     std::optional<MissReason> miss_reason(kafka::Scenario const& fixed,
                                           std::atomic<bool> const& interrupted) const;
 

@@ -176,7 +176,7 @@ void clear_assumptions(importer::Element& element)
         clear_assumptions(child);
 }
 
-// Returns the warnings, and refuses the first error at the input that caused it.
+// Returns the warnings. Throws for the first error, and names the input that caused it.
 std::vector<kafka::Diagnostic> validate_new_scenario(std::string const& text,
                                                      importer::Element const& scenario)
 {

@@ -85,7 +85,7 @@ Table risk_table(Risks const& risks)
         TableRow& cells = table.rows.emplace_back();
         cells.cells.emplace_back(risks.name(row));
         for (Harm const& harm : harms_of(risks))
-            cells.cells.emplace_back(share_words((row.*harm.hits).runs, row.runs) +
+            cells.cells.emplace_back(probability_text((row.*harm.hits).runs, row.runs) +
                                      mark_against(risks.rows.front(), row, harm));
     }
     return table;
@@ -102,7 +102,7 @@ std::string risk_sentence(Risks const& risks, RiskRow const& row, Harm const& ha
                            description, percentage(interval.high));
     return fmt::format("{} of {} runs {}: {}.", hits, row.runs, description,
                        hits == row.runs ? "the probability is above " + percentage(interval.low)
-                                        : share_words(hits, row.runs));
+                                        : probability_text(hits, row.runs));
 }
 
 std::string runs_description(Risks const& risks)

@@ -42,7 +42,7 @@ struct RiskRow {
     Hits outage;                  // A partition was unwritable for longer than the bound.
     Hits skipped;                 // A share group passed records without finishing them.
     Hits failed_sends;            // A producer reported an error to its application.
-    std::uint64_t unfinished{0};  // Runs without a record account; excluded from `runs`.
+    std::uint64_t unfinished{0};  // Runs that ended without record counts; excluded from `runs`.
     std::uint64_t broken{0};      // Runs ended by an internal error; excluded from `runs`.
 
     std::optional<std::uint64_t> latest_seed;  // The seed of the last counted run.

@@ -24,7 +24,7 @@ double at_most(std::uint64_t max_hits, std::uint64_t runs, double probability)
     return std::min(sum, 1.0);
 }
 
-// Solves at_most() == wanted by bisection. at_most() decreases as the probability increases.
+// Solves at_most() == target by bisection. at_most() decreases as the probability increases.
 double probability_for(std::uint64_t max_hits, std::uint64_t runs, double target)
 {
     double low = 0;
@@ -60,7 +60,7 @@ std::string percentage(double share)
                                                        : 2);
 }
 
-std::string share_words(std::uint64_t hits, std::uint64_t runs)
+std::string probability_text(std::uint64_t hits, std::uint64_t runs)
 {
     if (runs == 0)
         return "no runs";

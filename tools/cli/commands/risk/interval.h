@@ -15,7 +15,7 @@ struct Interval {
 Interval interval_of(std::uint64_t hits, std::uint64_t runs);
 
 // "none: below 1.8 %", "31 % (25-38)", "all: above 98 %".
-std::string share_words(std::uint64_t hits, std::uint64_t runs);
+std::string probability_text(std::uint64_t hits, std::uint64_t runs);
 
 // Rounds for display: "0.31 %", "1.8 %", "31 %".
 std::string percentage(double share);

@@ -23,7 +23,8 @@ std::string tie_caveat(FaultSummary const& faults, std::uint64_t seeds)
             : "More seeds only repeat the same timeline with different jitter.");
 }
 
-// Failed sends tell two settings apart, unless they are the price of refusing unsafe writes.
+// Whether the rows differ in failed sends, and only in the producer's retry and buffer settings.
+// With other settings, failed sends may just be rejected unsafe writes, so they do not break a tie.
 bool differs_in_delivery(RiskRow const& row, RiskRow const& first, Grid const& grid)
 {
     for (std::size_t i = 0; i < grid.keys.size(); ++i)

@@ -85,7 +85,8 @@ LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,
                   "the control API has no authentication, and other hosts can reach it");
 }
 
-// The boot takes no real time, so the cluster must start in the past for its clocks to be correct.
+// Boots a throwaway cluster to measure the virtual time that the boot takes. The actual boot is
+// fast-forwarded, so the cluster must start that far in the past for its clocks to be correct.
 LiveServer::Boot LiveServer::rehearse_boot(Variant const& run, kafka::ExternalSetup setup) const
 {
     setup.start_date = current_system_date();

@@ -69,7 +69,8 @@ kafka::ReadResult read_served_scenario(ScenarioText const& text, ServeArguments 
         return kafka::find_word(kafka::known_causes(), name) != nullptr &&
                kafka::find_word(kafka::known_violations(), name) == nullptr;
     };
-    // A second reading validates the names, but replaces the scenario's own list.
+    // This reading only validates the names of --allow. Its result is discarded, because the
+    // setting replaces the scenario's own list.
     ControlJson allowed;
     for (std::string const& name : arguments.allow)
         allowed.push_back({{is_cause(name) ? "cause" : "violation", name}, {"because", "--allow"}});
@@ -157,7 +158,8 @@ ExitCode serve_cluster(ServeArguments const& arguments)
 {
     ServeSettings const settings = read_serve_settings(arguments);
     catch_crashes(number(ExitCode::internal, read_exit_code_style(arguments.exit_code_style)));
-    // After `--user NAME PASSWORD`, the next error would quote the password as a file name.
+    // Validates the security options first. With a mistyped `--user NAME PASSWORD`, loading the
+    // scenario would fail and print the password as a file name.
     with_security_settings({}, arguments.security);
     ScenarioText const text = arguments.files.empty() ? default_served_scenario()
                                                       : find_scenario(arguments.files.front());

@@ -22,7 +22,7 @@ public:
     // Call it when the ports are bound, so that a second server does not replace the files.
     void write_files() const;
     void remove_temporary_files() { scratch_.reset(); }
-    // The field "security" of the server's addresses.
+    // The field "security" of the JSON that tells clients how to connect.
     ControlJson describe(kafka::SecuritySpec const& spec) const;
 
 private:

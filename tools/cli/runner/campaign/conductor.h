@@ -1,5 +1,6 @@
 // Distributes the runs of a campaign to worker processes, collects the results and reruns failures.
-// The death of a worker is a failure of the seed that it was running.
+// The death of a worker is a failure of the seed that it was running. A run's "position" is its
+// index in the order in which runs are started (Campaign::turn_of).
 #pragma once
 
 #include <limits>

@@ -26,7 +26,7 @@ struct TestDetails {
 
     Repeat repeat{Repeat::not_rerun};
     std::string rerun_outcome;      // In words, if it was different.
-    std::string first_difference;   // From the rerun, in virtual time.
+    std::string first_difference;   // Where the rerun first differed. Empty with --real-time.
     std::string folder;             // Empty if none was kept.
     std::vector<std::string> logs;  // Relative to the folder.
     bool is_recorded{false};

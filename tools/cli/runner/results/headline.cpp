@@ -84,7 +84,8 @@ std::string sentence(std::string text)
     return text.ends_with('.') ? text : text + ".";
 }
 
-// From the account, so it does not depend on the invariants that the scenario checks.
+// Describes lost and unreadable records. It uses the run's record counts, so it does not depend on
+// the invariants that the scenario checks.
 std::string loss_of(kafka::RunResult const& result, std::vector<cli::Complaint> const& failures)
 {
     if (!result.records || result.records->lost + result.records->unreadable == 0)

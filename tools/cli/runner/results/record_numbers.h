@@ -1,4 +1,4 @@
-// The record account of a run as text and as JSON.
+// The counts of a run's sent records by their final state, as text and as JSON.
 #pragma once
 
 #include <string>

@@ -37,7 +37,8 @@ bool has_many_seeds(Report const& report)
     return report.sweep->run_count() > report.sweep->variants.size();
 }
 
-// A violation that the scenario requires is its subject. One that it merely allows gets one line.
+// Whether the run's violations are merely allowed, and so get one line each. A violation that the
+// scenario requires is the point of that scenario, and is described in detail.
 bool is_only_accepted(Report const& report, RunRecord const& run)
 {
     return run.outcome == Outcome::expected && !has_failed(run) &&
@@ -283,7 +284,7 @@ ScreenSection verdict_section(Report const& report, SummaryRuns const& runs, Pai
         if (!names.empty())
             section.entries.push_back({screen_lines(2, title + first_few(names)), true});
     };
-    if (report.sweep->run_count() == 1)  // With more runs, this is a finding.
+    if (report.sweep->run_count() == 1)  // With more runs, report.findings lists these.
         add_names("not reached: ", unreached(report.runs));
     else if (runs.size() > 1 && runs.size() < report.sweep->run_count())
         add_names("not reached so far: ", unreached(report.runs));

@@ -107,7 +107,8 @@ std::string rebalance_text(kafka::GroupResult const& group, kafka::RunResult con
     return text;
 }
 
-// A lag that remains although nothing is left to read.
+// Explains a lag that remains although nothing is left to read. Empty unless transactions are used,
+// the lag is nonzero and steady at the end, and the group has processed every acknowledged record.
 std::string final_lag_text(kafka::GroupResult const& group, kafka::RunResult const& result)
 {
     auto const receipt =

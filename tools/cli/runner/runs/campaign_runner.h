@@ -52,7 +52,7 @@ public:
     void show_progress();
     std::string timing_text() const;  // "in 0.545 s (660x real time)"
 
-    Watch watch;  // Runs add their events and virtual time to it.
+    Watch watch;  // Shared with all runs: the Ctrl-C flag, and event and virtual time counters.
     Progress totals;
     ProgressLine progress;
 

@@ -13,7 +13,8 @@ using Attributions = std::vector<kafka::explain::Attribution>;
 // The search ends early after Ctrl-C, or when `must_stop` returns true.
 void accept_causes(RunRecord& record, kafka::explain::FailedRun const& run,
                    std::function<bool()> const& must_stop = {});
-// Then also searches the settings, for the failures that have no cause. That changes no verdict.
+// Calls accept_causes(), and then looks for a setting behind each failure that still has no cause.
+// That second search changes no verdict.
 void name_causes(RunRecord& record, kafka::explain::FailedRun const& run,
                  std::function<bool()> const& must_stop = {});
 

@@ -1,5 +1,6 @@
-// The calls that leave the base program, which a checkout builds first. tools/cli/app defines them
-// for each program. Call the matching require function before using a pointer.
+// A checkout first builds a small base program, and builds the complete program on demand. Shared
+// code calls the complete program's functions through the pointers in `entry_points`, which
+// tools/cli/app defines for each program. Call the matching require function before using one.
 #pragma once
 
 #include <memory>
@@ -48,7 +49,7 @@ struct EntryPoints {
     decltype(&run_real_exhibits) real_exhibits;
     std::shared_ptr<kafka::Scenario const> (*recording)(kafka::Scenario const&, std::string const&,
                                                         sim::Instant);
-    void (*compile_schemas)(kafka::Decoder&);  // It requires the complete program by itself.
+    void (*compile_schemas)(kafka::Decoder&);  // Needs no require call first.
 };
 extern EntryPoints const entry_points;
 
@@ -58,7 +59,8 @@ void initialize_program(char** argv);
 // In the base program, the launcher replaces this process, builds the complete program and repeats
 // the command. So call this before reading stdin or writing anything.
 void require_complete_program();
-// The same if --real is given, which it returns. Throws UserError in a build without that option.
+// Returns whether --real is given, and if so calls require_complete_program(). Throws UserError in
+// a build without --real.
 bool require_real_support(ScenarioArguments const& arguments);
 
 }  // namespace odradek::cli

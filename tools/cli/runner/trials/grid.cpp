@@ -119,7 +119,8 @@ std::vector<std::string> config_key_pointers(std::string const& key,
     };
     kafka::ConfigKey const* const producer_key = kafka::find_key(key, Scope::producer);
     bool const is_consumer_key = kafka::find_key(key, Scope::consumer) != nullptr;
-    // Such as client.rack, which is simulated only for consumers.
+    // A key of both clients is not set on producers if only consumers simulate it, as for
+    // client.rack.
     bool const is_producer_key =
         producer_key != nullptr &&
         (!is_consumer_key || producer_key->fidelity != kafka::Fidelity::not_simulated);
@@ -270,7 +271,7 @@ Grid every_combination(std::vector<Knob> const& knobs, kafka::Scenario const& sc
     return grid;
 }
 
-Grid usual_changes(kafka::Scenario const& scenario)
+Grid default_tuning_grid(kafka::Scenario const& scenario)
 {
     static std::vector<Knob> const usual{
         {"acks", {"1", "all"}},

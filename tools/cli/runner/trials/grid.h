@@ -9,7 +9,7 @@
 
 namespace odradek::cli {
 
-// "linger.ms=0,5,50"
+// A setting and the values to try for it: "linger.ms=0,5,50".
 struct Knob {
     std::string key;
     std::vector<std::string> values;
@@ -34,7 +34,7 @@ Grid every_combination(std::vector<Knob> const& knobs, kafka::Scenario const& sc
 // The unchanged file, followed by one trial for each value that differs from the file's.
 Grid one_by_one(std::vector<Knob> const& knobs, kafka::Scenario const& scenario);
 // The settings that matter most for speed.
-Grid usual_changes(kafka::Scenario const& scenario);
+Grid default_tuning_grid(kafka::Scenario const& scenario);
 
 // The --set arguments that give the default machine to each process without one. Otherwise, its
 // computation would take no time.

@@ -140,7 +140,8 @@ private:
     bool try_other_seeds()
     {
         constexpr std::uint64_t seeds = 3;
-        // Once for a long list, and once more when the ranking has become reliable.
+        // Tries again only after the list of faults has halved, which makes the ranking more
+        // reliable.
         if (schedule_.size() <= few_faults || 2 * schedule_.size() > size_at_other_seeds_)
             return false;
         size_at_other_seeds_ = schedule_.size();

@@ -190,6 +190,8 @@ private:
         return names;
     }
 
+    // Compares the table with the probe whose consumers got no records. If that probe had nearly
+    // all rows too, consumers only update them, and the result describes the update.
     std::optional<RowCondition> change_by_consumers(ProbedStore const& table,
                                                     FieldMatch const& match) const
     {

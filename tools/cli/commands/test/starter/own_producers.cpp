@@ -45,7 +45,7 @@ std::vector<std::string> replace_own_producers(ScenarioDraft& draft, Probe const
             continue;
         if (example.topic.empty())
             take_generated_example(*program.written_topics.begin(), draft, probe, example);
-        // A client of a database may create the tables.
+        // A program that uses a database is kept, because it may create the tables.
         if (!program.written_topics.contains(example.topic) || !program.servers.empty())
             continue;
         programs.erase(name);

@@ -79,7 +79,8 @@ std::string find_line_pattern(FieldValues const& ids, FieldValues const& sent,
     static importer::Pattern const word("[A-Za-z]{2}");
     static importer::Pattern const receiving("(?i)receiv|consum|process|handl|listen");
     static importer::Pattern const sending(R"((?i)\bsen[dt]|produce|producing|publish|request)");
-    // A kill can separate a commit from its line.
+    // Lines about errors and commits are not outputs: a kill can fall between a commit and its
+    // line.
     static importer::Pattern const no_result(R"((?i)commit|\back|error|fail|invalid|skip)");
     ProbedProgram const& printer = probe.programs.at(program);
     std::vector<std::vector<LineParts>> items;

@@ -195,6 +195,7 @@ private:
             probe_.writers.on_produce(first_replica(client), topics, input.time);
     }
 
+    // A stream has two consecutive connection IDs: even for the client, and odd for the server.
     void add_stream_data(kafka::ExternalInput const& input)
     {
         if (input.connection >= kafka::first_simulated_stream) {

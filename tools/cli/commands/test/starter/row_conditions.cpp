@@ -152,8 +152,9 @@ left_row_state(ProbedStore const& table, std::vector<ItemFields> const& inputs, 
     return std::nullopt;
 }
 
-// A fetch that was already waiting may have delivered a few records. A column such as updated_at
-// or attempts can change before the work is done, so it is the last choice.
+// A change in four fifths of the rows suffices, because a fetch that was already waiting may have
+// delivered a few records in `before`. A column such as updated_at or attempts can change before
+// the work is done, so it is the last choice.
 std::optional<RowCondition> changed_row_value(ProbedStore const& table, ProbedStore const& before,
                                               std::size_t count)
 {

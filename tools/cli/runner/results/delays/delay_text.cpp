@@ -84,9 +84,9 @@ std::string other_topics_line(ChosenDelay const& chosen)
     return list.empty() ? list : screen_lines(4, "The same wait delayed " + list + ".");
 }
 
-// The application's own processing time is no surprise, and a short stage without a setting tells
-// little.
-bool has_slow_routine(WorkloadDelays const& workload)
+// Whether the main wait of a typical record is worth reporting. The application's own processing
+// time and backlog are not, nor is a batch or fetch wait that no setting explains.
+bool has_slow_usual_wait(WorkloadDelays const& workload)
 {
     constexpr sim::Duration slow{20'000'000};
     if (workload.usual.empty() || workload.external)
@@ -225,7 +225,7 @@ std::vector<ScreenEntry> delay_entries(kafka::RunResult const& result, std::stri
         return entries;
     std::vector<WaitKind> kinds;
     for (WorkloadDelays const& workload : result.delays->workloads) {
-        if (entries.size() == max_entries || !has_slow_routine(workload))
+        if (entries.size() == max_entries || !has_slow_usual_wait(workload))
             continue;
         kafka::delays::Reason const& reason = workload.usual.front().reason;
         if (!shows_reason(shown, reason) && std::ranges::count(kinds, reason.kind) == 0)
@@ -244,7 +244,7 @@ std::string all_delays_text(kafka::RunResult const& result)
             for (auto const* delay : {&workload.longest, &workload.unfinished})
                 if (*delay && !(*delay)->parts.empty())
                     text += delay_lines({&workload, &**delay}, "", (*delay)->parts.size());
-            if (has_slow_routine(workload))
+            if (has_slow_usual_wait(workload))
                 text += screen_lines(2, usual_sentence(workload), 4);
         }
     return text.empty() ? text : text + "\n";

@@ -27,8 +27,9 @@ struct ChosenDelay {
 // The delays of at least a second that an ordinary start does not explain, longest first. A delay
 // is left out if a longer one has already shown its main reason.
 std::vector<ChosenDelay> notable_delays(kafka::RunResult const& result);
+// Whether the summary already shows this reason, as a part of the longest notable delay.
 bool is_in_summary(kafka::delays::Reason const& reason, kafka::RunResult const& result);
-// The first of them, or else the longest delay. Both pointers are null if there is none.
+// The first of notable_delays(), or else the longest delay. Both pointers are null without a delay.
 ChosenDelay featured_delay(kafka::RunResult const& result);
 
 // "Group billing processed records up to 43.0 s late"
