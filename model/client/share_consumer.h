@@ -35,7 +35,7 @@ public:
     virtual std::uint64_t records() const = 0;  // Returned by poll(), including redeliveries.
     virtual bool is_unstable() const = 0;       // It should be in its group, but is not.
 
-    // -- For the account of delays
+    // -- For the report that explains a record's latency
     virtual ConsumerActivity activity() const = 0;
     virtual std::vector<TopicPartition> const& assigned() const = 0;
     virtual ConsumerConfig const& config() const = 0;

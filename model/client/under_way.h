@@ -12,7 +12,7 @@
 //
 //     void answered(SyncGroup const& asked, SyncGroupResponse const& answer) const;
 //     void lost(SyncGroup const& asked, Error error) const;
-//     void disconnected(NetworkClient::Lost const& lost) const;  // Calls lose() for each.
+//     void disconnected(NetworkClient::Lost const& lost) const;  // Calls lose() per request.
 //
 // To add a request type, add it to the list. The compiler then requires its handler functions.
 #pragma once
@@ -66,11 +66,11 @@ public:
     }
 
     // Handles an event on the network client's channel. Returns false if it was ignored.
-    template <class Told>
+    template <class Handler>
     bool on_event(NetworkClient& network, Env const& env, ChannelEvent const& event, Out& out,
-                  Told const& told)
+                  Handler const& handler)
     {
-        auto const lost = [&](NetworkClient::Lost const& gone) { told.disconnected(gone); };
+        auto const lost = [&](NetworkClient::Lost const& gone) { handler.disconnected(gone); };
         switch (event.kind) {
         case ChannelEvent::Kind::connected:
             network.on_connected(env, event.peer, out);
@@ -87,43 +87,43 @@ public:
         if (Duration const time = throttle_time_of(*event.message); time != Duration{})
             network.throttle(env, event.peer.node, time, out);
         if (request)
-            answer(request->cookie, *event.message, told);
+            answer(request->cookie, *event.message, handler);
         return request.has_value();
     }
 
     // `cookie` identifies the request in the network client.
-    template <class Told>
-    void answer(std::uint64_t cookie, Message const& message, Told const& told)
+    template <class Handler>
+    void answer(std::uint64_t cookie, Message const& message, Handler const& handler)
     {
         take(cookie, [&](auto const& asked) {
             using Answer = AnswerOf<std::decay_t<decltype(asked)>>;
             if constexpr (std::is_same_v<Answer, Message>)
-                told.answered(asked, message);
+                handler.answered(asked, message);
             else
-                told.answered(asked, get<Answer>(message));
+                handler.answered(asked, get<Answer>(message));
         });
     }
-    template <class Told>
-    void lose(std::uint64_t cookie, Error error, Told const& told)
+    template <class Handler>
+    void lose(std::uint64_t cookie, Error error, Handler const& handler)
     {
-        take(cookie, [&](auto const& asked) { told.lost(asked, error); });
+        take(cookie, [&](auto const& asked) { handler.lost(asked, error); });
     }
 
     // Whether an in-flight request of this type satisfies the predicate.
-    template <class Asked, class Is>
-    bool any(Is const& is) const
+    template <class Asked, class Predicate>
+    bool any(Predicate const& matches) const
     {
         return std::any_of(slots_.begin(), slots_.end(), [&](Slot const& slot) {
             Asked const* const asked = std::get_if<Asked>(&slot);
-            return asked != nullptr && is(*asked);
+            return asked != nullptr && matches(*asked);
         });
     }
-    template <class Asked, class See>
-    void for_each(See const& see) const
+    template <class Asked, class Visit>
+    void for_each(Visit const& visit) const
     {
         for (Slot const& slot : slots_)
             if (Asked const* const asked = std::get_if<Asked>(&slot))
-                see(*asked);
+                visit(*asked);
     }
 
 private:

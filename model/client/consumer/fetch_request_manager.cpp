@@ -50,7 +50,8 @@ bool FetchRequestManager::is_requested(NodeId node, TopicPartition partition) co
     });
 }
 
-// Also marks the busy replicas, which have a fetch in flight or unconsumed records.
+// Lists the partitions with buffered data, and marks the busy replicas, which have a fetch in
+// flight or unconsumed records.
 void FetchRequestManager::find_buffered(ReaderTurn const& context)
 {
     ++round_.number;
@@ -127,6 +128,7 @@ void FetchRequestManager::send_fetch(ReaderTurn const& context, ReadReplicas::Re
         round_.buffered.begin(), round_.buffered.end(), [&](Positions::Place const place) {
             return std::binary_search(replica.places.begin(), replica.places.end(), place);
         });
+    // If the session already has the right partitions, visit only those whose offset has advanced.
     bool const only_moved = wants_all && replica.session_is_complete && !session.full();
     session.begin(message);
     std::vector<TopicPartition>& wanted = round_.wanted;

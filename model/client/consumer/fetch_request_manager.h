@@ -75,8 +75,9 @@ private:
         std::uint64_t number{0};
         std::vector<std::uint64_t> busy_in;      // By node: the last round in which it was busy.
         std::vector<Positions::Place> buffered;  // Partitions with buffered data, sorted.
-        // Pairs of the rank of a replica's first partition in the rotation, and the replica's
-        // index.
+        // The idle replicas to fetch from, as pairs of a sort key and an index into
+        // replicas_.all(). The key is the distance from `fetch_from_` to the replica's first
+        // unbuffered partition.
         std::vector<std::pair<std::size_t, std::size_t>> targets;
         std::vector<TopicPartition> wanted;
     };
@@ -88,7 +89,8 @@ private:
                     Positions::Place first);
     FetchSessionHandler& session_of(NodeId node);
     // -- fetch_collector.cpp
-    // What poll() does with the response at the front of the buffer.
+    // Whether poll() returns records from the response at the front of the buffer, discards that
+    // response, or throws.
     enum class Next : std::uint8_t { gives, dropped, throws };
     // `mine` is null if the partition is no longer assigned.
     Next look_at(ReaderTurn const& at, AssignedPartition const* mine, Fetched& fetched);

@@ -36,6 +36,7 @@ public:
     std::vector<GivenOut> take_processed();
 
     // -- Processing in a worker thread, in order
+    // Queues the last poll's records for the worker. `takes` is a result of takes().
     void hand_over(Env const& env, Duration takes);
     bool handed_over() const { return !worker_queue_.empty(); }
     Instant next_done() const

@@ -87,8 +87,8 @@ private:
     };
     Instant auto_commit_at_{Instant::never()};
     std::vector<Commit>
-        queued_commits_;  // Asynchronous commits that wait for the coordinator lookup.
-    std::int64_t last_number_{0};
+        queued_commits_;           // Asynchronous commits that wait for the coordinator lookup.
+    std::int64_t last_number_{0};  // Numbers the commits, for the switch commits-in-order.
     Synchronous sync_;
     BeforeJoin before_join_;
     Fetch fetch_;

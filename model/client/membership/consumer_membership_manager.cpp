@@ -206,6 +206,7 @@ void ConsumerMembershipManager::begin_reconciliation(GroupTurn const& context, b
                      {.group = context.plan.group}))
         return;
     std::vector<TopicPartition> const revoked = without(assigned_, target);
+    // With this switch, a revocation waits for poll() even without auto-commit.
     if (!in_poll && !revoked.empty() && !context.config.enable_auto_commit &&
         context.plan.switches.revocation_starts_in_poll)
         return;

@@ -24,6 +24,7 @@ struct MemberIdentity {
     std::string protocol{};
 
     bool operator==(MemberIdentity const&) const = default;
+    // Whether the identity has been reset, so that the member belongs to no generation.
     bool reset() const { return generation == no_generation || member.empty(); }
 };
 

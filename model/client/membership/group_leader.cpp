@@ -19,7 +19,8 @@ std::set<std::string> racks_in(std::vector<ClusterView::ReplicaRack> const& repl
     return racks;
 }
 
-// Since 4.4, an offline broker is assumed to be in its previous rack.
+// Whether each rack of `replicas` also occurs in `others`. Since 4.4, an offline broker is assumed
+// to be in its previous rack.
 bool are_accounted_for(std::vector<ClusterView::ReplicaRack> const& replicas,
                        std::vector<ClusterView::ReplicaRack> const& others)
 {

@@ -30,7 +30,7 @@ bool can_send(Sender const& sender, Env const& env)
 }
 
 // Whether an empty queue has no known leader, so that its first record requests metadata.
-bool any_would_ask(Sender const& sender)
+bool has_empty_leaderless_queue(Sender const& sender)
 {
     ClusterView const& view = sender.metadata().view();
     std::vector<Accumulator::Queue> const& queues = sender.accumulator().queues();
@@ -40,7 +40,7 @@ bool any_would_ask(Sender const& sender)
 }
 
 // The arrival time of the last record of the scan or of the workload, capped at `horizon`.
-Instant end_of_sight(LookAhead::Now const& now, Instant horizon)
+Instant scan_end_time(LookAhead::Now const& now, Instant horizon)
 {
     Arrivals::Record record;
     for (std::size_t ahead = std::clamp<std::size_t>(now.arrivals.drawn(), 1, look_ahead_max) - 1;
@@ -60,12 +60,13 @@ bool LookAhead::all_find_room(Now const& now, bool asks_metadata)
 {
     Accumulator const& accumulator = now.sender.accumulator();
     Arrivals::Record record;
+    // The memory estimate below needs uniform, uncompressed records that send() simply appends.
     if (!now.env.reckons || now.config.compression != Codec::none || now.plain != SIZE_MAX ||
         !now.arrivals.peek(now.env, 0, record) || !now.arrivals.all_alike() ||
         record.batch_bound > static_cast<std::uint32_t>(now.config.max_request_size) ||
         !accumulator.knows(record.topic) || !accumulator.queue_for(record) ||
         now.sender.has_forgotten(now.config, now.last_sent[record.topic]) ||
-        (asks_metadata && any_would_ask(now.sender)))
+        (asks_metadata && has_empty_leaderless_queue(now.sender)))
         return false;
     std::uint64_t const allocation = accumulator.allocation(record);
     std::uint64_t const least_in_batch =
@@ -75,26 +76,26 @@ bool LookAhead::all_find_room(Now const& now, bool asks_metadata)
 }
 
 // Whether the last scan is still valid and can be resumed. Requires that nothing can be sent.
-bool LookAhead::goes_on(Now const& now, bool asks_metadata) const
+bool LookAhead::can_resume(Now const& now, bool asks_metadata) const
 {
     Accumulator const& accumulator = now.sender.accumulator();
-    if (!stands_ || rearranged_ != accumulator.rearranged() || wall_offset_ != now.wall_offset ||
-        to_ < now.arrivals.next_number())
+    if (!is_resumable_ || rearranged_ != accumulator.rearranged() ||
+        wall_offset_ != now.wall_offset || scan_end_ < now.arrivals.next_number())
         return false;
     if (std::any_of(now.last_sent.begin(), now.last_sent.end(),
                     [&](Instant const last) { return now.sender.has_forgotten(now.config, last); }))
         return false;
-    return !asks_metadata || !any_would_ask(now.sender);
+    return !asks_metadata || !has_empty_leaderless_queue(now.sender);
 }
 
 void LookAhead::begin(Now const& now)
 {
     Accumulator const& accumulator = now.sender.accumulator();
-    ++look_;
+    ++scan_;
     tails_.resize(accumulator.queues().size());
-    stuck_.assign(now.last_sent.size(), 0);
+    sticky_bytes_.assign(now.last_sent.size(), 0);
     memory_ = accumulator.memory_free();
-    to_ = now.arrivals.next_number();
+    scan_end_ = now.arrivals.next_number();
     due_ = {};
     rearranged_ = accumulator.rearranged();
     wall_offset_ = now.wall_offset;
@@ -103,17 +104,17 @@ void LookAhead::begin(Now const& now)
 LookAhead::Tail& LookAhead::tail_of(Now const& now, std::uint32_t queue)
 {
     Tail& tail = tails_[queue];
-    if (tail.look == look_)
+    if (tail.scan == scan_)
         return tail;
     Accumulator const& accumulator = now.sender.accumulator();
-    Accumulator::Queue const& is = accumulator.queues()[queue];
-    tail.look = look_;
-    tail.can_send = can_send_to(now.sender, now.env, is);
-    tail.batches = is.batches.size();
+    Accumulator::Queue const& current = accumulator.queues()[queue];
+    tail.scan = scan_;
+    tail.can_send = can_send_to(now.sender, now.env, current);
+    tail.batches = current.batches.size();
     tail.open = false;
-    if (is.batches.empty())
+    if (current.batches.empty())
         return tail;
-    ProducerBatch const& last = accumulator.pool()[is.batches.back()];
+    ProducerBatch const& last = accumulator.pool()[current.batches.back()];
     tail.open = !last.full();
     tail.records = last.records;
     tail.size_bytes = last.size_bytes;
@@ -124,13 +125,13 @@ LookAhead::Tail& LookAhead::tail_of(Now const& now, std::uint32_t queue)
     return tail;
 }
 
-// pass_joining() for keyed records at random intervals. A producer that cannot reach any broker
+// skip_appends() for keyed records at random intervals. A producer that cannot reach any broker
 // scans these repeatedly.
-void LookAhead::pass_drawn(Now const& now, Instant horizon, Arrivals::Record const& like)
+void LookAhead::skip_keyed_appends(Now const& now, Instant horizon, Arrivals::Record const& like)
 {
     std::uint64_t const next = now.arrivals.next_number();
-    std::uint64_t const left = next + std::min(look_ahead_max, now.plain) - to_;
-    std::span<Arrivals::Drawn const> records = now.arrivals.drawn_alike(to_ - next);
+    std::uint64_t const left = next + std::min(look_ahead_max, now.plain) - scan_end_;
+    std::span<Arrivals::Drawn const> records = now.arrivals.drawn_alike(scan_end_ - next);
     records = records.first(std::min<std::size_t>(records.size(), left));
     std::span<std::uint32_t const> const queues = now.sender.accumulator().queues_of(like.topic);
     Instant const until = std::min(horizon, now.arrivals.stop());
@@ -142,7 +143,7 @@ void LookAhead::pass_drawn(Now const& now, Instant horizon, Arrivals::Record con
         Instant const due = std::max(record.due, last_return);
         Tail& tail = tails_[queues[static_cast<std::uint32_t>(record.key_hash) %
                                    static_cast<std::uint32_t>(queues.size())]];
-        if (due >= until || tail.look != look_ || !tail.open)
+        if (due >= until || tail.scan != scan_ || !tail.open)
             break;
         std::uint32_t const bytes =
             Arrivals::record_size(like, tail.records, (due + wall_offset).ms() - tail.base_ms);
@@ -154,37 +155,38 @@ void LookAhead::pass_drawn(Now const& now, Instant horizon, Arrivals::Record con
         seen = due;
         ++passed;
     }
-    to_ += passed;
+    scan_end_ += passed;
     due_ = seen;
 }
 
-// pass_joining() for evenly spaced records without keys, which are skipped in bulk.
-void LookAhead::pass_run(Now const& now, Instant horizon, Arrivals::Record const& like, Tail& tail)
+// skip_appends() for evenly spaced records without keys, which are skipped in bulk.
+void LookAhead::skip_unkeyed_appends(Now const& now, Instant horizon, Arrivals::Record const& like,
+                                     Tail& tail)
 {
     std::uint64_t const next = now.arrivals.next_number();
     std::uint64_t const end = next + std::min(look_ahead_max, now.plain);
-    std::int64_t& stuck = stuck_[like.topic];
+    std::int64_t& sticky_bytes = sticky_bytes_[like.topic];
     std::int64_t const stays_for = now.sender.accumulator().sticky(like.topic).stays_for();
-    while (to_ < end && tail.open) {
-        Arrivals::Run run = now.arrivals.run_alike(to_ - next, end - to_);
+    while (scan_end_ < end && tail.open) {
+        Arrivals::Run run = now.arrivals.run_alike(scan_end_ - next, end - scan_end_);
         if (run.count == 0 || run.first < now.last_return)
             return;
         std::uint32_t const bytes = Arrivals::record_size(
             like, tail.records, (run.first + now.wall_offset).ms() - tail.base_ms);
         run.cut_to_room(bytes, std::min(std::int64_t{tail.limit_bytes} - 1 - tail.size_bytes,
-                                        stays_for - stuck));
+                                        stays_for - sticky_bytes));
         run.cut(horizon);
         std::uint64_t const joining = run.count;
         Arrivals::cut_to_one_size(run, tail.records, tail.base_ms, now.wall_offset);
         if (run.count == 0)
             return;
         auto const all_bytes = static_cast<std::uint32_t>(bytes * run.count);
-        stuck += all_bytes;
+        sticky_bytes += all_bytes;
         tail.records += static_cast<std::int32_t>(run.count);
         tail.raw_bytes += all_bytes;
         tail.size_bytes += all_bytes;
         due_ = run.last();
-        to_ += run.count;
+        scan_end_ += run.count;
         if (run.count == joining)
             return;
     }
@@ -192,7 +194,7 @@ void LookAhead::pass_run(Now const& now, Instant horizon, Arrivals::Record const
 
 // Skips the records that only join a batch with room, as `record` has just done in `queue`. This is
 // the common case.
-void LookAhead::pass_joining(Now const& now, Instant horizon, Arrivals::Record record,
+void LookAhead::skip_appends(Now const& now, Instant horizon, Arrivals::Record record,
                              std::uint32_t queue)
 {
     if (now.config.compression != Codec::none)
@@ -205,23 +207,23 @@ void LookAhead::pass_joining(Now const& now, Instant horizon, Arrivals::Record r
     std::uint64_t const end = next + std::min(look_ahead_max, now.plain);
     bool const sticks = accumulator.sticks(record);
     if (!sticks)
-        pass_drawn(now, horizon, record);
+        skip_keyed_appends(now, horizon, record);
     else if (now.env.reckons)
-        pass_run(now, horizon, record, tails_[queue]);
-    for (; to_ < end && arrivals.peek_alike(to_ - next, record); ++to_) {
+        skip_unkeyed_appends(now, horizon, record, tails_[queue]);
+    for (; scan_end_ < end && arrivals.peek_alike(scan_end_ - next, record); ++scan_end_) {
         Instant const due = std::max(record.due, last_return);
         Tail& tail = tails_[sticks ? queue : accumulator.queue_of_key(record)];
-        if (due >= horizon || tail.look != look_ || !tail.open)
+        if (due >= horizon || tail.scan != scan_ || !tail.open)
             return;
         std::uint32_t const bytes =
             Arrivals::record_size(record, tail.records, (due + wall_offset).ms() - tail.base_ms);
         if (tail.size_bytes + bytes >= tail.limit_bytes)
             return;
         if (sticks) {
-            std::int64_t const stuck = stuck_[record.topic] + bytes;
-            if (accumulator.sticky(record.topic).switches(stuck, false))
+            std::int64_t const sticky_bytes = sticky_bytes_[record.topic] + bytes;
+            if (accumulator.sticky(record.topic).switches(sticky_bytes, false))
                 return;
-            stuck_[record.topic] = stuck;
+            sticky_bytes_[record.topic] = sticky_bytes;
         }
         due_ = due;
         ++tail.records;
@@ -237,7 +239,9 @@ Instant LookAhead::next_change(Now const& now, Instant horizon)
     ClusterView const& view = now.sender.metadata().view();
     TransactionManager const* const transactions = now.sender.transactions();
     std::vector<Accumulator::Queue> const& queues = accumulator.queues();
+    // A record for a partition without a known leader would trigger a metadata request.
     bool const asks_metadata = now.sender.may_send() && !now.sender.metadata().update_wanted();
+    // Nothing can be sent, and keys alone choose the partitions, so arrivals only fill batches.
     bool const only_fills = now.arrivals.has_only_keyed_records() &&
                             !config.partitioner_ignore_keys && transactions == nullptr &&
                             !can_send(now.sender, now.env);
@@ -249,23 +253,23 @@ Instant LookAhead::next_change(Now const& now, Instant horizon)
         horizon =
             std::min(horizon, std::max(record.due, now.last_return) + config.delivery_timeout);
     if (only_fills && all_find_room(now, asks_metadata)) {
-        stands_ = false;
-        return end_of_sight(now, horizon);
+        is_resumable_ = false;
+        return scan_end_time(now, horizon);
     }
-    if (!only_fills || !goes_on(now, asks_metadata))
+    if (!only_fills || !can_resume(now, asks_metadata))
         begin(now);
     else if (due_ >= horizon)
         return horizon;
-    stands_ = false;
-    auto const uneventful = [&](Instant until) {
-        stands_ = only_fills;
+    is_resumable_ = false;
+    auto const end_without_change = [&](Instant until) {
+        is_resumable_ = only_fills;
         return until;
     };
     // The wake-up time for a record that waits for memory or for a partition choice. Even if
     // nothing can be sent before another event, the deadlines of send() and of the batch apply. A
     // transactional record cannot be deferred, because it may add its partition or end the
     // transaction. Nor can records that differ, because one may be too large.
-    auto const waits = [&] {
+    auto const wake_time_if_blocked = [&] {
         return transactions != nullptr || !now.arrivals.all_alike() || can_send(now.sender, now.env)
                    ? due_
                    : std::min(horizon, due_ + std::min(config.max_block, config.delivery_timeout));
@@ -276,13 +280,13 @@ Instant LookAhead::next_change(Now const& now, Instant horizon)
     Tail* tail_of_alike = nullptr;
     std::uint32_t queue_of_alike = 0;
     bool sticks = false;
-    while (to_ < next + look_ahead_max) {
-        std::size_t const ahead = to_ - next;
+    while (scan_end_ < next + look_ahead_max) {
+        std::size_t const ahead = scan_end_ - next;
         if (!now.arrivals.peek(now.env, ahead, record))
-            return uneventful(horizon);
+            return end_without_change(horizon);
         due_ = std::max(record.due, now.last_return);
         if (due_ >= horizon)
-            return uneventful(horizon);
+            return end_without_change(horizon);
         if (ahead >= now.plain || now.arrivals.is_last(record.number))
             return due_;
         if (tail_of_alike == nullptr || record.topic != alike.topic ||
@@ -295,7 +299,7 @@ Instant LookAhead::next_change(Now const& now, Instant horizon)
                 return due_;
             std::optional<std::uint32_t> const queue = accumulator.queue_for(record);
             if (!queue)
-                return asks_metadata ? due_ : waits();
+                return asks_metadata ? due_ : wake_time_if_blocked();
             if (transactions != nullptr && !transactions->knows(queues[*queue].partition))
                 return due_;  // The record adds its partition to the transaction.
             alike = record;
@@ -312,13 +316,14 @@ Instant LookAhead::next_change(Now const& now, Instant horizon)
             // The record needs a new batch.
             if (tail.open && tail.can_send)
                 return due_;  // The previous batch is now full.
-            if (sticks && accumulator.sticky(record.topic).switches(stuck_[record.topic], true) &&
+            if (sticks &&
+                accumulator.sticky(record.topic).switches(sticky_bytes_[record.topic], true) &&
                 tail.batches > 0)
-                return waits();
+                return wake_time_if_blocked();
             std::uint32_t const allocation = accumulator.allocation(record);
             memory_ -= allocation;
             if (memory_ < 0)
-                return waits();
+                return wake_time_if_blocked();
             if (tail.batches == 0) {
                 if (tail.can_send)
                     horizon = std::min(horizon, due_ + config.linger);
@@ -348,15 +353,15 @@ Instant LookAhead::next_change(Now const& now, Instant horizon)
         if (full && tail.can_send)
             return due_;
         if (sticks) {
-            stuck_[record.topic] += std::int64_t{tail.size_bytes} - std::int64_t{before};
-            if (accumulator.sticky(record.topic).switches(stuck_[record.topic], full))
-                return waits();
+            sticky_bytes_[record.topic] += std::int64_t{tail.size_bytes} - std::int64_t{before};
+            if (accumulator.sticky(record.topic).switches(sticky_bytes_[record.topic], full))
+                return wake_time_if_blocked();
         }
-        ++to_;
-        if (!now.arrivals.is_out_of_sight(to_ - next, horizon))
-            pass_joining(now, horizon, record, queue_of_alike);
+        ++scan_end_;
+        if (!now.arrivals.is_out_of_sight(scan_end_ - next, horizon))
+            skip_appends(now, horizon, record, queue_of_alike);
     }
-    return uneventful(due_);
+    return end_without_change(due_);
 }
 
 }  // namespace odradek::kafka

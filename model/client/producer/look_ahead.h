@@ -39,14 +39,14 @@ public:
     // that is opened before it. At most `horizon`.
     Instant next_change(Now const& now, Instant horizon);
     // Invalidates the scan, because the schedule changed or send() blocked.
-    void forget() { stands_ = false; }
+    void forget() { is_resumable_ = false; }
     // The number of scans that restarted at the next record instead of resuming.
-    std::uint64_t begun() const { return look_; }
+    std::uint64_t begun() const { return scan_; }
 
 private:
     // The predicted state of a queue's last batch.
     struct Tail {
-        std::uint64_t look{0};  // The scan for which the other fields are valid.
+        std::uint64_t scan{0};  // The scan for which the other fields are valid.
         bool can_send{false};
         bool open{false};  // The batch exists and has room.
         std::size_t batches{0};
@@ -58,23 +58,24 @@ private:
         std::int64_t base_ms{0};
     };
 
-    bool goes_on(Now const& now, bool asks_metadata) const;
+    bool can_resume(Now const& now, bool asks_metadata) const;
     static bool all_find_room(Now const& now, bool asks_metadata);
     void begin(Now const& now);
     Tail& tail_of(Now const& now, std::uint32_t queue);
-    void pass_joining(Now const& now, Instant horizon, Arrivals::Record record,
+    void skip_appends(Now const& now, Instant horizon, Arrivals::Record record,
                       std::uint32_t queue);
-    void pass_run(Now const& now, Instant horizon, Arrivals::Record const& like, Tail& tail);
-    void pass_drawn(Now const& now, Instant horizon, Arrivals::Record const& like);
+    void skip_unkeyed_appends(Now const& now, Instant horizon, Arrivals::Record const& like,
+                              Tail& tail);
+    void skip_keyed_appends(Now const& now, Instant horizon, Arrivals::Record const& like);
 
-    std::uint64_t look_{0};
-    std::vector<Tail> tails_;          // By queue.
-    std::vector<std::int64_t> stuck_;  // By topic: bytes added to the sticky partition.
-    std::int64_t memory_{0};           // Free buffer memory after the scanned records.
-    std::uint64_t to_{0};              // The first record not yet scanned.
-    Instant due_;                      // The arrival time of the last examined record.
-    // The next scan may resume at `to_`, provided that the two values below are unchanged.
-    bool stands_{false};
+    std::uint64_t scan_{0};
+    std::vector<Tail> tails_;                 // By queue.
+    std::vector<std::int64_t> sticky_bytes_;  // By topic: bytes added to the sticky partition.
+    std::int64_t memory_{0};                  // Free buffer memory after the scanned records.
+    std::uint64_t scan_end_{0};               // The first record not yet scanned.
+    Instant due_;                             // The arrival time of the last examined record.
+    // The next scan may resume at `scan_end_`, provided that the two values below are unchanged.
+    bool is_resumable_{false};
     std::uint64_t rearranged_{0};  // Unchanged while the queues only grow.
     Duration wall_offset_;         // Unchanged while the predicted timestamps are valid.
 };

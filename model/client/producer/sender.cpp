@@ -45,7 +45,7 @@ Sender::Sender(std::uint32_t client, ProducerConfig const& config,
                ChosenPartitioner const& chooses, ProtocolSwitches const& switches, Channel channel)
     : idempotent_(config.enable_idempotence),
       split_again_in_halves_(switches.split_again_in_halves),
-      notes_waiting_(config.partitioner_availability_timeout > Duration{}),
+      has_availability_timeout_(config.partitioner_availability_timeout > Duration{}),
       network_(network_config(config, channel)),
       metadata_(metadata_config(client, config), topics, bootstrap),
       accumulator_(config, topics.size(), chooses)
@@ -82,8 +82,8 @@ bool Sender::reachable(Env const& env, Accumulator::Queue const& queue) const
     if (queue.muted)
         return false;
     std::optional<NodeId> const leader = leader_of(queue).node;
-    return leader &&
-           (notes_waiting_ || network_.ready(*leader) || network_.can_connect(env, *leader));
+    return leader && (has_availability_timeout_ || network_.ready(*leader) ||
+                      network_.can_connect(env, *leader));
 }
 
 // -- A round ------------------------------------------------------------------------------------
@@ -139,8 +139,8 @@ void Sender::find_ready(Turn const& at)
             metadata_.request_update();
             return;
         }
-        bool const is_named = !nodes.empty() && nodes.back() == *leader.node;
-        if (!is_named && !queue.muted && accumulator_.ready_at(queue, hurry) <= at.env.now)
+        bool const is_already_listed = !nodes.empty() && nodes.back() == *leader.node;
+        if (!is_already_listed && !queue.muted && accumulator_.ready_at(queue, hurry) <= at.env.now)
             nodes.push_back(*leader.node);
     });
     if (nodes.size() < 2)
@@ -214,6 +214,7 @@ void Sender::drain(Turn const& at, NodeId node, std::vector<std::uint32_t> const
         if (at.config.max_in_flight_requests_per_connection == 1)
             queue.muted = true;  // max.in.flight=1 promises order: one batch at a time.
         ++first.requests;
+        // Report a batch at its first send, and again only if its topic has been recreated.
         if (first.said != queue.partition.topic) {
             first.said = queue.partition.topic;
             auto const age = [&](std::int32_t index) {
@@ -359,11 +360,11 @@ struct Sender::Answers {
         sender.producer_id_retry_at_ = at.env.now + at.config.retry_backoff;
     }
 
-    void answered(asked::OfTransaction, Message const& answer) const
+    void answered(asked::TransactionRequest, Message const& answer) const
     {
         sender.on_transaction_response(at, answer);
     }
-    void lost(asked::OfTransaction, Error) const { sender.transactions_->on_lost(); }
+    void lost(asked::TransactionRequest, Error) const { sender.transactions_->on_lost(); }
 
     void disconnected(NetworkClient::Lost const& gone) const
     {
@@ -422,7 +423,7 @@ bool Sender::ask_coordinator(Turn const& at)
         turn->to ? turn->to : metadata_.least_loaded(at.env, network_);
     if (!node || !network_.make_ready(at.env, *node, at.out))
         return true;
-    requests_.send(network_, at.env, *node, std::move(turn->request), asked::OfTransaction{},
+    requests_.send(network_, at.env, *node, std::move(turn->request), asked::TransactionRequest{},
                    at.out);
     manager.sent();
     return true;

@@ -38,7 +38,7 @@ struct InitProducerId {
     using Request = InitProducerIdRequest;
 };
 // The transaction manager keeps the state of this request.
-struct OfTransaction {
+struct TransactionRequest {
     using Request = Message;
 };
 
@@ -105,6 +105,7 @@ public:
     // of the partitioner's availability statistics. If not, a network or metadata event must occur
     // first.
     bool reachable(Env const& env, Accumulator::Queue const& queue) const;
+    // Whether to ignore linger.ms. `application` is Turn::hurries.
     bool hurries(bool application) const
     {
         return application || (transactions_ && transactions_->is_completing());
@@ -138,7 +139,7 @@ private:
     struct Leader {
         Epoch epoch;
         std::optional<NodeId> node;
-        std::uint32_t known{0};  // The change count at the time of the lookup.
+        std::uint32_t known{0};  // The metadata change count at the time of the lookup.
     };
 
     // -- sender.cpp
@@ -163,6 +164,7 @@ private:
     void on_produce_lost(Turn const& at, std::vector<BatchId> const& sent, Error error);
     void conclude(Turn const& at, BatchId id, ProducePartitionResponse const& answer);
     void succeed(Turn const& at, BatchId id, Offset base_offset);
+    // `adjust` means that the broker has definitely rejected the batch, so its sequence is unused.
     void fail(Turn const& at, BatchId id, Error error, bool adjust, bool expired = false);
     void report_failure(Turn const& at, BatchId id, Error error);
     void split(Turn const& at, BatchId id);
@@ -175,16 +177,16 @@ private:
 
     bool idempotent_;
     bool split_again_in_halves_;
-    bool notes_waiting_;  // partitioner.availability.timeout.ms
+    bool has_availability_timeout_;  // partitioner.availability.timeout.ms
     NetworkClient network_;
-    UnderWay<Metadata::Asked, asked::Produce, asked::InitProducerId, asked::OfTransaction>
+    UnderWay<Metadata::Asked, asked::Produce, asked::InitProducerId, asked::TransactionRequest>
         requests_;
     Metadata metadata_;
     Accumulator accumulator_;
     Sequences sequences_;
     std::optional<TransactionManager> transactions_;
     bool failed_{false};
-    std::uint32_t led_known_{0};  // The change count when `round_.led` was built.
+    std::uint32_t led_known_{0};  // The metadata change count when `round_.led` was built.
     std::vector<std::pair<NodeId, std::size_t>> drain_from_;  // Partition to begin with, by node.
     bool producer_id_asked_{false};
     Instant producer_id_retry_at_;

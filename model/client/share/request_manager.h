@@ -52,8 +52,8 @@ private:
     struct Session {
         std::int32_t epoch{0};
         std::vector<TopicPartition> partitions;
-        RecordRanges for_next_fetch;
-        RecordRanges in_fetch;
+        RecordRanges for_next_fetch;  // Acknowledgements for the next ShareFetch.
+        RecordRanges in_fetch;        // Acknowledgements in the pending ShareFetch.
         std::vector<Commit> commits;  // Only the first can be pending.
         Pending pending{Pending::nothing};
         int fruitless_fetches{0};
@@ -111,7 +111,7 @@ private:
     bool fetching_{false};
     // With share.acquire.mode=record_limit, the brokers take turns.
     std::optional<NodeId> acquiring_node_;
-    TopicPartition last_turn_{};
+    TopicPartition last_turn_{};  // The partition whose leader had the last turn.
 };
 
 }  // namespace odradek::kafka::share_client

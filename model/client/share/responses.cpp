@@ -154,7 +154,7 @@ void RequestManager::on_failure(Context const& context, NodeId node)
     Session& session = end_request(node, Error::network_exception);
     if (pending == Pending::fetch)
         return complete(context, std::exchange(session.in_fetch, {}), Error::network_exception);
-    // Kafka converts the DisconnectException to an error code, and it has none.
+    // DisconnectException has no error code, so Kafka converts it to UNKNOWN_SERVER_ERROR.
     complete(context, session.commits.front().ranges, Error::unknown_server_error);
     session.commits.erase(session.commits.begin());
 }

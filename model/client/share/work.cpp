@@ -49,7 +49,8 @@ bool ShareWork::matches(Context const& context, std::size_t index, RecordRange c
     return static_cast<std::int64_t>(hash % 1'000'000'000) < rule.probability.ppb;
 }
 
-// Returns the number of records that the application reaches.
+// Fills `tasks_`. Returns the number of records up to and including the first one that crashes or
+// closes the application, or else of all records.
 std::int64_t ShareWork::plan(Context const& context, RecordRanges const& records)
 {
     std::vector<ShareRule> const& rules = context.spec().rules;

@@ -25,13 +25,14 @@ public:
     void abandon(RecordRanges const& records);
 
     Instant next_step() const;
-    bool is_processing() const { return processing_; }  // Otherwise it only waits.
+    // False once the processing time has passed, even if records are still held or renewed.
+    bool is_processing() const { return processing_; }
     bool is_holding() const;
 
 private:
     struct Task {
         RecordRange range;
-        std::size_t rule{0};  // The number of rules if none matches.
+        std::size_t rule{0};  // The index of the matching rule, or rules.size().
         ShareAction action{ShareAction::accept};
         Instant due{};
     };
