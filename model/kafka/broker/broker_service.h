@@ -41,7 +41,8 @@ public:
 
     // The service receives the timers and channel events of this owner.
     virtual Owner owner() const = 0;
-    // The broker gives it FindCoordinator, leadership changes, append results and its own timers.
+    // The service's coordinator, if any. The broker handles FindCoordinator for it, and passes it
+    // leadership changes, append results and the coordinator's timers.
     virtual Coordinator* coordinator() { return nullptr; }
 
     // The logs have been found, but not opened yet.

@@ -303,6 +303,8 @@ void ClientQuotaManager::meter_response(Env const& env, MeteredRequest const& me
         throttle_for(*byte_sensor, charge_token_bucket(env, *byte_sensor, bytes));
     } else if (exceeded == byte_sensor && metered.type == Type::produce) {
         auto const sensor = static_cast<std::size_t>(byte_sensor - sensors_.data());
+        // Record the known Kafka bug that may apply, which depends on whether clients can share the
+        // quota.
         if (metered.sender || std::ranges::count(sensor_indexes_, sensor) > 1)
             record_hit("shared-quota-is-owed");
         else

@@ -30,7 +30,8 @@ public:
           broker_(broker),
           acks_(coordinator.kind().acks),
           guard_(guard),
-          // Only request threads run the action queue, which the other coordinators bypass.
+          // The transaction coordinator's appends wake delayed fetches through ReplicaManager's
+          // action queue, which only request threads run. Other coordinators bypass that queue.
           defers_wake_(coordinator.kind().type == CoordinatorType::transaction &&
                        !broker.is_in_request_)
     {

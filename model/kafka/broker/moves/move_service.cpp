@@ -98,6 +98,8 @@ void MoveService::on_start(ServiceContext const& at)
         if (!dirs[log.directory].online)
             continue;
         Partition const* const partition = at.replicas.partition(log.partition);
+        // A future log is stray if it shares a directory with its current log, or if there is no
+        // current log and no offline directory that could contain one.
         bool const stray = partition != nullptr
                                ? partition->log().files().directory == log.directory
                                : !dirs.any_offline();
@@ -210,7 +212,7 @@ void MoveService::begin(ServiceContext const& at, TopicPartition id, MoveState s
     DirectoryAssignments& assignments = at.broker.directory_assignments();
     assignments.report_accepted();
     if (moves_.size() == 1)
-        assignments.take_accepted();  // They belong to earlier moves.
+        assignments.take_accepted();  // Discard the acceptances of earlier moves.
     logs(at).attach(id);
     check_move(at, move);
     report(at, move, describe(at, move, state));
@@ -287,7 +289,8 @@ bool MoveService::after_input(ServiceContext const& at)
         report(at, found->second, describe(at, found->second, MoveState::accepted));
     }
     bool const ended = end_lost_moves(at);
-    // Kafka's thread fetches in a busy loop instead.
+    // Wake an idle thread when its move no longer waits for the controller, or the current log has
+    // changed. Kafka's thread fetches in a busy loop instead.
     for (auto const& [id, move] : moves_)
         if (Thread const& thread = threads_[move.thread];
             thread.idle && thread.selected == id &&

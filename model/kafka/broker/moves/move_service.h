@@ -61,7 +61,7 @@ private:
     struct Thread {
         std::optional<TopicPartition> selected;
         std::optional<sim::FileId> reading;
-        bool fetched{false};  // The promotion step of that fetch is next.
+        bool fetched{false};  // The thread has fetched, and maybe_promote() is next.
         bool idle{false};     // It waits for records or for the controller, without a timer.
         Instant progress;
     };

@@ -105,7 +105,8 @@ MoveService::Move* MoveService::select(ServiceContext const& at, std::uint32_t t
     return first;
 }
 
-// A future log can skip the offsets that are only in the remote store after a download from there.
+// A future log skips the offsets that are only in the remote store, but must first download their
+// leader epochs and producer snapshot. Returns true until that download has finished.
 bool MoveService::awaits_remote_state(ServiceContext const& at, Move& move)
 {
     Partition const& partition = *at.replicas.partition(move.id);

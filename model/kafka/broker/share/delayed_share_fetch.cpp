@@ -92,6 +92,7 @@ bool DelayedShareFetch::has_enough(ServiceContext const& at, std::vector<Read> c
             continue;
         Log const& log = at.replicas.partition(read.partition)->log();
         Offset const active_segment = log.segments().back().base();
+        // Do not wait if the offset is out of range, or in an older segment than the bound.
         if (read.offset < log.start() || read.offset > read.bound ||
             (read.offset < active_segment && read.bound >= active_segment))
             return true;

@@ -99,7 +99,8 @@ private:
     std::map<SharePartitionKey, std::uint32_t> current_;
     std::uint32_t last_instance_{0};
     std::set<std::uint32_t> fetch_locks_;
-    // For share-truncation-resets-start: compared with the log since this broker became the leader.
+    // For the switch share-truncation-resets-start: the share partitions whose stored state has
+    // been compared with the log since this broker became the leader.
     std::set<SharePartitionKey> verified_;
     Effects effects_;
 };

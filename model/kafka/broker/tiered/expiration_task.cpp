@@ -123,7 +123,8 @@ void ExpirationTask::begin(TaskContext const& at, Partition& partition,
     checks_unreferenced_ = true;
 }
 
-// Kafka takes these for the remains of an unclean election, whatever their offsets or age.
+// Expires the segments whose epochs all precede the leader epoch cache. Kafka takes them for the
+// remains of an unclean election, whatever their offsets or age.
 void ExpirationTask::add_unreferenced(TaskContext const& at, Partition const& partition)
 {
     MetadataCache const& cache = *at.metadata.cache(partition.id());

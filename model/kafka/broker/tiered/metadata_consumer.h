@@ -56,7 +56,8 @@ private:
     CallClient calls_{Channel::remote_metadata_consumer};
     std::map<std::int32_t, Cursor> cursors_;
     std::map<NodeId, Fetch> fetches_;
-    std::set<std::int32_t> unknown_ends_;  // One lookup serves them all, or none.
+    // The partitions whose end offset is unknown. One lookup succeeds or fails for all of them.
+    std::set<std::int32_t> unknown_ends_;
     Instant lookup_at_;
     std::optional<Instant> lookup_deadline_;
 };

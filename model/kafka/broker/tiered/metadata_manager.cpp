@@ -72,7 +72,8 @@ void MetadataManager::on_channel(ServiceContext const& at, ChannelEvent const& e
 void MetadataManager::start(PollContext const& at, MetadataImage const& latest)
 {
     RemoteLogMetadataConfig const& config = at.config.remote_log_metadata;
-    // Its admin client connects to this broker. Since KIP-1197, the timeout starts only then.
+    // Kafka's manager has an admin client that connects to this broker. Since KIP-1197, the
+    // initialization timeout starts only when the broker is reachable.
     BrokerRegistration const* const self = latest.broker(at.self);
     bool const reachable = self != nullptr && !self->fenced;
     if (!start_deadline_ && !reachable && at.is_version_at_least(4, 2))

@@ -17,7 +17,8 @@ namespace odradek::kafka::tiered {
 
 class MetadataManager {
 public:
-    // If the scenario defines the topic, its admin client creates it.
+    // `creates_topic` is false if the scenario defines the metadata topic, because the scenario's
+    // admin client then creates it.
     explicit MetadataManager(bool creates_topic) : creates_topic_(creates_topic) {}
 
     void assign(ServiceContext const& at, TopicPartition partition, std::string name);
@@ -46,7 +47,7 @@ public:
                   RemoteSegmentState state);
     // Forgets the write when it has ended.
     Progress await(PollContext const& at, WriteId id);
-    // The records are still sent.
+    // Stops tracking the write. Its records are still sent.
     void forget(WriteId id) { writes_.erase(id); }
 
     void poll(PollContext const& at, MetadataImage const& latest);

@@ -14,26 +14,28 @@ ReaderPool::ReaderPool(BrokerConfig const& config)
 {
 }
 
-bool ReaderPool::throttled(ServiceContext const& at)
+bool ReaderPool::throttled(ServiceContext const& context)
 {
-    quota_.set_bound(at.config.remote_log_manager_fetch_max_bytes_per_second);
-    return quota_.exceeded(at.env.wall);
+    quota_.set_bound(context.config.remote_log_manager_fetch_max_bytes_per_second);
+    return quota_.exceeded(context.env.wall);
 }
 
-JobId ReaderPool::submit(ServiceContext const& at, ReadJob job)
+JobId ReaderPool::submit(ServiceContext const& context, ReadJob job)
 {
-    Entry& entry = jobs_.emplace(++last_, Entry{std::move(job), at.env.now}).first->second;
-    if (entry.job.is_lookup() && at.version < KafkaVersion{4, 0}) {
-        running_.push_back(last_);  // Before KIP-1075, a request handler thread ran it.
+    Entry& entry =
+        jobs_.emplace(++last_job_id_, Entry{std::move(job), context.env.now}).first->second;
+    if (entry.job.is_lookup() && context.version < KafkaVersion{4, 0}) {
+        running_.push_back(last_job_id_);  // Before KIP-1075, a request handler thread ran it.
     } else if (std::ssize(queued_) + std::ssize(running_) <
-               std::int64_t{at.config.remote_log_reader_threads} +
-                   at.config.remote_log_reader_max_pending_tasks) {
-        queued_.push_back(last_);
+               std::int64_t{context.config.remote_log_reader_threads} +
+                   context.config.remote_log_reader_max_pending_tasks) {
+        queued_.push_back(last_job_id_);
     } else {
         entry.job.fail(Error::unknown_server_error);
-        report(at, entry, RemoteRead::Kind::rejected, "the queue of the reader threads is full");
+        report(context, entry, RemoteRead::Kind::rejected,
+               "the queue of the reader threads is full");
     }
-    return last_;
+    return last_job_id_;
 }
 
 std::optional<ReadResult> ReaderPool::take(JobId id)
@@ -43,62 +45,62 @@ std::optional<ReadResult> ReaderPool::take(JobId id)
     return jobs_.extract(id).mapped().job.result();
 }
 
-void ReaderPool::cancel(ServiceContext const& at, JobId id)
+void ReaderPool::cancel(ServiceContext const& context, JobId id)
 {
     if (take(id))
         return;
     jobs_.at(id).cancelled = true;
-    report(at, jobs_.at(id), RemoteRead::Kind::timed_out,
+    report(context, jobs_.at(id), RemoteRead::Kind::timed_out,
            "the read did not finish within remote.fetch.max.wait.ms");
 }
 
-void ReaderPool::poll(TaskContext const& at)
+void ReaderPool::poll(TaskContext const& context)
 {
     ENSURE(queued_.size() + running_.size() <= jobs_.size(),
            "a remote read is queued or running at most once");
     for (JobId const id : std::exchange(running_, {}))
-        run(at, id);
-    for (; !queued_.empty() && std::ssize(running_) < at.config.remote_log_reader_threads;
+        run(context, id);
+    for (; !queued_.empty() && std::ssize(running_) < context.config.remote_log_reader_threads;
          queued_.pop_front())
         if (jobs_.at(queued_.front()).cancelled)
             jobs_.erase(queued_.front());
         else
-            run(at, queued_.front());
+            run(context, queued_.front());
 }
 
-void ReaderPool::run(TaskContext const& at, JobId id)
+void ReaderPool::run(TaskContext const& context, JobId id)
 {
     using Kind = RemoteRead::Kind;
     Entry& entry = jobs_.at(id);
     ENSURE(!entry.job.finished(), "a finished remote read does not run");
-    if (entry.job.poll(at, indexes_))
+    if (entry.job.poll(context, indexes_))
         return running_.push_back(id);
     FetchPartitionResponse const& response = entry.job.result().response;
     if (!entry.job.is_lookup())
-        quota_.record(at.env.wall, fetched_bytes(response));
+        quota_.record(context.env.wall, fetched_bytes(response));
     if (entry.cancelled)
         jobs_.erase(id);
     else if (response.error == Error::none)
-        report(at, entry, Kind::served, "");
+        report(context, entry, Kind::served, "");
     else if (response.error == Error::offset_out_of_range)
-        report(at, entry, Kind::out_of_range,
+        report(context, entry, Kind::out_of_range,
                "no remote segment has this offset in the epoch of the leader epoch cache");
-    else if (!at.metadata.is_ready(entry.job.request().partition))
-        report(at, entry, Kind::not_ready, "the remote log metadata is not loaded");
+    else if (!context.metadata.is_ready(entry.job.request().partition))
+        report(context, entry, Kind::not_ready, "the remote log metadata is not loaded");
     else
-        report(at, entry, Kind::failed, store_failed);
+        report(context, entry, Kind::failed, store_failed);
 }
 
-void ReaderPool::report(ServiceContext const& at, Entry const& entry, RemoteRead::Kind kind,
+void ReaderPool::report(ServiceContext const& context, Entry const& entry, RemoteRead::Kind kind,
                         std::string_view problem)
 {
     RemoteReadRequest const& request = entry.job.request();
-    Partition const* const partition = at.replicas.partition(request.partition);
+    Partition const* const partition = context.replicas.partition(request.partition);
     if (entry.job.is_lookup() || partition == nullptr)
         return;
-    RemoteRead read{at.self,        request.partition,        kind,
+    RemoteRead read{context.self,   request.partition,        kind,
                     request.offset, partition->log().start(), partition->log().high_watermark()};
-    read.duration = at.env.now - entry.submitted;
+    read.duration = context.env.now - entry.submitted;
     read.read_committed = request.read_committed;
     if (kind == RemoteRead::Kind::served) {
         FetchPartitionResponse const& response = entry.job.result().response;
@@ -107,9 +109,9 @@ void ReaderPool::report(ServiceContext const& at, Entry const& entry, RemoteRead
         for (AbortedTransaction const& transaction : response.aborted_transactions.value)
             read.aborted.push_back({transaction.producer_id, transaction.first_offset});
     }
-    at.out.note(words::RemoteReadEnded{partition->name(), request.offset, read.bytes, read.duration,
-                                       problem});
-    at.out.observe(std::move(read));
+    context.out.note(words::RemoteReadEnded{partition->name(), request.offset, read.bytes,
+                                            read.duration, problem});
+    context.out.observe(std::move(read));
 }
 
 }  // namespace odradek::kafka::tiered

@@ -20,13 +20,13 @@ class ReaderPool {
 public:
     explicit ReaderPool(BrokerConfig const& config);
 
-    bool throttled(ServiceContext const& at);
-    JobId submit(ServiceContext const& at, ReadJob job);
+    bool throttled(ServiceContext const& context);
+    JobId submit(ServiceContext const& context, ReadJob job);
     // Forgets the job if it has finished.
     std::optional<ReadResult> take(JobId id);
     // A running job keeps its thread, and a queued one its place in the queue.
-    void cancel(ServiceContext const& at, JobId id);
-    void poll(TaskContext const& at);
+    void cancel(ServiceContext const& context, JobId id);
+    void poll(TaskContext const& context);
 
 private:
     struct Entry {
@@ -35,14 +35,14 @@ private:
         bool cancelled{false};
     };
 
-    void run(TaskContext const& at, JobId id);
-    static void report(ServiceContext const& at, Entry const& entry, RemoteRead::Kind kind,
+    void run(TaskContext const& context, JobId id);
+    static void report(ServiceContext const& context, Entry const& entry, RemoteRead::Kind kind,
                        std::string_view problem);
 
     std::map<JobId, Entry> jobs_;
     std::deque<JobId> queued_;
     std::vector<JobId> running_;
-    JobId last_{0};
+    JobId last_job_id_{0};
     IndexCache indexes_;
     ReplicationQuota quota_;
 };

@@ -75,6 +75,8 @@ void RemoteLogManager::stop_partition(TaskContext const& at, TopicPartition id)
             partition->set_highest_remote_offset(at.self, no_offset, at.out);
         bool const deletes =
             partition->is_leader() && partition->topic().remote_log_delete_on_disable;
+        // Tiering was disabled. A leader that deletes the remote segments first raises its log
+        // start offset past them. With the proposed fix, every replica raises it.
         if ((deletes || fixed_or_hit(proposed_fix(at.switches.disabling_raises_follower_start),
                                      "disabling-raises-follower-start", {id})) &&
             at.raise_log_start(*partition, partition->log().local_start(),
@@ -89,7 +91,8 @@ void RemoteLogManager::stop_partition(TaskContext const& at, TopicPartition id)
     metadata_.unassign(id);
 }
 
-// A proposed fix: brokers without a replica take part too, because all replicas may be offline.
+// A proposed fix: brokers without a replica also delete a deleted topic's remote segments, because
+// all replicas may be offline.
 void RemoteLogManager::adopt_deleted_topics(TaskContext const& at, MetadataDelta const& delta)
 {
     for (TopicId const id : delta.topics_deleted) {
@@ -167,7 +170,7 @@ bool RemoteLogManager::on_request(ServiceContext const& at, RequestId request,
 
 std::uint64_t RemoteLogManager::start_read(ServiceContext const& at, RemoteReadRequest const& read)
 {
-    // The caller may be the last service to run for this input.
+    // Poll from an immediate timer, because this service may not run again for the current input.
     armed_ = at.env.now;
     at.out.arm(timer(TimerKind::remote_log), {});
     needs_poll_ = true;
