@@ -155,7 +155,7 @@ std::string unsimulated_config_message(std::string const& name, std::string cons
     return fmt::format("Odradek does not simulate {}={}; remove this setting.", name, value);
 }
 
-// Kafka has no negative bound for a decimal.
+// Kafka has no negative bound for a decimal, so two negative decimals are never compared.
 bool is_number_below(std::string_view left, std::string_view right)
 {
     if (auto const a = to_number(left), b = to_number(right); a && b)

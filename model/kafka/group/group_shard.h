@@ -26,7 +26,7 @@ public:
     OffsetStore offsets;      // Includes unreplicated and unwritten commits.
     OffsetStore replicated;   // Only replicated commits.
     std::uint64_t loaded{0};  // The number of batches that were loaded from the log.
-    bool latest_wins{true};   // KAFKA-5247
+    bool latest_wins{true};   // Of two commits, the later one in the log wins (KAFKA-5247).
     // Null without share groups. for_each() omits them, because they have no committed offsets.
     sim::Cloned<ShardExtension> share;
 

@@ -20,7 +20,7 @@ public:
     {
         return batches_.empty() ? log_end : batches_.back()->end_offset();
     }
-    bool any_voters() const;
+    bool any_voters() const;  // Whether a batch contains a VotersRecord.
 
     // The first batch sets the deadline for writing all of them.
     void append(BatchRef batch, Instant due)

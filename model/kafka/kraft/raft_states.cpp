@@ -177,6 +177,7 @@ void RaftClient::to_follower(Env const& env, LeaderClaim const& claim, Out& out)
           claim.epoch, true, out);
 }
 
+// Starts an election.
 void RaftClient::stand(Env const& env, Out& out)
 {
     if (config_.switches.pre_vote)

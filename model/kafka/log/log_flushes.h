@@ -33,9 +33,11 @@ public:
 
     // Records that an append waits for the most recently requested flush.
     void set_awaited() { awaited_ = count_; }
+    // Both are counts of flushes. The waiting appends are durable once done() reaches awaited().
     std::uint32_t awaited() const { return awaited_; }
     std::uint32_t done() const { return done_; }
-    // Completes the tickets of a log that this one replaces.
+    // Takes over from a log that this one replaces. All flushes of that log count as done, which
+    // releases the appends that wait for them.
     void succeed(LogFlushes const& replaced)
     {
         count_ += replaced.count_;

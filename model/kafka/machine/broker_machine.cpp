@@ -150,7 +150,7 @@ Instant BrokerMachine::take_request(Instant now, Arriving const& input)
         network_.occupy(connection.thread, read, queued);
 
     std::size_t const handler = handlers_.first_free();
-    Instant const begun = processor_.begin(handlers_, handler, queued, busy_at(queued));
+    Instant const begun = processor_.work_start_time(handlers_, handler, queued, busy_at(queued));
     queue_.take(begun);
     Instant done = begun;
     if (auto const* const produce = get_if<ProduceRequest>(input.message)) {
@@ -293,7 +293,7 @@ Instant BrokerMachine::write(Instant now, Sending const& response)
 
 Instant BrokerMachine::work(Threads& threads, std::size_t thread, Instant arrival, Duration cost)
 {
-    Instant const begun = processor_.begin(threads, thread, arrival, busy_at(arrival));
+    Instant const begun = processor_.work_start_time(threads, thread, arrival, busy_at(arrival));
     Instant const done = run_work(begun, cost);
     threads.occupy(thread, begun, done);
     return done;

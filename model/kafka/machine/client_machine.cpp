@@ -14,7 +14,7 @@ using costs::Load;
 
 namespace {
 
-// The same as for a broker.
+// The fixed heap allocation per message in bytes, the same as for a broker.
 constexpr std::uint64_t allocated_by_message = 16'000;
 
 void add(Load& load, RecordBatch const& batch)
@@ -106,9 +106,9 @@ void ClientMachine::prepare(Instant now, ProduceRequest const& request)
 
 Instant ClientMachine::work(Threads& thread, Instant arrival, Duration cost)
 {
-    Instant const begun = processor_.begin(thread, 0, arrival,
-                                           application_.busy_at(arrival) +
-                                               sender_.busy_at(arrival) + poll_.busy_at(arrival));
+    Instant const begun = processor_.work_start_time(
+        thread, 0, arrival,
+        application_.busy_at(arrival) + sender_.busy_at(arrival) + poll_.busy_at(arrival));
     Instant const done = processor_.run_work(
         begun, cost, application_.busy_at(begun) + sender_.busy_at(begun) + poll_.busy_at(begun));
     thread.occupy(0, begun, done);

@@ -31,7 +31,7 @@ void Processor::restart(Instant now)
     if (is_cold_) {
         warm_at_ = now + max_warm_up;
         compiled_at_ = now + compile_time;
-        interpreted_ = {};
+        warm_up_work_done_ = {};
     }
     is_cold_ = true;
 }
@@ -40,11 +40,12 @@ Instant Processor::run_work(Instant time, Duration cost, std::size_t others)
 {
     std::int64_t work = cost.ns * 1'000 / speed_;
     if (time < warm_at_) {
-        std::int64_t const left = std::min((warm_at_ - time).ms() * 1'000 / max_warm_up.ms(),
-                                           1'000 - interpreted_.ms() * 1'000 / warm_up_work.ms());
-        work += work * (cold_penalty * left / 1'000) / 1'000;
-        interpreted_ += Duration{work};
-        if (interpreted_ >= warm_up_work)
+        std::int64_t const cold_thousandths =
+            std::min((warm_at_ - time).ms() * 1'000 / max_warm_up.ms(),
+                     1'000 - warm_up_work_done_.ms() * 1'000 / warm_up_work.ms());
+        work += work * (cold_penalty * cold_thousandths / 1'000) / 1'000;
+        warm_up_work_done_ += Duration{work};
+        if (warm_up_work_done_ >= warm_up_work)
             warm_at_ = time;
     }
     std::int64_t const busy =
@@ -61,8 +62,8 @@ Duration Processor::chunking_delay(std::uint64_t bytes, std::int64_t buffer) con
     return buffer <= 0 ? Duration{} : costs::wake_up * (static_cast<std::int64_t>(bytes) / buffer);
 }
 
-Instant Processor::begin(Threads const& threads, std::size_t thread, Instant arrival,
-                         std::size_t others) const
+Instant Processor::work_start_time(Threads const& threads, std::size_t thread, Instant arrival,
+                                   std::size_t others) const
 {
     Instant const free = threads.free_at(thread);
     if (free >= arrival)

@@ -19,8 +19,8 @@ public:
 
     // The time at which a thread starts work that arrives at `arrival`, including its wake-up
     // latency. `others` is the number of other running threads of the process.
-    Instant begin(Threads const& threads, std::size_t thread, Instant arrival,
-                  std::size_t others) const;
+    Instant work_start_time(Threads const& threads, std::size_t thread, Instant arrival,
+                            std::size_t others) const;
     // Sets the number of threads of other processes that compete for the same cores.
     void set_competing_threads(std::size_t threads)
     {
@@ -50,7 +50,7 @@ private:
     bool is_cold_;  // Whether the next start needs a warm-up.
     // The latest end of the current warm-up. Until then, the speed rises with the work done.
     Instant warm_at_;
-    Duration interpreted_;
+    Duration warm_up_work_done_;
     Instant compiled_at_;
 };
 

@@ -19,7 +19,8 @@ public:
     // A high watermark may have moved, or a replica was added or removed.
     void watermarks_moved() { watermarks_moved_ = true; }
 
-    // Reads the files that an earlier process wrote, so that a write can remove their last entry.
+    // Reads the files that an earlier process wrote. Without this, a write with no entries would be
+    // skipped as unchanged, and leave the old entries on disk.
     void read_inherited(Env const& env, LogDirs const& dirs, std::uint32_t directory);
 
     // Unlike Kafka: a file whose contents would not change is not written.

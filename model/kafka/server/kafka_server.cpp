@@ -45,7 +45,7 @@ void KafkaServer::settle(Env const& env, Out& out)
         register_broker(env, out);
     }
     for (CreateTopicsRequest& creation : broker_.take_wanted_topics())
-        if (!is_taken_over())  // Otherwise the client that needs the topic retries.
+        if (!is_taken_over())  // After a KRaft takeover, the client must retry.
             admin_.begin(admin(env, out), std::nullopt, std::move(creation));
     report_failed_directories(env, out);
     if (kraft_)

@@ -40,7 +40,7 @@ public:
 private:
     struct EpochSegments {
         std::map<Offset, RemoteSegmentId> readable;  // By the epoch's first offset in the segment.
-        std::set<RemoteSegmentId> others;
+        std::set<RemoteSegmentId> others;            // Being copied or deleted, or superseded.
         Offset highest{no_offset};
 
         void apply(RemoteSegmentId id, RemoteSegmentState state, Offset first, Offset last);

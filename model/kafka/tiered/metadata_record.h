@@ -12,7 +12,8 @@
 
 namespace odradek::kafka::tiered {
 
-// In Kafka's format, only the record for COPY_SEGMENT_STARTED has more of the segment than its ID.
+// In Kafka's format, only the record for COPY_SEGMENT_STARTED carries the full segment metadata.
+// The others carry only the segment's ID.
 struct MetadataRecord {
     RemoteSegmentRef segment;
     RemoteSegmentState state{};

@@ -169,8 +169,8 @@ bool ShareGroups::delete_group(RequestId request, std::string const& id)
     return true;
 }
 
-// The record alone discards the state: even if its write times out, a later heartbeat may
-// initialize the partitions again.
+// Writes the record that marks the topics as being deleted. That alone discards their share state:
+// even if the write times out, a later heartbeat may initialize the partitions again.
 void ShareGroups::record_deletion(Entry& entry, ShareGroup group, GroupOperation operation)
 {
     report(Event::deleting, operation);

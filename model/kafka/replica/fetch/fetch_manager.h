@@ -46,7 +46,7 @@ public:
     // The result of updating a follower's position in one partition.
     struct Position {
         std::uint32_t slot{PartitionTable::none};
-        bool isr_wanted{false};
+        bool isr_wanted{false};      // Whether an ISR change must be sent to the controller.
         bool high_watermark{false};  // Whether the high watermark has advanced.
     };
     struct Listener {
@@ -90,6 +90,7 @@ public:
                  std::vector<FetchSessions::Watch> const& watches);
 
     void on_timer(ReplicaContext const& at, PartitionTable& partitions);
+    // Rearms the timer, which may otherwise fire early, for exactly the earliest deadline.
     void arm_exactly(Env const& env, Out& out) { purgatory_.arm_exactly(env, out); }
     // A parked fetch is active again and needs a real response.
     void on_unparked(ReplicaContext const& at, RequestId request, sim::ParkedRound const& round);
@@ -132,6 +133,7 @@ private:
     void plan_remote_read(ReplicaContext const& at, FetchPartition const& wanted,
                           std::uint64_t max_bytes, Reading& reading);
     bool awaits_remote_read(TopicPartition partition) const;
+    // The throttle that withholds records from out-of-sync followers.
     FetchHold hold(ReplicaContext const& at);
     // Charges the quota for the bytes of throttled replicas in `response_`.
     void count_throttled(ReplicaContext const& at, FetchRequest const& fetch);
@@ -146,20 +148,25 @@ private:
     Reading read_session(ReplicaContext const& at, PartitionTable& partitions,
                          FetchRequest const& fetch, FetchSessions::Index index,
                          Listener const* listener);
+    // Whether the session can skip the partition as idle until the partition changes.
     static bool may_rest(PartitionTable const& partitions, FetchSession const& session,
                          SessionPartition const& part, FetchPartitionResponse const& response);
+    // Updates the session after a read. `sending` means that the response is sent now.
     void conclude(PartitionTable& partitions, FetchSessions::Index index, bool full, bool sending);
     void answer_session(ReplicaContext const& at, PartitionTable& partitions,
                         FetchPurgatory::Ready const& ready);
     void wake_session(ReplicaContext const& at, PartitionTable const& partitions,
                       FetchSessions::Watch const& watch);
+    // Responds to the delayed fetches whose session has ended.
     void answer_orphans(ReplicaContext const& at, PartitionTable& partitions);
     bool enough(ReplicaContext const& at, PartitionTable const& partitions,
                 FetchSession const& session, std::uint32_t part,
                 FetchPurgatory::Waiting const& waiting);
     bool maybe_park(ReplicaContext const& at, WaitId id);
     void unpark(ReplicaContext const& at, FetchSession& session);
+    // Resumes a parked fetch at the point that its skipped round trips have reached.
     void go_on(ReplicaContext const& at, FetchSession& session, sim::ParkedRound const& round);
+    // Drops an unparked fetch whose empty response counts as already sent.
     void leave(ReplicaContext const& at, WaitId id, sim::ParkedRound::At where);
 
     FetchSessions sessions_;

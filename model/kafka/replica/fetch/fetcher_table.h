@@ -18,10 +18,10 @@ struct Fetcher {
     enum class Turn : std::uint8_t {
         idle,
         fetching,
-        asking_end,
-        asking_start,
-        asking_epochs,
-        rebuilding,  // The tiered storage service works on the first of `to_rebuild`.
+        asking_end,     // ListOffsets for the leader's log end offset.
+        asking_start,   // ListOffsets for the leader's log start offset.
+        asking_epochs,  // OffsetsForLeaderEpoch.
+        rebuilding,     // The tiered storage service works on the first of `to_rebuild`.
     };
     // A followed partition.
     struct Part {
@@ -41,7 +41,7 @@ struct Fetcher {
     std::vector<Part> parts;
     std::vector<std::uint32_t> free;
     std::size_t size{0};
-    std::uint64_t turns{0};
+    std::uint64_t turns{0};              // The highest Part::turn assigned so far.
     std::vector<std::uint32_t> news;     // Parts that may have changed since the last request.
     std::vector<std::uint32_t> delayed;  // Parts that back off.
     std::vector<TopicPartition> gone;    // Removed partitions, which the session must forget.

@@ -45,6 +45,7 @@ public:
             range.split();
         for (InFlightState& records : range.states) {
             if (records.is_held_by(member_)) {
+                // Without the fix, the end of a session takes this delivery off the count.
                 bool const refunds = records.last >= partition_.start_ &&
                                      !fixed_or_hit(at_.switches.share_session_end_keeps_count,
                                                    "share-session-end-keeps-count",
@@ -213,7 +214,7 @@ void SharePartition::expire_locks(LeaderContext const& at)
 
 // -- State writes ---------------------------------------------------------------------------------
 
-// The write has the start offset from before its own effect.
+// The write carries the current start offset, even if its batches will let that offset advance.
 std::uint32_t SharePartition::write(PendingWrite pending)
 {
     std::int64_t complete = 0;

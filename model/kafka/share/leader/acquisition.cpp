@@ -154,6 +154,8 @@ private:
         return records.is_available() && records.last >= first_ && records.first <= last_;
     }
 
+    // Whether the records have been delivered so often that they are redelivered in ever smaller
+    // portions, apart from other ranges. This isolates a poison record.
     bool shrinks(InFlightState const& records) const
     {
         return at_.switches.share_redeliveries_shrink && records.delivery_count >= shrinks_from_;

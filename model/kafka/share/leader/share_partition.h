@@ -155,6 +155,7 @@ private:
     std::uint32_t next_write_{1};
     std::uint32_t pending_dead_letters_{0};
     Effects effects_;
+    // These three prevent repeated reports of the same condition.
     Offset reported_compacted_{no_offset};
     bool reported_full_{false};
     std::pair<Offset, Error> reported_error_{no_offset, Error::none};

@@ -183,6 +183,8 @@ void KRaftMigrationDriver::interrupt(words::MigrationInterrupted::Why reason, Ou
         return out.exit();
     }
     bool const is_poll = queue_.front().kind == Event::Kind::poll;
+    // Kafka only drops the failed event. The proposed fix below retries, or claims /controller
+    // again, and depends on the other two fixes in this condition.
     if (!fixed_or_hit(proposed_fix(switches_.driver_begins_anew), "driver-begins-anew") ||
         !switches_.driver_survives_errors ||
         (reason == words::MigrationInterrupted::Why::refused &&

@@ -41,7 +41,7 @@ void replicas_became_offline(ControllerThread& thread, std::vector<Replica> cons
     bool const none_elected =
         std::all_of(elections.begin(), elections.end(),
                     [](auto const& election) { return election.error != Error::none; });
-    // Otherwise no request would tell the other brokers about the failure.
+    // If no replica or leader has changed, no request has told the other brokers of the failure.
     if (to_keep.empty() && none_elected && thread.identity.switches.every_death_told)
         send_update_metadata(thread, context.live_or_shutting_down(), {});
 }

@@ -31,7 +31,8 @@ public:
     explicit ControllerZkClient(ControllerThread& thread) : thread_(thread) {}
 
     // -- Generic operations -----------------------------------------------------------------------
-    // Results are valid only during the current execution of the event's handler.
+    // Runs any operation, even a write, without the check of /controller_epoch. Results are valid
+    // only during the current execution of the event's handler.
     zookeeper::Result const& read(Operation operation);
     // `make(i)` is called only when the requests are sent, not during a replay.
     std::vector<zookeeper::ClientResponse> const&

@@ -242,7 +242,8 @@ void Client::on_response(Env const& env, std::int32_t xid, ClientResponse const&
 
 // -- Timers ---------------------------------------------------------------------------------------
 
-// ClientCnxn: a second early, if nothing was sent for a second.
+// As in ClientCnxn: half of the read timeout. An interval above one second is shortened by a
+// second, but not to less than one second.
 Duration Client::ping_interval() const
 {
     Duration const half = timeout_ / 3;
