@@ -35,7 +35,7 @@ bool Branch::step()
 
 bool Branch::run_to_start()
 {
-    cluster_.lengthen_timeline(extended_);  // This begins a new cluster.
+    cluster_.lengthen_timeline(extended_);  // Also starts a cluster that has not run yet.
     while (cluster_.next_event_time() < plan_.start && step()) {
     }
     return !stopped_;
@@ -97,7 +97,8 @@ bool Branch::has_nothing_left() const
 }
 
 // Once the cluster has recovered, the rest of the run would only repeat the steady state, so a copy
-// settles at once. Unless it passes, the run continues in full: a finding needs an exact scenario.
+// settles at once. If the copy fails, the run continues in full, because the saved scenario must
+// reproduce a finding, and it does not settle early.
 bool Branch::end_early()
 {
     constexpr sim::Duration least_gain = 10_s;

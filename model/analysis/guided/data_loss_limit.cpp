@@ -46,6 +46,8 @@ bool resets_share_consumer(Move const& move, Situation const& cluster)
            });
 }
 
+// Whether a data loss must be the only server fault at its time. It need not be if the ELR protects
+// every partition, or if a user topic is unsafe anyway, with a minimum ISR of 1.
 bool needs_exclusive_loss(Situation const& cluster, bool timeline_stops_brokers)
 {
     MetadataImage const& image = cluster.image();

@@ -154,7 +154,8 @@ Scenario scenario_of(Scenario const& searched, std::uint64_t seed, std::vector<S
     for (Require const& required : std::exchange(scenario.expect.require, {}))
         scenario.expect.allow.push_back(
             {required.violation, {}, required.topic, "the searched scenario requires it"});
-    // Otherwise a finding could stay inconclusive after its bug is fixed.
+    // A refused step makes a run inconclusive. Allow it, so that the scenario passes once its bug
+    // is fixed.
     if (std::ranges::any_of(steps, is_operator_action, &Step::action))
         scenario.expect.allow.push_back(
             {"step-refused", {}, {}, "an operator action can fail during a fault"});

@@ -44,8 +44,8 @@ public:
         sim::Duration const absence = beyond_session();
         add({hold, late_messages}, absence + random_.between(1_s, 10_s), server, recipients);
         if (random_.percent(50))  // A change gives the server more to send.
-            add({reassign, shutdown}, moment(), follower_);
-        at_ = at_ + moment();
+            add({reassign, shutdown}, short_duration(), follower_);
+        at_ = at_ + short_duration();
         add({cut, cut, pause}, absence, server, roster_.quorum());
     }
 
@@ -56,10 +56,10 @@ public:
         if (client.empty())
             return;
         if (random_.percent(50))
-            add({late_requests}, moment(), client, roster_.brokers());
+            add({late_requests}, short_duration(), client, roster_.brokers());
         else
             add({hold, cut, reset_connections}, any_length(), roster_.brokers(), client);
-        at_ = at_ + moment();
+        at_ = at_ + short_duration();
         if (random_.percent(50))
             add({kill_client, pause}, any_length(), client);
     }
@@ -71,9 +71,9 @@ public:
             return;
         Nodes const lagging = random_.percent(50) ? followers_ : follower_;
         add({cut, hold, slow_link}, random_.between(500_ms, 12_s), leader_, lagging);
-        at_ = at_ + moment();
+        at_ = at_ + short_duration();
         add({crash, shutdown, shutdown, reassign}, beyond_session(), leader_);
-        at_ = at_ + moment();
+        at_ = at_ + short_duration();
         Nodes const successor = targets_.one_of(followers_);
         if (random_.percent(60))
             add({crash, shutdown, pause, reassign}, any_length(), successor);
@@ -120,7 +120,7 @@ public:
         if (random_.percent(40))
             add({slow_link, hold}, any_length(), server, roster_.quorum());
         at_ = at_ + any_length();
-        add({crash, shutdown, power_loss}, moment(), server);
+        add({crash, shutdown, power_loss}, short_duration(), server);
     }
 
     void restart_on_faulty_disk() { stop_with_disk_fault(leader_); }
@@ -150,7 +150,7 @@ public:
     }
 
 private:
-    sim::Duration moment() { return random_.between(50_ms, 3_s); }
+    sim::Duration short_duration() { return random_.between(50_ms, 3_s); }
     sim::Duration beyond_session() { return session_ + random_.between(500_ms, 8_s); }
     sim::Duration any_length()
     {
@@ -160,11 +160,11 @@ private:
     void stop_with_disk_fault(Nodes const& broker)
     {
         add({io_errors, fail_directory, fill_disk, slow_disk}, random_.between(3_s, 32_s), broker);
-        at_ = at_ + moment();
+        at_ = at_ + short_duration();
         add({shutdown, shutdown, crash}, random_.between(1_s, 6_s), broker);
-        at_ = at_ + moment();
+        at_ = at_ + short_duration();
         if (random_.percent(50))
-            add({power_loss}, moment(), broker);
+            add({power_loss}, short_duration(), broker);
     }
 
     // Requests one of the kinds. A link fault affects the messages from `nodes` to `recipients`.
@@ -199,7 +199,7 @@ std::vector<MoveRequest> draw_sequence(sim::Instant at, Focus const& focus,
         &SequenceBuilder::restart_on_faulty_disk, &SequenceBuilder::coordinator_reload,
         &SequenceBuilder::stalled_coordinator};
     std::vector<MoveRequest> requests;
-    while (requests.empty()) {  // Several sequences apply to every cluster.
+    while (requests.empty()) {  // Terminates, because some sequences fit any cluster.
         SequenceBuilder builder(at, focus, cluster, random);
         (builder.*random.pick(sequences))();
         requests = builder.take();

@@ -32,7 +32,7 @@ OrderFault duplicate_line_fault(HistoryLine const& line, HistoryLine const& agai
 
 // Whether the indexes of a history can order its lines.
 struct Numbering {
-    bool is_order{true};          // Each line has a unique index.
+    bool defines_order{true};     // Each line has a unique index.
     HistoryLine const* first{};   // Lines of two operations that share an index.
     HistoryLine const* second{};  // If set, the lines can be ordered only by time.
     std::vector<OrderFault> faults;
@@ -46,7 +46,7 @@ Numbering numbering_of(LineAt begin, LineAt end)
         if (at->moment.index)
             all.push_back(&*at);
         else
-            found.is_order = false;
+            found.defines_order = false;
     auto const key = [](HistoryLine const* line) {
         return std::tuple{*line->moment.index, *line->moment.process, !line->moment.begins,
                           line->text.substr(line->at), line->number};
@@ -58,7 +58,7 @@ Numbering numbering_of(LineAt begin, LineAt end)
         HistoryLine const& next = *all[i];
         if (previous.moment.index != next.moment.index)
             continue;
-        found.is_order = false;
+        found.defines_order = false;
         bool const is_one_operation = previous.moment.process == next.moment.process &&
                                       previous.moment.begins && !next.moment.begins;
         if (is_same_text(previous, next)) {
@@ -94,9 +94,9 @@ std::vector<OrderFault> put_by_time(LineAt begin, LineAt end)
     auto const by_time = [](HistoryLine const& a, HistoryLine const& b) {
         return *a.moment.time < *b.moment.time;
     };
-    bool const is_settled = std::is_sorted(begin, end, by_time);
+    bool const is_sorted_by_time = std::is_sorted(begin, end, by_time);
     Lines as_written;
-    if (is_settled)
+    if (is_sorted_by_time)
         as_written.assign(begin, end);
     std::sort(begin, end, [](HistoryLine const& a, HistoryLine const& b) {
         return std::tuple{*a.moment.time, of_process(a)} <
@@ -107,9 +107,9 @@ std::vector<OrderFault> put_by_time(LineAt begin, LineAt end)
         if (at != begin && (at - 1)->moment.process == at->moment.process &&
             is_same_text(*(at - 1), *at))
             faults.push_back(duplicate_line_fault(*(at - 1), *at));
-    if (is_settled)
+    if (is_sorted_by_time)
         std::copy(as_written.begin(), as_written.end(), begin);
-    for (LineAt at = begin; !is_settled && at != end;) {
+    for (LineAt at = begin; !is_sorted_by_time && at != end;) {
         LineAt const next = std::upper_bound(at, end, *at, by_time);
         if (next - at > 1)
             settle_tie(at, next);
@@ -152,7 +152,7 @@ std::vector<OrderFault> put_in_order(std::vector<HistoryLine>& lines)
     Numbering numbering = numbering_of(begin, end);
     if (!numbering.faults.empty())
         return std::move(numbering.faults);
-    if (numbering.is_order) {
+    if (numbering.defines_order) {
         std::sort(begin, end, [](HistoryLine const& a, HistoryLine const& b) {
             return *a.moment.index < *b.moment.index;
         });
