@@ -14,6 +14,7 @@ namespace odradek::kafka::explain {
 
 namespace {
 
+// Whether the violation can explain why the final state was not reached at `place`.
 bool blocks_state(check::Violation const& violation, std::string const& partition,
                   std::string const& state, ExpectationResult::Shortfall const& place)
 {
@@ -26,6 +27,8 @@ bool blocks_state(check::Violation const& violation, std::string const& partitio
            (partition.empty() || place.partition.empty() || partition == place.partition);
 }
 
+// Whether the `expect.allow` entry accepts this cause. An entry for all known bugs excludes the
+// avoidable ones: injected bugs, and bugs that lose work although they have a workaround.
 bool entry_covers(Allow const& entry, Attribution const& found, Cause const& cause)
 {
     bool const loses_work =

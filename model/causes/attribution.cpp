@@ -80,7 +80,8 @@ private:
         return known->second;
     }
 
-    // With `only_unexplained`, the cases that have a pattern may remain.
+    // Whether a rerun with the fixes removes the violation. With `only_unexplained`, the cases that
+    // an incident with a known cause explains may remain.
     bool cures(LocatedViolation const& found, Fixes const& fixes, bool only_unexplained)
     {
         Detection const& fixed = rerun(fixes, only_unexplained);
@@ -176,7 +177,7 @@ private:
 
     Causes causes_of(LocatedViolation const& found, ExplainedCases const& part)
     {
-        // A bug that the scenario adds must not pass for one of the Kafka version.
+        // Try injected bugs first, so that their effects are not blamed on the Kafka release.
         Causes causes =
             by_rerun(found, part, [](Suspect const& one) { return one.cause.injected; });
         if (!part.has_pattern())
@@ -191,7 +192,8 @@ private:
         if (run_.scenario->external)
             for (std::size_t const index : candidates_for(part, leaves_pattern))
                 pattern.evidence += "; a recording cannot rule out " + suspects_[index].cause.name;
-        // An injected bug has no hit, and a rerun alone does not clear a setting.
+        // The only evidence for an injected bug is a rerun. That does not rule out the setting that
+        // the incident names, so both are reported.
         bool const is_setting = pattern.kind == Cause::Kind::setting;
         if (is_setting && !causes.empty())
             causes.push_back(pattern);
@@ -205,7 +207,8 @@ private:
         return causes;
     }
 
-    // Nothing: the first case, which the violation describes, has no known cause.
+    // Returns nullopt if the first case, which the violation's message describes, has no known
+    // cause.
     std::optional<Attribution> attribution_of(LocatedViolation const& found)
     {
         Causes all;

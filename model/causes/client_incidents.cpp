@@ -92,6 +92,8 @@ void ClientIncidents::on_append(sim::Instant time, RecordsAppended const& append
         return;
     Transaction& transaction = transactions_[id->second];
     evidence_.transactional.insert(append.partition);
+    // Detects a late marker of an earlier transaction: it ends the data of an ongoing transaction
+    // with the same epoch, which the application has not ended.
     if (!batch.control)
         transaction.unmarked.insert(append.partition);
     else if (transaction.unmarked.erase(append.partition) != 0 && transaction.keeps_epoch &&

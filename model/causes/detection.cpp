@@ -22,7 +22,8 @@ namespace odradek::kafka::explain {
 
 namespace {
 
-// Voters of Kafka 3.9 reject pre-votes, so no rerun can switch this fix on.
+// Attributes a deposed quorum leader to the lack of pre-vote. A rerun with that fix cannot confirm
+// the cause, because the voters of Kafka 3.9 reject pre-votes.
 void see_election(check::Fact const& fact, std::string& last_candidacy, Evidence& evidence)
 {
     if (holds_alternative<QuorumCandidacy>(fact.is))

@@ -19,8 +19,9 @@ namespace odradek::kafka::explain {
 // A violation. A failed final state, bound or recovery has the same form.
 struct LocatedViolation {
     check::Violation violation;
-    std::string partition;                // Topic ids can differ in a rerun; names cannot.
-    std::vector<check::Violation> cases;  // Those of a bound have the name of its metric.
+    std::string partition;  // Topic ids can differ in a rerun; names cannot.
+    // The single occurrences. The cases of a bound are named after its metric.
+    std::vector<check::Violation> cases;
 };
 
 // The cases that one incident explains, or without an incident, that none explains.

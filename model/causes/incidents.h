@@ -96,6 +96,8 @@ private:
         std::map<BrokerId, Replica> replicas;
         std::map<std::uint32_t, Writer> writers;
         PartitionChanged state;
+        // The number of possible leaders at the last partition change: the previous ISR plus ELR,
+        // or the new ISR if that is larger.
         std::size_t isr_at_election{0};
         Epoch unclean_epoch{no_epoch};  // Of the last unclean election.
         BrokerId leader{no_broker};     // The last broker that became leader.

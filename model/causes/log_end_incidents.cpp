@@ -78,8 +78,9 @@ std::optional<Cause> LogIncidents::unsafe_setting(TopicPartition id)
     return std::nullopt;
 }
 
-// The controller holds an election when it unfences the broker, but the replica is then still
-// assigned to the old directory (KIP-858).
+// Detects a partition that stays offline because its last leader returned with an empty disk. The
+// controller holds an election when it unfences the broker, but the replica is then still assigned
+// to the old directory (KIP-858).
 bool LogIncidents::explain_replaced_disk(check::ClusterEnd const& end,
                                          check::PartitionEnd const& last)
 {

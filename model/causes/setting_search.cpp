@@ -47,7 +47,7 @@ using SettingSet = std::vector<std::size_t>;  // Indexes of settings.
 struct SettingTrial {
     std::set<std::string> failures;
     std::set<std::string> obstacles;  // The failures that can hide others.
-    std::uint64_t work{0};
+    std::uint64_t work{0};            // The inputs that succeeded.
     std::uint64_t events{0};
 };
 using TrialsBySeed = std::map<std::pair<SettingSet, std::uint64_t>, SettingTrial>;
@@ -79,7 +79,8 @@ public:
         trials_[{}] = trial_of(result);
     }
 
-    // `is_about_safety`: the failure cannot be the price of a deliberate setting.
+    // Tries the deliberate settings (UserSetting::is_deliberate) last. They can cost time or
+    // availability, but are never blamed for a safety violation.
     std::vector<Cause> causes_of(std::string const& failure, bool is_about_safety)
     {
         failure_ = failure;

@@ -164,6 +164,8 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
                         stored.broker.value, stored.state.start.value));
     if (last)
         explain_retried_initialization(*last, stored);
+    // Detects a second initialization with the same state epoch, of a state that has been written
+    // since the first.
     if (!last || stored.initialized_at <= last->initialized_at ||
         last->kind == ShareStateStored::Kind::deleted ||
         stored.state.state_epoch != last->state.state_epoch ||

@@ -28,10 +28,10 @@ public:
 private:
     struct Partition {
         Epoch leader_epoch{no_epoch};
-        BrokerId last_source{no_broker};
+        BrokerId last_source{no_broker};  // The last broker that acquired records.
         Offset start{no_offset};
-        Offset end{no_offset};  // The end of the offsets that any leader has tracked.
-        bool filter_failed{false};
+        Offset end{no_offset};      // The end of the offsets that any leader has tracked.
+        bool filter_failed{false};  // A read_committed read failed with UNKNOWN_SERVER_ERROR.
         // The first offsets of unfinished ranges that compaction removed.
         std::set<Offset> compacted;
         Offset log_start{no_offset};

@@ -60,7 +60,9 @@ private:
         std::vector<PatternMatch> pattern_matches;
         std::optional<sim::Instant> disabled;
         std::optional<sim::Instant> unclean_election;
+        // Offsets that a lookup can miss, because it finds a shorter segment inside theirs.
         check::OffsetRanges shadowed;
+        // The last shadowed offset that was reported as out of range.
         Offset last_refused{no_offset};
         bool offline{false};
         Offset log_start{0};
