@@ -74,6 +74,8 @@ public:
     void add(Offset base, RecordBatch const& batch, OffsetRanges const* compacted)
     {
         auto const last = progress_->last_batches.find(batch.client);
+        // The batch is at reused offsets and the group never received it, so any processing of
+        // these offsets was of other records.
         bool const replaced =
             base.value >= start_.reused_from &&
             (last == progress_->last_batches.end() || batch.first_number > last->second) &&

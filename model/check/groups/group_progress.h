@@ -33,7 +33,8 @@ public:
         std::map<Epoch, OffsetRanges> received;  // By leader epoch, because offsets can be reused.
         // From `reused_from` on, also by client and first record number.
         std::set<std::pair<std::uint32_t, std::uint64_t>> received_batches;
-        std::map<std::uint32_t, std::uint64_t> last_batches;  // Before that, the last of each.
+        // Below `reused_from`: the first record number of the last received batch, by client.
+        std::map<std::uint32_t, std::uint64_t> last_batches;
         OffsetRanges processed;
         std::vector<Skip> skips;  // Ascending and disjoint.
         std::int64_t received_to{0};
@@ -55,9 +56,9 @@ public:
         bool external{false};  // External members do not report their processing.
     };
     struct LogStart {
-        std::int64_t removed_to{0};  // On any replica.
-        std::int64_t deleted_to{0};  // By an operator.
-        std::int64_t requested_to{0};
+        std::int64_t removed_to{0};    // On any replica.
+        std::int64_t deleted_to{0};    // By an operator.
+        std::int64_t requested_to{0};  // Like `deleted_to`, but includes unconfirmed requests.
         Epoch leader_epoch{no_epoch};
         std::optional<sim::Instant> created;
         std::set<BrokerId> restarted;

@@ -14,7 +14,7 @@ namespace odradek::kafka::check {
 
 namespace {
 
-// Fewer failures can be the start of a healthy workload.
+// Even a healthy workload can have a few failures while it starts.
 constexpr std::uint64_t min_failures_without_faults = 5;
 
 constexpr std::array<std::pair<InputOutcome, char const*>, 4> failure_outcomes{{

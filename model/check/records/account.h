@@ -46,6 +46,7 @@ private:
     std::array<std::uint64_t, input_outcome_keys.size()> counts_{};
 };
 
+// The outcome counts of one workload, group or flow.
 struct Account {
     enum class Kind : std::uint8_t { producer, group, share_group, transform, flow, caller };
 

@@ -136,7 +136,8 @@ bool ended_without_fault(BatchSend const& send, ClusterEnd const& end)
 
 }  // namespace
 
-// An acknowledged record counts even if it was lost later: that loss is reported for it alone.
+// Finds the highest offset of each key. An acknowledged record counts even if it was lost later, so
+// that the older records that it made obsolete are not reported as lost too.
 void PartitionAccount::find_latest_offsets()
 {
     sends.for_each([&](BatchSend const& send, BatchMarks marked) {

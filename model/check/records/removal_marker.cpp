@@ -11,7 +11,7 @@ namespace odradek::kafka::check {
 
 namespace {
 
-// A search in a packed list opens about a dozen packs.
+// sim::LongList stores its entries in chunks (packs). A search decodes about a dozen of them.
 constexpr std::size_t packs_per_search = 16;
 
 LeaderEra const* newest_era(PartitionLedger const& ledger)

@@ -17,10 +17,10 @@ public:
     // `ledger` must not have seen the observation yet.
     void see(Observation const& observation, PartitionLedger& ledger, SentBatches& sends);
     void delete_topic(Moment at, PartitionLedger& ledger, SentBatches& sends) const;
-    // The ledger does not know the remote tier, so its checker reports intended removals itself,
+    // The ledger does not cover the remote tier, so TierChecker reports intended removals here.
     void remove_tiered(RecordBatch const& batch, Offset from, Offset to, Marks cause,
                        SentBatches& sends);
-    // and the offsets whose loss no other removal excuses.
+    // Records offsets that tiered storage lost. A later deletion does not excuse that loss.
     void lose_tiered(Offset from, Offset to) { lost_.add(from.value, to.value); }
     // At the end of the run; `leader` may be null.
     void finish(ReplicaEnd const* leader, PartitionLedger& ledger, SentBatches& sends);

@@ -100,16 +100,17 @@ private:
         std::uint32_t client{0};
         std::int32_t deliveries{0};
         std::int32_t uncounted{0};  // Deliveries that the leader took back from the count.
-        std::int16_t count{0};
+        std::int16_t count{0};      // The leader's delivery count at the last acquisition.
         Epoch batch_epoch{no_epoch};
         Epoch leader_epoch{no_epoch};  // At the last acquisition.
         Fate outcome{Fate::unfinished};
         Fate requested{Fate::unfinished};  // A write of this outcome may have been applied.
+        // Why it became available since the last acquisition.
         Redelivery freed{Redelivery::unknown};
         Redelivery reason{Redelivery::unknown};  // For the last acquisition.
         bool failed{false};                      // The application released it, or crashed on it.
         bool rejected{false};                    // By the application.
-        bool external{false};
+        bool external{false};  // It may be acquired by a client whose polls are not observed.
         bool read_committed{false};
 
         bool operator==(Record const&) const = default;
@@ -124,6 +125,7 @@ private:
                     ShareStateBatch const& range);
     void count_delivery(Record& record, std::int64_t size, Stamp now);
     void move_start(Scope const& scope, Offset start);
+    // Records that the leader has moved the group past these offsets.
     void pass(Scope const& scope, Offset from, Offset to);
     static Fate outcome_of(Record const& record, ShareStateBatch const& range, std::int32_t limit);
     static void check_isolation(Scope const& scope, Offset from, Offset to, Record const& record);

@@ -44,7 +44,7 @@ struct PartitionChecks {
 
 class Checker {
 public:
-    // With `from_outside`, the leaders report nothing.
+    // `from_outside` is for real Kafka, whose share partition leaders emit no observations.
     enum class View : std::uint8_t { complete, from_outside };
 
     Checker(Scenario const& scenario, View view);

@@ -59,8 +59,8 @@ private:
     Offset end_;
     bool loaded_{true};
     std::int32_t highest_limit_{0};
-    std::optional<check::Proof> blocked_;
-    bool read_fails_{false};  // Otherwise the window blocks it.
+    std::optional<check::Proof> blocked_;  // Why the leader last failed to acquire records.
+    bool read_fails_{false};               // `blocked_` is a failing read, and not a full window.
 };
 
 }  // namespace odradek::kafka::share_check

@@ -54,9 +54,11 @@ StateChecker::Result StateChecker::observe(Scope const& scope, ShareStateStored 
     }
     bool const initializes =
         event.kind == Kind::initialized || (last_ && event.initialized_at > last_->initialized_at);
-    // A duplicate that leaves the state as it was does not outdate a leader that has loaded it.
+    // A repeated initialization that changes nothing is not a new reset, so a leader that has
+    // loaded the state is still up to date.
     bool const repeats = last_ && event.state == last_->state;
-    // A leader may also move the start offset back to the end of a truncated log.
+    // An initialization is a valid reset if an operator requested it, if it changes a reset state
+    // before any write, or if a leader moves the start offset back to the end of a truncated log.
     bool const resets =
         event.kind == Kind::deleted ||
         (initializes && (reset_requested_ || (was_reset_ && !repeats) ||

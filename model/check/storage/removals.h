@@ -22,7 +22,8 @@ public:
             target.add(begin, end);
         });
     }
-    // The offsets that retention deleted. Compaction may have emptied them, so it counts none then.
+    // The offsets that retention deleted. Empty for a compacted partition, where compaction may
+    // have removed their records first.
     std::pair<Offset, Offset> expired(TopicPartition partition) const;
     bool any(TopicPartition partition) const { return of(partition).count(0, INT64_MAX) != 0; }
 

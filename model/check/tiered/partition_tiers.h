@@ -96,9 +96,9 @@ public:
     EpochHistory newest;          // The log of the leader in `newest_epoch`.
     Offset released{0};           // Retention or an operator gave up all offsets below it.
     Offset highest_released{0};   // An unclean election can lower `released`.
-    check::OffsetRanges missing;  // Already reported.
-    check::OffsetRanges skipped;
-    sim::Instant changed_at;  // The last commit, upload or deletion.
+    check::OffsetRanges missing;  // Already reported as being in neither tier.
+    check::OffsetRanges skipped;  // Already reported as wrongly passed by the log start offset.
+    sim::Instant changed_at;      // The last commit, upload or deletion.
     bool ever_tiered{false};
     bool disabled{false};
     bool deleted{false};

@@ -67,6 +67,7 @@ private:
     void check_epochs(ReplicaView const& replica);
     void check_producers(ReplicaView const& replica, ReplicaView const& leader);
 
+    // Records that retention or an operator has rightly removed these offsets.
     void release(BrokerId broker, OffsetSpan span, check::Marks cause);
     Offset expired_until(ReplicaView const& replica, OffsetSpan span) const;
     void check_log_start(BrokerId broker, OffsetSpan span, std::string const& reason);
