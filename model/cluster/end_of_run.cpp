@@ -88,7 +88,7 @@ void Cluster::end_if_recovered()
         end_ = now();
 }
 
-// No event is left until end_.
+// Call it when no event is left before end_. Returns true if pending work has postponed end_.
 bool Cluster::extend_settle(std::optional<check::ClusterEnd>& final_state)
 {
     take_samples();

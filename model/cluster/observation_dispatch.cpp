@@ -217,6 +217,7 @@ void Cluster::keep_halt(NodeId node)
     parts_->incidents.halted(node, situation());
 }
 
+// Dispatches the observations that the node emitted in the last event.
 void Cluster::give_observations(NodeId node)
 {
     std::vector<Observation> const& observations = engine_->observations();

@@ -1,4 +1,4 @@
-// Condenses the followed records of each workload, in bounded memory.
+// Aggregates the delays of each workload's sampled records (FollowedRecord), in bounded memory.
 #pragma once
 
 #include <map>

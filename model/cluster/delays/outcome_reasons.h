@@ -16,7 +16,7 @@ class OutcomeReasons {
 public:
     void observe(Observation const& observation, RecentEvents const& recent,
                  Situation const& cluster);
-    // The counts come from the accounts, wherever they have one.
+    // Where `accounts` has a count for an outcome, it replaces the count made here.
     std::vector<OutcomeReason> results(std::vector<check::Account> const& accounts) const;
 
 private:
@@ -40,7 +40,7 @@ private:
         std::uint32_t client{0};
         std::uint32_t incarnation{0};
         sim::Instant time;
-        Obstacle setback;  // Since `time`.
+        Obstacle setback;  // Why the group's position was reset or moved since `time`, if it was.
     };
 
     // A record that a share group has acquired, and not yet finished.

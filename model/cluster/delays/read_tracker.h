@@ -36,7 +36,8 @@ private:
     struct Lane {
         std::size_t consumers{0};
         TopicPartition partition;
-        std::uint32_t subscriber{0};
+        std::uint32_t subscriber{0};  // Any client of the set that reads the partition.
+        // The last client that was assigned it or received from it.
         std::optional<std::uint32_t> owner{};
         bool read_committed{false};            // Known only from an external client's fetch.
         std::vector<VisibleRecord> records{};  // By offset.

@@ -60,7 +60,8 @@ public:
     void add(Sample const& sample, Reason reason);
     // Assumes that the last reason still holds. False if the previous sample did not have it.
     bool extend(Sample const& sample);
-    // Does one of the two, for a queue whose first record entered at that time.
+    // If the queue is stalled, calls extend(), or add() when a new inspection is due. `entered` is
+    // the time at which its first record entered the queue.
     template <class Inspect>
     void update(Sample const& sample, sim::Instant entered, Inspect const& inspect)
     {

@@ -44,7 +44,9 @@ FollowedRecord WriteTracker::leave_producer(Route route, Unsent const& record,
                                           ? producer->second.linger
                                           : queued_,
                                       &producer->second.log);
-    // A deferred record has no queue to inspect before its partition's first batch.
+    // Caps the linger wait at linger.ms, and charges the excess as queueing. It can be too long for
+    // a deferred record (see sample_producer()), which has no queue to inspect before its
+    // partition's first batch.
     for (FollowedRecord::Wait& wait : followed.waits)
         if (sim::Duration const excess = wait.time - producer->second.linger_time;
             excess > sample_interval * 2 && *wait.reason == *producer->second.linger) {

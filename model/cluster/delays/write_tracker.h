@@ -37,12 +37,13 @@ private:
     // The oldest record that a sample found inside the producer.
     struct Unsent {
         std::uint64_t number{0};
-        sim::Instant ready;
-        sim::Instant batched;
+        sim::Instant ready;    // When the application was due to send it.
+        sim::Instant batched;  // When its batch was created.
     };
     struct SentRecord : FollowedRecord {
         bool is_acknowledged{false};  // With acks=0, before it is appended.
     };
+    // The waits and records of one Route.
     struct Lane {
         WaitLog queue_log;
         WaitLog request_log;

@@ -11,9 +11,9 @@ void ChaosBudget::ended(Impact const& impact, sim::Instant now, Roster const& ro
 {
     for (NodeId const node : impact.touched) {
         if (roster.is_in_quorum(node))
-            controllers_disturbed_ = now;
+            last_controller_fault_end_ = now;
         if (roster.is_broker(node))
-            disturbed_[node.value] = now;
+            last_fault_end_[node.value] = now;
     }
 }
 
@@ -36,7 +36,7 @@ bool ServerHealth::has_lost_disk(NodeId broker) const
 static bool keeps_joined_majority(Verb verb, Impact const& impact,
                                   std::vector<ActiveFault> const& active, Situation const& cluster)
 {
-    auto const quorum_of = [&](NodeId node) {
+    auto const raft_client_of = [&](NodeId node) {
         return cluster.engine.process(node).as<RaftClient>();
     };
     auto const has = [](std::vector<NodeId> const& nodes, NodeId node) {
@@ -44,23 +44,24 @@ static bool keeps_joined_majority(Verb verb, Impact const& impact,
     };
     bool const removes = verb == Verb::remove_controller;
     std::vector<NodeId> const& hit = removes ? impact.touched : impact.impaired;
-    bool joins = false;
+    bool uses_auto_join = false;
     bool hits_controller = false;
     for (NodeId const node : cluster.roster.controllers()) {
-        joins = joins || (quorum_of(node) != nullptr && quorum_of(node)->config().auto_join);
+        uses_auto_join = uses_auto_join || (raft_client_of(node) != nullptr &&
+                                            raft_client_of(node)->config().auto_join);
         hits_controller = hits_controller || has(hit, node);
     }
-    if (!joins || !hits_controller)
+    if (!uses_auto_join || !hits_controller)
         return true;
     std::optional<NodeId> const leader = cluster.controllers().active();
     if (!leader)
         return false;
     int margin = 0;
-    for (Voter const& voter : quorum_of(*leader)->voters().list()) {
+    for (Voter const& voter : raft_client_of(*leader)->voters().list()) {
         if (removes && has(hit, voter.node))
             continue;
         bool works = !has(hit, voter.node) && cluster.engine.running(voter.node) &&
-                     quorum_of(voter.node)->key() == voter.key;
+                     raft_client_of(voter.node)->key() == voter.key;
         for (ActiveFault const& fault : active)
             works = works && !has(fault.impact.impaired, voter.node);
         margin += works ? 1 : -1;
@@ -136,7 +137,8 @@ sim::Duration broker_session_timeout_of(Scenario const& scenario)
                      .broker_session_timeout;
 }
 
-// The other limits cannot foresee a step, and Kafka does not survive it beside any other fault.
+// The budget's other limits ignore future timeline steps. A scheduled power loss or disk wipe can
+// lose acknowledged records if a random fault overlaps it.
 bool overlaps_timeline_data_loss(Impact const& impact, sim::Instant end, ServerHealth const& health)
 {
     Situation const& cluster = health.layout;
@@ -170,37 +172,37 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
     auto const includes = [](auto const& list, auto const& value) {
         return std::find(list.begin(), list.end(), value) != list.end();
     };
-    std::vector<NodeId> impaired = impact.touched;
+    std::vector<NodeId> affected = impact.touched;
     bool const loses_data = verb == Verb::power_loss || verb == Verb::disk_wipe;
     std::vector<BrokerId> with_data_loss;
     for (NodeId const node : cluster.present_brokers())
         if ((has_lost_power_[node.value] && !health.is_registered(node)) ||
-            (loses_data && includes(impaired, node)))
+            (loses_data && includes(affected, node)))
             with_data_loss.push_back(roster.broker_id(node));
     if (with_data_loss.empty())
         return true;
     for (ActiveFault const& fault : active)
-        impaired.insert(impaired.end(), fault.impact.touched.begin(), fault.impact.touched.end());
+        affected.insert(affected.end(), fault.impact.touched.begin(), fault.impact.touched.end());
     sim::Duration const session = broker_session_timeout_of(cluster.scenario);
     // A recently disconnected broker can still be fenced for up to one session timeout.
     for (NodeId const node : cluster.present_brokers()) {
         BrokerRegistration const* const registration =
             health.image().broker(roster.broker_id(node));
-        std::optional<sim::Instant> const healed = disturbed_[node.value];
+        std::optional<sim::Instant> const healed = last_fault_end_[node.value];
         if (!health.is_registered(node) || registration->fenced ||
             (healed && now - *healed < session))
-            impaired.push_back(node);
+            affected.push_back(node);
     }
-    if (std::any_of(impaired.begin(), impaired.end(), [&](NodeId node) {
+    if (std::any_of(affected.begin(), affected.end(), [&](NodeId node) {
             return roster.is_in_quorum(node) || health.acts_as_controller(node);
         }))
         return false;
     // A new controller grants every broker a full session, during which unreachable brokers count
     // as in sync. The second session timeout allows for the election.
-    if (controllers_disturbed_ && now - *controllers_disturbed_ < session * 2)
+    if (last_controller_fault_end_ && now - *last_controller_fault_end_ < session * 2)
         return false;
     std::vector<BrokerId> ineligible = with_data_loss;
-    for (NodeId const node : impaired)
+    for (NodeId const node : affected)
         if (roster.is_broker(node))
             ineligible.push_back(roster.broker_id(node));
     bool keeps_enough = true;

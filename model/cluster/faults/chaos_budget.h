@@ -37,7 +37,8 @@ bool overlaps_timeline_data_loss(Impact const& impact, sim::Instant end,
 
 class ChaosBudget {
 public:
-    explicit ChaosBudget(std::size_t processes) : has_lost_power_(processes), disturbed_(processes)
+    explicit ChaosBudget(std::size_t processes)
+        : has_lost_power_(processes), last_fault_end_(processes)
     {
     }
 
@@ -53,9 +54,9 @@ private:
     bool keeps_in_sync(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
                        ServerHealth const& health) const;
 
-    std::vector<bool> has_lost_power_;                    // By node, at any time in the run.
-    std::vector<std::optional<sim::Instant>> disturbed_;  // By node: the end of its last fault.
-    std::optional<sim::Instant> controllers_disturbed_;   // The same, over all controllers.
+    std::vector<bool> has_lost_power_;                         // By node, at any time in the run.
+    std::vector<std::optional<sim::Instant>> last_fault_end_;  // By node; set only for brokers.
+    std::optional<sim::Instant> last_controller_fault_end_;    // On any quorum node.
 };
 
 }  // namespace odradek::kafka

@@ -16,7 +16,7 @@ bool is_directory_of(SelectorTerm const& term, BrokerId broker)
 
 namespace {
 
-// The directories of this broker that are named, or else "", its whole disk.
+// The broker's log directories that the action targets. {""} means the whole disk.
 std::vector<std::string> paths_of(Action const& action, NodeId node, Situation const& cluster)
 {
     std::vector<std::string> paths;

@@ -22,7 +22,7 @@ public:
         HostId from;
         HostId to;
         std::uint32_t number{0};  // For Kind::bad: the ID that the network assigned.
-        bool silent{false};
+        bool silent{false};       // The link is not cut, but delivers nothing.
 
         bool operator==(Fault const&) const = default;
     };

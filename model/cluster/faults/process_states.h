@@ -36,7 +36,7 @@ public:
         // or a program instance before its first start or after its final exit.
         bool excluded{false};
         bool stopping{false};          // It was asked to stop and has not been started since.
-        bool is_in_probe_loop{false};  // A probe ended its last start.
+        bool is_in_probe_loop{false};  // A health probe stopped it before it had finished starting.
         Supervision supervision{};
 
         bool must_stay_down() const { return down_faults != 0 || excluded; }

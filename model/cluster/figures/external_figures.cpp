@@ -20,7 +20,8 @@ bool ExternalFigures::observe(sim::Instant now, Observation const& observation, 
             client->counts.records_sent += check::records_of(*sent->batch);
     } else if (auto const* acknowledged = get_if<RecordsAcknowledged>(&observation);
                select(acknowledged)) {
-        // Another program may have begun the transaction, and the batch has that one's name.
+        // Count the batch for the client that sent it. That can be another program, which began the
+        // transaction.
         select(acknowledged->batch.get());
         if (auto const since = client->pending.extract(acknowledged->batch->first_number)) {
             std::uint64_t const records = check::records_of(*acknowledged->batch);

@@ -56,7 +56,8 @@ public:
         return all_changed_ || !changed_.empty() || !changed_topics_.empty();
     }
     void reevaluate(Situation const& cluster, LinkFaults const& links);
-    // An outage may end then without any event; call expire() and reevaluate().
+    // The next time at which an outage may end without any event. Call expire() and reevaluate() at
+    // that time.
     std::optional<sim::Instant> next_expiry() const { return expiry_; }
     void expire()
     {

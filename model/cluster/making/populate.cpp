@@ -50,7 +50,8 @@ Roster populate(Engine& engine, Names& names, Scenario const& scenario, std::uin
     return roster;
 }
 
-// The default does not apply to real clients, whose recordings must replay as they were made.
+// With external clients, connections.max.idle.ms applies only if the scenario sets it, so that
+// their recordings replay as they were made.
 static void set_idle_timeout(NodeId server, ConfigMap const& config, Scenario const& scenario,
                              sim::Network& network)
 {

@@ -238,7 +238,8 @@ void allow_recreation(Engine& engine, Roster const& roster, std::string const& t
             reader->allow_creation(topic);
         if (auto* const consumer = process.as<ShareConsumer>())
             consumer->allow_creation(topic);
-        if (engine.incarnation(client.node) == 0)  // Only a restart keeps a client's state.
+        // A restart keeps a client's state, but its first start uses the installed copy.
+        if (engine.incarnation(client.node) == 0)
             engine.install(client.node, process);
     }
 }

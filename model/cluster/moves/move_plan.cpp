@@ -50,6 +50,7 @@ std::vector<Movable> movable(MoveReplicaDetails const& details, std::vector<Node
             Log const* const replica = broker->replicas().partitions().log(id);
             if (replica == nullptr)
                 continue;
+            // A random choice skips the unused partitions of internal topics.
             if (details.topic.empty() && !details.from && replica->name().starts_with("__") &&
                 replica->empty())
                 continue;

@@ -15,7 +15,7 @@ namespace {
 
 using check::InputOutcome;
 
-// A bound on the failures of a workload replaces the default rule.
+// Whether the scenario bounds the workload's failed sends. That bound replaces `work-mostly-fails`.
 bool bounds_failures(Expect const& expect, std::string const& workload)
 {
     return std::ranges::any_of(expect.metrics, [&](MetricBound const& bound) {
@@ -63,8 +63,8 @@ check::Account account_of_sends(Workload const& workload, Probability intended_a
     return account;
 }
 
-// Its inputs are the acknowledged records that Kafka has kept. A record with several outcomes,
-// such as one that was processed and whose output is lost, counts for the worst one.
+// A group's inputs are the acknowledged records that Kafka has kept. A record with several
+// outcomes, such as one that was processed and whose output is lost, counts for the worst one.
 check::OutcomeCounts outcomes_of_group(ReceiptResult const& receipt,
                                        check::GroupAccount const& records,
                                        check::Delivery const& delivery)
@@ -109,7 +109,8 @@ void add_group_accounts(Scenario const& scenario, check::SendOutcomes const& sen
     }
 }
 
-// The checker sees a skip when a member resumes after it, which may never happen.
+// Reports records that a group committed but never processed. The group checker finds them only
+// when a member resumes after them, which may never happen.
 void report_abandoned_records(check::Account const& group, sim::Instant end,
                               check::Verdicts& verdicts)
 {
@@ -140,7 +141,8 @@ void report_abandoned_records(check::Account const& group, sim::Instant end,
 void close_accounts(Scenario const& scenario, check::ClusterEnd const& end, check::Judges& checkers,
                     RunResult& result)
 {
-    // A share group does not record the time of each outcome.
+    // Exempt a share group from `work-mostly-fails` if the scenario has its own bound, or after any
+    // fault: its outcomes have no times, so the failures during faults cannot be told apart.
     for (check::Account& account : result.accounts)
         if (account.kind == check::Account::Kind::share_group &&
             (end.had_fault({}, end.time) ||

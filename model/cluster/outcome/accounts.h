@@ -7,8 +7,9 @@
 
 namespace odradek::kafka {
 
-// Adds those of producers, groups and transforms to those of share groups and programs. `result`
-// has its clients, groups and receipts, and gets the new violations.
+// Adds the accounts of producers, groups and transforms to `result`, checks all accounts, and
+// updates its violations. `result` must already have its clients, groups and receipts, and the
+// accounts of share groups and programs.
 void close_accounts(Scenario const& scenario, check::ClusterEnd const& end, check::Judges& checkers,
                     RunResult& result);
 

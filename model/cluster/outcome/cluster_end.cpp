@@ -67,6 +67,9 @@ bool has_running_consumer(std::string const& group, Situation const& cluster)
     });
 }
 
+// The groups in which a departed consumer may still own partitions until its session expires: those
+// with a member that sends no heartbeats, or without any running consumer. The checker accepts that
+// their partitions have no working owner.
 std::set<std::string> awaiting_expiry(GroupShard const& shard, Broker const& broker,
                                       sim::Instant now, Situation const& cluster)
 {
@@ -89,7 +92,8 @@ std::set<std::string> awaiting_expiry(GroupShard const& shard, Broker const& bro
                 groups.insert(id);
         }
     }
-    // Otherwise the silent member stands for no consumer at all, which is a bug.
+    // Keep only the groups from which a consumer has really departed. In any other group, a member
+    // without heartbeats belongs to no consumer. That is a protocol bug, and must not be excused.
     std::erase_if(groups,
                   [&](std::string const& id) { return !has_departed_consumer(id, cluster); });
     return groups;
@@ -131,7 +135,7 @@ void describe_servers(Situation const& cluster, check::ClusterEnd& end)
 }
 
 // Reads the batches as they are on disk, omitting those entirely below the log start offset.
-sim::LongList<BatchRef> batches_read(Log const& log, sim::Disk const& disk)
+sim::LongList<BatchRef> read_batches_from_disk(Log const& log, sim::Disk const& disk)
 {
     sim::LongList<BatchRef> batches;
     for (LogSegment const& segment : log.segments()) {
@@ -150,7 +154,8 @@ sim::LongList<BatchRef> batches_read(Log const& log, sim::Disk const& disk)
 // For each partition, a replica with verified indexes. Most other replicas are identical to it.
 using VerifiedLogs = std::map<TopicPartition, Log const*>;
 
-std::string index_disagreement(Log const& log, check::ReplicaEnd& replica, VerifiedLogs& verified)
+std::string describe_index_mismatch(Log const& log, check::ReplicaEnd& replica,
+                                    VerifiedLogs& verified)
 {
     constexpr std::size_t min_batches_to_compare = 64;
     if (replica.batches.size() < min_batches_to_compare)
@@ -192,8 +197,9 @@ void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
             replica.log_end = partition->log().end();
             replica.high_watermark = partition->log().high_watermark();
             replica.last_stable_offset = partition->log().last_stable_offset();
-            replica.batches = batches_read(partition->log(), engine.disk(engine.host_of(node)));
-            replica.disagreement = index_disagreement(partition->log(), replica, verified);
+            replica.batches =
+                read_batches_from_disk(partition->log(), engine.disk(engine.host_of(node)));
+            replica.disagreement = describe_index_mismatch(partition->log(), replica, verified);
             end.replicas.push_back(std::move(replica));
         }
     }
@@ -217,6 +223,7 @@ SegmentFiles segment_files(sim::Disk const& disk)
     return files;
 }
 
+// For each partition without a log on its leader, reads the unloaded replicas from their disks.
 void describe_unloaded_logs(Situation const& cluster, check::ClusterEnd& end)
 {
     std::map<BrokerId, SegmentFiles> files;
@@ -271,16 +278,18 @@ void describe_coordinators(Situation const& cluster, check::ClusterEnd& end)
             TopicPartition const id{topic ? topic->id() : TopicId{}, shard.partition};
             PartitionRegistration const* const registration =
                 topic ? committed.partition(id) : nullptr;
-            Partition const* const log = broker.replicas().partition(id);
-            if (registration == nullptr || registration->leader != broker.id() || log == nullptr)
+            Partition const* const replica = broker.replicas().partition(id);
+            if (registration == nullptr || registration->leader != broker.id() ||
+                replica == nullptr)
                 continue;
             std::vector<BatchRef> batches;
-            log->log().for_each_batch([&](BatchRef const& batch) { batches.push_back(batch); });
+            replica->log().for_each_batch([&](BatchRef const& batch) { batches.push_back(batch); });
             end.groups.push_back({broker.id(), id,
                                   broker.groups().disagreement(shard.partition, batches),
                                   rebalancing(shard.shard, clock),
                                   awaiting_expiry(shard.shard, broker, clock, cluster)});
         }
+        // Updates that a fetch session has failed to deliver.
         for (FetchManager::Untold& untold : broker.replicas().untold())
             end.untold.push_back(
                 {broker.id(), untold.replica, untold.partition, std::move(untold.what)});

@@ -56,8 +56,8 @@ std::map<std::string, CoordinatedGroup> coordinated_groups(Situation const& clus
     return groups;
 }
 
-// A consumer can need all three in turn: a request times out, a JoinGroup request or its metadata
-// expires, and so does the session of a dead member.
+// A recovery can take three timeouts in a row: a request times out, a JoinGroup request or its
+// metadata expires, and so does the session of a dead member.
 sim::Duration consumer_recovery_timeout(ConsumerConfig const& config, sim::Duration session)
 {
     return config.request_timeout +

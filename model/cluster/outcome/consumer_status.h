@@ -23,7 +23,7 @@ struct ConsumerStatus {
     std::optional<FinalState::UnmetState>
         backlog;                          // The first partition with readable records left.
     std::vector<TopicPartition> lagging;  // Assigned, and not read to the high watermark.
-    std::int64_t positions{0};            // Their sum, as a measure of progress.
+    std::int64_t positions{0};            // The sum of all positions, as a measure of progress.
     sim::Duration timeout;                // The longest that Kafka may keep it waiting.
 };
 

@@ -269,7 +269,8 @@ BusiestMember busiest_member(Workload const& workload, RunResult const& result,
                             records[id]);
             unread += records[id] - reader->position(id).value_or(Offset{records[id]}).value;
         }
-        // Another member may have processed a part of them, and markers are no records.
+        // The high watermarks overstate the load: they include transaction markers, and records
+        // that another member processed.
         member.load.total = std::min(
             member.load.total, static_cast<std::int64_t>(reader->statistics().records) + unread);
         if (member.load.total > busiest.load.total)

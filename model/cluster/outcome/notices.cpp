@@ -147,7 +147,8 @@ void Notices::notice_refusals()
 
 void Notices::notice_unfinished_steps()
 {
-    // A restart waits for in-sync replicas, so it shares the cause of those that are still missing.
+    // A restart waits for full ISRs. List the under-replicated partitions, so that their cause is
+    // also attributed to the unfinished restart.
     for (Notice& restart : notices_)
         if (restart.name == "step-unfinished" && restart.untried && !cluster_.scenario.external)
             for (PartitionResult const& partition : result_.partitions)
@@ -168,7 +169,7 @@ void Notices::notice_unfinished_steps()
     });
     if (moving.empty())
         return;
-    // The scenario did not ask for a move that chaos drew.
+    // Only a reassignment in the timeline makes the run inconclusive; a random one does not.
     bool const requested = std::any_of(
         history_.steps.applied.begin(), history_.steps.applied.end(),
         [](Deed const& step) { return !step.chaos && step.action.verb == Verb::reassign; });

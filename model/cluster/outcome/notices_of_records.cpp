@@ -128,7 +128,7 @@ void RecordNotices::notice_producers()
                    true);
         } else if (sum.records_unsettled != 0 &&
                    std::holds_alternative<ExternalWorkload>(workload.is)) {
-            // Its requests do not show whether it has given up.
+            // An external client's requests do not show whether it has given up.
             notice("no-outcome", workload.name,
                    fmt::format("{} of the {} that {} sent got a retriable error or no result; "
                                "without idempotence, each retry counts as another record",
@@ -231,7 +231,7 @@ void RecordNotices::notice_deliveries()
     for (GroupResult const& group : result_.groups) {
         check::Delivery const& delivery = group.delivery;
         std::uint64_t all = delivery.once + delivery.repeated + delivery.lost;
-        // That omits the records after the last commit.
+        // `delivery` omits the records after the last commit, but the receipt counts them.
         if (auto const receipt =
                 std::ranges::find(result_.receipts, group.name, &ReceiptResult::name);
             receipt != result_.receipts.end() && !delivery.by_results)

@@ -21,7 +21,7 @@ public:
 private:
     sim::Duration next_{2'000'000'000};
     std::optional<Offset> idle_at_;  // The end of the metadata log at the last inspection.
-    Offset due_{0};
+    Offset due_{0};                  // The metadata offset that every server must have reached.
 };
 
 // Whether a trial of the final checks met every expectation, and added no violation to `before`.

@@ -18,8 +18,8 @@ std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigure
 // Appends a row for each external client.id.
 void add_external_clients(ExternalFigures const& figures, Situation const& cluster,
                           std::vector<ClientResult>& results);
-// The checkers' account, and as unknown the records that never left a producer's buffer. Only
-// records without a callback can be such, so a larger shortfall stays visible in the total.
+// The checkers' record counts, plus the records that never left a producer's buffer, as `unknown`.
+// At most the records without a callback are added, so any other missing record shows in the total.
 check::RecordAccount record_account(check::Judges const& checkers,
                                     std::vector<ClientResult> const& clients);
 std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Names const& names);

@@ -15,8 +15,8 @@ namespace {
 
 using namespace sim::literals;
 
-// A broker can need all three in turn: a request times out, its old session expires, and a leader
-// notices a lagging follower.
+// A broker's recovery can take three timeouts in a row: a request times out, its old session
+// expires, and a leader notices a lagging follower.
 sim::Duration server_recovery_timeout(Situation const& cluster)
 {
     ClusterSpec const& servers = cluster.scenario.cluster;
@@ -105,7 +105,8 @@ void ServerInspection::inspect_broker(NodeId node)
     std::string const& name = cluster_.name(node);
     Broker const& broker = *cluster_.engine.process(node).as<Broker>();
     BrokerRegistration const* const registration = cluster_.image().broker(broker.id());
-    // If partitions show the outage, they report it, because causes are found by partition.
+    // If the broker is missing from an ISR, inspect_partition() reports the outage instead, because
+    // causes are found by partition.
     auto const outage_kind = [&] {
         bool is_missed = false;
         cluster_.image().for_each_partition(
@@ -159,7 +160,7 @@ void ServerInspection::inspect_partition(TopicPartition id, PartitionRegistratio
         std::string const text = name + " " + problem;
         work_.push_back({kind, text, text, timeout_, progress, {name, {}}});
     };
-    // No time can bring back a replica on a removed broker.
+    // Waiting cannot bring back a replica on a removed broker.
     for (BrokerId const broker : state.replicas)
         if (auto const node = cluster_.roster.broker_node(broker);
             node && cluster_.is_absent(*node) && !state.reassigning()) {

@@ -73,7 +73,7 @@ public:
 
 private:
     std::vector<Scaling> all_;
-    std::size_t over_{0};
+    std::size_t over_{0};  // The number of steps that have ended.
     // By the client and number of a batch's first record.
     std::map<std::pair<std::uint32_t, std::uint64_t>, sim::Instant> first_attempts_;
 };

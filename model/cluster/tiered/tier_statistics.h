@@ -12,7 +12,7 @@
 
 namespace odradek::kafka::tiered {
 
-// A follower's way into the ISR.
+// The progress of a follower that is catching up to join the ISR.
 struct ReplicaCatchUp {
     BrokerId broker;
     sim::Instant began;

@@ -18,8 +18,8 @@ class ActionObserver {
 public:
     virtual ~ActionObserver() = default;
 
-    virtual void before_change() = 0;  // Unparks idle fetches (sim/network/network.h).
-    virtual void process_called() = 0;
+    virtual void before_change() = 0;   // Unparks idle fetches (sim/network/network.h).
+    virtual void process_called() = 0;  // An action has called a handler of a process directly.
     virtual void process_changed(WorldEvent::Kind kind, NodeId node) = 0;
     virtual void pause_changed() = 0;
     virtual void trace(std::string node, std::string event,

@@ -11,7 +11,8 @@
 
 namespace odradek::kafka::delays {
 
-// A working application ends its transaction before the timeout does.
+// The workload setting that decides how long a transaction stays open. A working application ends
+// it before transaction.timeout.ms does.
 static Limit transaction_length(std::uint32_t client, Situation const& cluster)
 {
     auto const* const producer = std::get_if<ProducerWorkload>(&workload_of(client, cluster).is);

@@ -134,6 +134,8 @@ Obstacle Inspector::reconciliation_obstacle(ConsumerSet const& consumers,
                                                     *broker_at(coordinator).config().broker);
     Limit const heartbeat{"group.consumer.heartbeat.interval.ms",
                           config.consumer_heartbeat_interval};
+    // The group waits for the member that still owns the partition, or else for its next owner.
+    // With `any_partition`: for a member that is revoking, or else for one with an old epoch.
     std::string const* awaited = nullptr;
     for (auto const& [name, member] : group.members())
         if (std::ranges::binary_search(member.has.assigned, id) ||
@@ -153,7 +155,7 @@ Obstacle Inspector::reconciliation_obstacle(ConsumerSet const& consumers,
                   heartbeat};
 }
 
-// As the coordinator sees it.
+// Finds the obstacle in the coordinator's state of the group.
 Obstacle Inspector::assignment_obstacle(ConsumerSet const& consumers, TopicPartition id) const
 {
     if (Obstacle found = coordinator_obstacle(consumer_offsets_topic_name, consumers.group))
@@ -228,6 +230,8 @@ Reason Inspector::unassigned_share_wait(ConsumerSet const& consumers, TopicParti
     ShareGroupConfig const config = share_config(consumers.group);
     std::string const name = cluster_.names.partition(id);
     bool const was_assigned = recent_.assigned_share_partitions.contains({consumers.group, id});
+    // A member that has stopped working or has restarted keeps its assignment until its session
+    // expires.
     if (was_assigned && std::ranges::any_of(consumers.clients, [&](std::uint32_t client) {
             NodeId const node = node_of(client, cluster_);
             return cluster_.engine.incarnation(node) > (outage_of(node) == nullptr ? 1U : 0U);

@@ -219,7 +219,8 @@ Reason Inspector::queue_wait(std::uint32_t client, std::uint32_t queue) const
     if (Obstacle found = config.acks == Acks::all ? min_isr_obstacle(id) : std::nullopt)
         return *found;
     Reason ahead = produce_wait(client, *leader_of(id));
-    // With ordinary responses, the producer's own limits decide.
+    // Blame the earlier requests only if something delays them. If they take their usual time, the
+    // producer's own settings (below) explain the wait.
     if ((ahead.kind != WaitKind::request && ahead.kind != WaitKind::broker) ||
         !ahead.limit.key.empty() || slowdown(from.client, *leader_of(id)))
         return ahead;

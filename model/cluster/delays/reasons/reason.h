@@ -69,6 +69,7 @@ struct Reason {
     bool operator==(Reason const&) const = default;
 };
 
+// The reason that something is blocked; nullopt if it is not.
 using Obstacle = std::optional<Reason>;
 
 // " (linger.ms=5)", or nothing.

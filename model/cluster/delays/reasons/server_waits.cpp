@@ -127,7 +127,7 @@ Obstacle Inspector::controller_obstacle() const
                   zookeeper ? broker_session() : Limit{"controller.quorum.fetch.timeout.ms", ""}};
 }
 
-// No other replica may take over.
+// The wait for a partition without a working leader or an in-sync replica to take over.
 Reason Inspector::offline_wait(TopicPartition id) const
 {
     PartitionRegistration const& state = *image_.partition(id);

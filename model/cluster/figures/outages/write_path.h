@@ -25,7 +25,7 @@ public:
 
     struct Obstacles {
         Suspects suspects;
-        // The leader stops waiting for one of them then, without an event.
+        // The earliest time at which the leader stops waiting for a suspect, without any event.
         std::optional<sim::Instant> expiry{};
     };
     Obstacles obstacles(BrokerId leader, Partition const& replica);
