@@ -44,7 +44,8 @@ std::string call_text(ProgramContext const& context, HttpCall const& call, std::
                                    printable_line(call.title, shown_bytes), call.outcome);
     if (!route.empty())
         text += fmt::format(" ({})", route);
-    // Other successful responses may contain a login's token.
+    // The body of a successful response may contain a login's token, so it is shown only if a flow
+    // reads its IDs from the responses.
     bool const has_id =
         call.is_complete &&
         std::ranges::any_of(context.cluster.scenario().application.flows, [&](Flow const& flow) {
@@ -225,7 +226,9 @@ bool HttpCaller::completes_step(OpenCall& open, HttpResponse const& response)
                 fmt::format(" without a value at `{}`", printable_line(missing, SIZE_MAX));
         return missing.empty();
     }
-    // A second registration finds that the user exists.
+    // A repeated setup step may get a 4xx because it has already taken effect, as when a user is
+    // registered twice. That counts as success if the session has the values that the step
+    // captures.
     return is_in_setup(open) && is_repeated && response.status / 100 == 4 &&
            response.status != 401 && !is_retriable_status(response.status) &&
            std::ranges::all_of(step.captures, [&](auto const& capture) {

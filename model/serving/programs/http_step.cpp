@@ -32,7 +32,7 @@ std::string as_url_component(std::string const& value)
     return percent_encoded(value, "%/?#&=+;");
 }
 
-// Such as a Location header, which may include the server.
+// Removes the scheme and host from a captured URL, such as a Location header.
 std::string as_url_path(std::string const& value)
 {
     if (!value.starts_with("http://") && !value.starts_with("https://"))

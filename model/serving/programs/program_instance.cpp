@@ -188,11 +188,12 @@ void ProgramInstance::restart_if_down(ProgramContext const& context)
 void ProgramInstance::stop_permanently(ProgramContext const& context)
 {
     // Without onFailure "restart", one failure is excused only if a later start succeeds.
-    bool const is_suspect =
+    bool const may_be_in_crash_loop =
         workload_->restarts_on_failure()
             ? backoff_ == max_restart_backoff
             : tolerated_failures_ != 0 && !(is_running() && has_worked(context));
-    if (!retired_ && is_suspect &&
+    // The loop has ended only if the instance has now run for twice its previous uptime.
+    if (!retired_ && may_be_in_crash_loop &&
         (next_start_ != sim::Instant::never() || context.now() <= started_ + 2 * last_uptime_))
         crash_loop_ = with_title_prefix(name_ + " was still failing after every restart; it last ",
                                         last_failure_);

@@ -23,7 +23,7 @@ constexpr sim::Duration drain_check_interval{1'000'000'000};
 constexpr std::size_t check_output_bytes = 2000;
 
 // If the failure does not decide the verdict, the run must go on so that the other checks do.
-bool program_failure_decides(Expect const& expect, std::string_view name)
+bool is_fatal_program_failure(Expect const& expect, std::string_view name)
 {
     return is_checked(expect, name) &&
            std::none_of(expect.allow.begin(), expect.allow.end(),
@@ -145,16 +145,18 @@ void ProgramPhases::on_stream_output(ProgramContext const& context, ExternalOutp
         instance.on_stream_output(context, output);
 }
 
-// A program that started earlier would create the topics itself, with the default settings.
+// Waits for the scenario's topics. A program that started before them would auto-create them, with
+// the default settings.
 void ProgramPhases::start_when_ready(ProgramContext const& context)
 {
     Cluster const& cluster = context.cluster;
-    if (!topics_created_ && cluster.engine().incarnation(cluster.situation().roster.admin()) != 0 &&
+    if (!topics_created_at_ &&
+        cluster.engine().incarnation(cluster.situation().roster.admin()) != 0 &&
         cluster.admin().results().size() >= cluster.scenario().topics.size())
-        topics_created_ = context.now();
+        topics_created_at_ = context.now();
     bool const is_ready =
-        topics_created_ && (context.now() >= *topics_created_ + readiness_timeout ||
-                            (cluster.admin().done() && all_brokers_serve_topics(cluster)));
+        topics_created_at_ && (context.now() >= *topics_created_at_ + readiness_timeout ||
+                               (cluster.admin().done() && all_brokers_serve_topics(cluster)));
     next_readiness_check_ =
         is_ready ? sim::Instant::never() : context.wake_after(readiness_interval);
     services_were_started_ = is_ready;
@@ -171,7 +173,8 @@ void ProgramPhases::schedule_starts(ProgramContext const& context)
 
 void ProgramPhases::drain(ProgramContext const& context)
 {
-    // A server that has exited with code 0 after a fault has not recovered either.
+    // Recovery calls are made even if all programs have exited, because a server that exits with
+    // code 0 after a fault has not recovered.
     bool const awaits_calls = recovery_.is_active() && !callers_.empty();
     bool is_over = context.now() >= drain_end_ || (all_finished() && !awaits_calls);
     if (!is_over && context.now() >= next_drain_check_) {
@@ -227,7 +230,7 @@ bool ProgramPhases::has_caught_up(ProgramContext const& context) const
 void ProgramPhases::finish(ProgramContext const& context)
 {
     phase_ = Phase::finished;
-    finished_ = context.now();
+    finished_at_ = context.now();
     for (HttpCaller& caller : callers_)
         caller.abandon_calls(context);
     for (auto& [client, instance] : instances_)
@@ -309,18 +312,19 @@ void ProgramPhases::on_exit(ProgramContext const& context, ProgramInstance& inst
         return context.cluster.settle_early();
     }
     findings_.verdicts.violated(law("program-failed"), *std::move(failure));
-    end_if_decided(context, "program-failed");
+    end_run_if_failure_is_fatal(context, "program-failed");
 }
 
 void ProgramPhases::on_authentication_failure(ProgramContext const& context)
 {
     if (phase_ != Phase::finished)
-        end_if_decided(context, "authentication-failed");
+        end_run_if_failure_is_fatal(context, "authentication-failed");
 }
 
-void ProgramPhases::end_if_decided(ProgramContext const& context, std::string_view invariant)
+void ProgramPhases::end_run_if_failure_is_fatal(ProgramContext const& context,
+                                                std::string_view invariant)
 {
-    if (!program_failure_decides(*expect_, invariant))
+    if (!is_fatal_program_failure(*expect_, invariant))
         return;
     failed_ = true;
     finish(context);
@@ -396,8 +400,9 @@ std::vector<check::Account> ProgramPhases::accounts(ClientObserver const& observ
     return found;
 }
 
-// Beside a successful workload, one that gets 4xx responses may send invalid calls on purpose.
-std::string ProgramPhases::unsuccessful_caller() const
+// Says why an HTTP workload had no successful call; empty if there is no such workload. If another
+// one succeeds, a workload that gets 4xx responses is ignored: its calls may be invalid on purpose.
+std::string ProgramPhases::describe_unsuccessful_caller() const
 {
     bool const has_success = std::ranges::any_of(callers_, &HttpCaller::has_succeeded);
     std::set<std::string> working;
@@ -413,7 +418,7 @@ std::string ProgramPhases::unsuccessful_caller() const
 void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& external,
                              std::vector<Notice>& notices) const
 {
-    external.programs_finished = finished_;
+    external.programs_finished = finished_at_;
     external.usage.ports = ports_;
     for (auto const& [client, instance] : instances_)
         instance.add_notices(notices);
@@ -439,7 +444,7 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
     if (reason.empty())
         reason = start_problem_;
     if (reason.empty())
-        reason = unsuccessful_caller();
+        reason = describe_unsuccessful_caller();
     if (reason.empty())
         reason = observer.inconclusive_reason();
     if (reason.empty())

@@ -24,13 +24,16 @@ class ProgramPhases {
 public:
     explicit ProgramPhases(Situation const& cluster);
 
-    void follow_processes(ProgramContext const& context);  // After every event.
-    void advance(ProgramContext const& context);           // At a TickKind::programs event.
+    // Call after every event: applies the starts, kills and pauses of the simulated processes to
+    // the programs.
+    void follow_processes(ProgramContext const& context);
+    void advance(ProgramContext const& context);  // At a TickKind::programs event.
     void apply(ProgramContext const& context, ExternalInput const& input);
     void on_stream_output(ProgramContext const& context, ExternalOutput const& output);
     // Kills the programs and makes the run inconclusive, unless they have finished.
     void interrupt(ProgramContext const& context, std::string const& reason);
-    // Ends the run, unless the scenario allows that failure: the client would only retry.
+    // Ends the run, because the client would retry forever. Does nothing if the scenario allows
+    // authentication-failed, or does not check it.
     void on_authentication_failure(ProgramContext const& context);
     bool has_exited(std::uint32_t client) const;
 
@@ -40,6 +43,7 @@ public:
     // The counts of input outcomes for each flow and HTTP workload.
     std::vector<check::Account> accounts(ClientObserver const& observer,
                                          FaultPeriods const& faults) const;
+    // Adds the programs' results and notices, including the reason why the run is inconclusive.
     void describe(ClientObserver const& observer, ExternalResult& external,
                   std::vector<Notice>& notices) const;
 
@@ -57,11 +61,11 @@ private:
     bool is_starting_during_outage(ProgramContext const& context,
                                    ProgramInstance const& instance) const;
     void on_exit(ProgramContext const& context, ProgramInstance& instance, std::int32_t status);
-    void end_if_decided(ProgramContext const& context, std::string_view invariant);
+    void end_run_if_failure_is_fatal(ProgramContext const& context, std::string_view invariant);
     void finish(ProgramContext const& context);
     void on_check_result(ProgramContext const& context, ExternalInput const& input);
     std::string incomplete_reason() const;
-    std::string unsuccessful_caller() const;
+    std::string describe_unsuccessful_caller() const;
 
     std::map<std::uint32_t, ProgramInstance> instances_;  // By client.
     std::vector<HttpCaller> callers_;
@@ -70,11 +74,11 @@ private:
     Phase phase_{Phase::faults};
     bool services_were_started_{false};
     bool programs_were_started_{false};
-    std::optional<sim::Instant> topics_created_;
+    std::optional<sim::Instant> topics_created_at_;
     sim::Instant next_readiness_check_;
     sim::Instant next_drain_check_;
     sim::Instant drain_end_;
-    std::optional<sim::Instant> finished_;
+    std::optional<sim::Instant> finished_at_;
     Expect const* expect_;  // In the scenario, which copies of the cluster share.
     bool failed_{false};    // A program's failure has ended the run.
     MessageParts interruption_;

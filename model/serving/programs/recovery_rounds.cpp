@@ -12,10 +12,12 @@ namespace odradek::kafka::serving {
 namespace {
 
 constexpr sim::Duration recovery_round_pause{2'000'000'000};
-// The limit while no input fails. Keys and filters may keep all inputs from a route.
+// Limits the rounds that only gather more samples. Because of keys and filters, some partition or
+// instance may never get an input.
 constexpr std::uint64_t max_sampling_rounds = 8;
 
-// All senders send the same number, so that a program can still join their inputs.
+// The inputs per sender and round. All senders send the same number, so that a program can still
+// join their inputs.
 std::uint64_t recovery_round_size(Scenario const& scenario)
 {
     constexpr std::int64_t min_inputs = 5;
@@ -63,7 +65,8 @@ bool resume_producers(ProgramContext const& context, RecoveryRounds::Instances c
             has_lost_consumer(context, instances, cluster.workload(client)))
             continue;
         Producer& producer = *engine.process(client.node).as<Producer>();
-        // A check may rely on the number of records, and samples would repeat their IDs.
+        // The producer's "records" limit still applies: a check may rely on that number, and a file
+        // of sample records would start over and repeat its IDs.
         auto const limit = static_cast<std::uint64_t>(spec->records.value_or(INT64_MAX));
         if (producer.next_number() >= limit)
             continue;
@@ -121,7 +124,8 @@ void RecoveryRounds::advance(ProgramContext const& context, Instances const& ins
         if (rounds_ != 0)
             context.observer.on_recovery_inputs(now);
     }
-    // The first wait includes the recovery from the faults, so later ones should be shorter.
+    // Leaves twice the longest wait for outputs so far for the last round. The wait before the
+    // first round is not doubled, because it includes the recovery from the faults.
     reserve_ = std::max(reserve_, (now - last_sent_) * (rounds_ == 0 ? 1 : 2));
     if (now + reserve_ >= drain_end_) {
         is_active_ = false;

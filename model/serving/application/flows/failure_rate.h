@@ -14,6 +14,7 @@ namespace odradek::kafka::serving {
 // Tracks one sender's input results, added in order. The results must outlive this object.
 class FailureRateTracker {
 public:
+    // An input is `disturbed` if a fault may have affected it.
     enum class Period : std::uint8_t { healthy, disturbed, recovery };
     enum class Change : std::uint8_t {
         none,

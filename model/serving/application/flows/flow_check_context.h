@@ -36,7 +36,7 @@ struct FlowCheckContext {
     // the flows that were checked earlier.
     std::set<std::pair<std::uint64_t, std::string>> missing_inputs{};
     FlowTotals totals{};
-    std::uint64_t unreadable_outputs{0};  // Committed, but without an ID.
+    std::uint64_t outputs_without_id{0};  // Committed outputs and dead letters.
     std::string inconclusive_reason{};
 
     // `pending` is the outcome of an input that has no output, no dead letter and no entry in

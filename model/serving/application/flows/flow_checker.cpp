@@ -39,7 +39,7 @@ std::uint64_t count_identified_items(FlowCheckContext& context, ItemStream const
                                         " is a tombstone, and has no ID to check");
     }
     if (&stream != &context.input)
-        context.unreadable_outputs += unreadable.size();
+        context.outputs_without_id += unreadable.size();
     if (!unreadable.empty() && !unreadable.front()->decoding_problem.empty())
         context.set_inconclusive(fmt::format(
             "cannot read the ID of {} of {} records: in {}, {}; if some values are malformed on "
@@ -219,9 +219,8 @@ FlowItem const* FlowChecker::oldest_waiting_input(TrackedFlow const& tracked) co
     ItemStream const& input = streams_[tracked.input];
     ItemStream const& output = streams_[tracked.output];
     ItemStream const& dead_letters = streams_[tracked.dead_letters.value_or(tracked.output)];
-    std::uint64_t const elections =
-        input.elections() + output.elections() + dead_letters.elections();
-    if (std::exchange(tracked.elections, elections) != elections)
+    std::uint64_t const revision = input.revision() + output.revision() + dead_letters.revision();
+    if (std::exchange(tracked.revision, revision) != revision)
         tracked.settled_inputs = 0;
     for (; tracked.settled_inputs < input.items().size(); ++tracked.settled_inputs) {
         FlowItem const& item = input.items()[tracked.settled_inputs];
@@ -256,6 +255,7 @@ bool FlowChecker::has_caught_up(TrackedFlow const& tracked, sim::Instant now) co
         tracked.buffer_expected_until = now + flow_buffer_wait;
         return true;
     }
+    // With a source that never stops, it is enough that only recent inputs lack an output.
     return programs_.drain_start + 2 * flow_in_flight_time <= now &&
            waiting->written.time + flow_in_flight_time > now;
 }

@@ -69,9 +69,11 @@ private:
         std::size_t input{0};  // These three are indexes into streams_.
         std::size_t output{0};
         std::optional<std::size_t> dead_letters{};
-        // The number of leading inputs that need no further output, valid until the next election.
+        // The number of leading inputs that need no further output, valid while the sum of the
+        // streams' ItemStream::revision() equals `revision`.
         mutable std::size_t settled_inputs{0};
-        mutable std::uint64_t elections{0};
+        mutable std::uint64_t revision{0};
+        // Until then, the drain phase waits for a producer to have an unsent input again.
         mutable sim::Instant buffer_expected_until{};
     };
 

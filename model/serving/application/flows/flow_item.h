@@ -38,8 +38,9 @@ struct FlowItem {
     bool fails_filter{false};
     bool was_fetched{false};  // By a program.
     bool was_compacted{false};
-    sim::Instant readable{sim::Instant::never()};  // When the last stable offset first passed it.
-    sim::Instant removed{sim::Instant::never()};   // When any replica deleted or compacted it.
+    // When the last stable offset first passed it.
+    sim::Instant readable_at{sim::Instant::never()};
+    sim::Instant removed_at{sim::Instant::never()};  // When any replica deleted or compacted it.
 
     bool is_record() const { return kind == FlowEndpoint::Kind::record; }
     bool is_line() const { return kind == FlowEndpoint::Kind::line; }
@@ -49,7 +50,7 @@ struct FlowItem {
     // True if a correct consumer may have processed it, even if Kafka has lost it since.
     bool permits_output() const
     {
-        return is_committed() || readable != sim::Instant::never() ||
+        return is_committed() || readable_at != sim::Instant::never() ||
                (was_fetched && (state == State::lost || state == State::unreplicated));
     }
 };

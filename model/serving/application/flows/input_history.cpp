@@ -45,14 +45,15 @@ struct InputSample {
     }
 };
 
+// The results on one route (a partition or a called instance), or on all routes together.
 struct RouteEvidence {
     InputSample recovery;
     std::set<std::string_view> keys;
     bool has_succeeded{false};
     bool began_as_standby{false};
-    bool is_recovering{false};  // It has had no success since the last fault.
-    std::uint64_t last_failures{0};
-    InputSample last_errors;  // Since its last success, outside faults.
+    bool is_recovering{false};       // It has had no success since the last fault.
+    std::uint64_t last_failures{0};  // The number of failures since its last success.
+    InputSample last_errors;         // Since its last success, outside faults.
     std::optional<sim::Instant> last_begin;
 
     void add(InputResult const& input, FaultPeriods const& faults, sim::Instant recovery_start)
@@ -66,7 +67,9 @@ struct RouteEvidence {
         if (input.key && keys.size() <= few_route_keys)
             keys.insert(*input.key);
         if (!last_begin)
-            is_recovering = !faults.empty();  // Otherwise startup would dominate a small sample.
+            // In a run with faults, few inputs are free of them. Failures during startup would
+            // dominate that small sample, so they are left out like those during a recovery.
+            is_recovering = !faults.empty();
         else if (*last_begin < recovery_start)
             is_recovering |= faults.overlaps(*last_begin, input.end);
         last_begin = input.begin;
@@ -145,7 +148,8 @@ struct InputEvidence {
                     add_to_failure_rate(input, is_disturbed, recovery_start);
                 is_disturbed |= input.may_be_standby && history.standbys != 0;
             } else {
-                // A round has equal numbers from all senders, whatever their rates.
+                // This sender has never succeeded. Its recovery inputs would inflate the failure
+                // rate, because all senders send equally many, whatever their usual rates.
                 is_disturbed |= input.begin >= recovery_start;
             }
             if (!is_disturbed)
@@ -245,6 +249,9 @@ InputAssessment assess_inputs(InputHistory const& history, FaultPeriods const& f
     result.needs_more_inputs = resumed.counts.total() < suspicious_failures ||
                                resumed.counts.failed() != 0 || healthy.excess_failures() != 0;
 
+    // Among the routes without a successful recovery input, a `failing` one has failed some, a
+    // `broken` one has failed enough for a violation, and a `doubtful` one ends with that many
+    // failures if earlier inputs count too.
     std::ptrdiff_t failing = 0;
     std::ptrdiff_t doubtful = 0;
     std::vector<std::string_view> broken;

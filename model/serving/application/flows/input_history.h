@@ -19,7 +19,8 @@ namespace odradek::kafka::serving {
 
 struct InputResult {
     check::InputOutcome outcome{};
-    // False if the input may still be pending, or if another invariant reports it.
+    // Whether assess_inputs() uses this input to decide if the programs work. False if the input
+    // may still be pending, or if another invariant reports it.
     bool is_evidence{true};
     sim::Instant begin{};
     sim::Instant end{};

@@ -85,7 +85,7 @@ void ItemStream::on_call(HttpCall const& call)
          .client = *call.server,
          .sample = id.empty() ? record_sample(source) : call.outcome,
          .state = call.has_succeeded() ? FlowItem::State::committed : FlowItem::State::lost,
-         .readable = call.at.time});
+         .readable_at = call.at.time});
 }
 
 void ItemStream::on_query_result(ObserverContext const& context, sim::Instant drain_start,
@@ -119,12 +119,12 @@ void ItemStream::on_query_result(ObserverContext const& context, sim::Instant dr
                                   : row.empty() ? "an empty first column"
                                                 : "a password",
                         .state = FlowItem::State::committed,
-                        .readable = written.time});
+                        .readable_at = written.time});
     }
     std::ranges::stable_sort(rows, {}, [](FlowItem const& row) { return row.written.time; });
     items_.clear();
     by_id_.clear();
-    ++elections_;
+    ++revision_;
     for (FlowItem& row : rows)
         add(std::move(row));
 }
@@ -152,7 +152,8 @@ void ItemStream::add(FlowItem item)
 
 void ItemStream::on_line(ObserverContext const& context, std::string_view line)
 {
-    // An ID with a removed password is unknown. Asterisks would end it, so a word replaces them.
+    // An ID with a removed password is unknown. The pattern would end the ID at the asterisks that
+    // mask the password, so a word replaces them.
     constexpr std::string_view stars = hidden_password;
     constexpr std::string_view word = "_removed_password_";
     bool const are_stars_masks = endpoint_.line.find(stars) == std::string::npos;
@@ -166,7 +167,7 @@ void ItemStream::on_line(ObserverContext const& context, std::string_view line)
              .client = context.origin.client,
              .sample = printable_line(line, line_sample_bytes),
              .state = FlowItem::State::committed,
-             .readable = context.now});
+             .readable_at = context.now});
     if (items_.empty() && (unmatched_line_.empty() || pattern_.resembles(line)))
         unmatched_line_ = printable_line(line, line_sample_bytes);
 }
@@ -223,7 +224,7 @@ void ItemStream::observe(ObserverContext const& context, Observation const& obse
         partitions_[moved->partition].on_high_watermark(log, *moved);
     } else if (auto const* const leader = of_topic<BecameLeader>(observation)) {
         partitions_[leader->partition].on_elected(log, *leader);
-        ++elections_;
+        ++revision_;
     } else if (auto const* const loaded = of_topic<LogRecovered>(observation)) {
         if (!loaded->batches.empty())
             partitions_[loaded->partition].on_replicated(loaded->broker, *loaded->batches.back());

@@ -62,7 +62,7 @@ public:
     bool is_full() const { return items_.size() >= max_items; }
     // The number of leader elections and query results. Only these can undo a commit, an abort or a
     // loss.
-    std::uint64_t elections() const { return elections_; }
+    std::uint64_t revision() const { return revision_; }
     // The likely reason why no item has an ID.
     std::string why_empty() const;
 
@@ -90,7 +90,7 @@ private:
     std::map<std::string, std::vector<std::size_t>> by_id_;
     std::set<TopicId> topics_;  // Several, if the topic was created again.
     std::map<TopicPartition, PartitionHistory> partitions_;
-    std::uint64_t elections_{0};
+    std::uint64_t revision_{0};
     std::map<std::string, check::BatchIdentity> sent_ids_;
     std::map<check::BatchIdentity, Send> sends_;
     std::string unmatched_line_;

@@ -16,13 +16,13 @@ namespace {
 constexpr sim::Duration flow_stall_time{60'000'000'000};
 
 enum class InputFate : std::uint8_t {
-    missing,
-    compacted,
-    deleted,
-    late,
-    unreadable,
-    behind,
-    dead_letter,
+    missing,      // The output was due: a violation, unless delivery is at-most-once.
+    compacted,    // Compaction removed the input before it had to be processed.
+    deleted,      // Kafka deleted the input before it had to be processed. Inconclusive.
+    late,         // The input came too close to the final shutdown to need an output.
+    unreadable,   // The last stable offset stayed below the input for too long. Inconclusive.
+    behind,       // The programs were still working through their backlog. Inconclusive.
+    dead_letter,  // The input has a dead letter instead of an output.
 };
 
 // Decides why an input has no output.
@@ -34,68 +34,79 @@ public:
         late_after_ =
             programs.drain_end -
             std::min(flow_in_flight_time, (programs.drain_end - programs.drain_start) / 2);
-        bool has_queue = false;  // Such as an inbox in a file.
-        sim::Instant progress = programs.drain_start;
+        // True if an output came long after the commit of its input's offset. The program then
+        // commits first and works from a queue of its own, such as a file.
+        bool has_own_queue = false;
+        sim::Instant last_progress = programs.drain_start;
         for (auto const& [id, indexes] : context.input.by_id()) {
             FlowItem const* const input = context.input.first_committed(id);
             FlowItem const* const output = context.output.first_committed(id);
             if (input == nullptr || output == nullptr)
                 continue;
             has_resumed_ |= input->written.time >= programs.recovery_start;
-            crosses_instances_ |= indexes.size() == 1 && input->client != output->client;
-            if (auto const* const commit = programs.commits.passing(*input).commit)
-                has_queue |= std::max(commit->at.time, programs.drain_start) + flow_in_flight_time <
-                             output->written.time;
+            instances_share_work_ |= indexes.size() == 1 && input->client != output->client;
+            if (auto const* const commit = programs.commits.commit_past(*input).commit)
+                has_own_queue |=
+                    std::max(commit->at.time, programs.drain_start) + flow_in_flight_time <
+                    output->written.time;
             // Keeping up with new inputs is no progress on the old ones.
             if (input->written.time <= programs.drain_start ||
                 !context.names.is_external(input->client) ||
                 input->written.time + flow_in_flight_time < output->written.time)
-                progress = std::max(progress, output->written.time);
+                last_progress = std::max(last_progress, output->written.time);
         }
-        needs_time_ = programs.were_stopped && progress + flow_stall_time > programs.drain_end;
-        may_follow_commit_ =
-            (has_queue && needs_time_) || !programs.topic_outside_flow(context.flow).empty();
+        was_progressing_at_shutdown_ =
+            programs.were_stopped && last_progress + flow_stall_time > programs.drain_end;
+        may_follow_commit_ = (has_own_queue && was_progressing_at_shutdown_) ||
+                             !programs.topic_outside_flow(context.flow).empty();
     }
 
     InputFate fate_of(FlowItem const& input) const
     {
         ProgramActivity const& programs = context_.programs;
-        auto const passing = programs.commits.passing(input);
-        bool const is_passed = passing.commit != nullptr && passing.by_all_groups;
-        if (input.removed <= (is_passed ? passing.commit->at.time : programs.drain_end))
+        auto const offset_commit = programs.commits.commit_past(input);
+        bool const have_all_groups_committed =
+            offset_commit.commit != nullptr && offset_commit.by_all_groups;
+        if (input.removed_at <=
+            (have_all_groups_committed ? offset_commit.commit->at.time : programs.drain_end))
             return input.was_compacted ? InputFate::compacted : InputFate::deleted;
-        // Nothing would deliver these inputs again, so they are due even during the shutdown.
-        bool const is_own_promise =
-            input.is_line() && !crosses_instances_ && !programs.has_services &&
+        // A process printed that it accepted this input, and no other instance, service, database
+        // or topic can have a copy. Nothing would deliver the input again, so the process must
+        // write the output before it exits, even during the final shutdown.
+        bool const only_its_process_has_input =
+            input.is_line() && !instances_share_work_ && !programs.has_services &&
             !context_.output.is_query() && !programs.consumers.contains(input.client) &&
             programs.topic_outside_flow(context_.flow, input.client).empty();
-        if (is_own_promise || (is_passed && !may_follow_commit_))
+        if (only_its_process_has_input || (have_all_groups_committed && !may_follow_commit_))
             return InputFate::missing;
         if (!programs.were_stopped)
-            return input.readable > programs.drain_end ? InputFate::late : InputFate::missing;
+            return input.readable_at > programs.drain_end ? InputFate::late : InputFate::missing;
         if (input.written.time > late_after_)
             return InputFate::late;
-        if (input.readable > late_after_)
+        if (input.readable_at > late_after_)
             return InputFate::unreadable;
-        if (needs_time_ && has_resumed_ && input.written.time >= programs.recovery_start)
+        // One processed recovery input shows that the programs work again; the rest may wait.
+        if (was_progressing_at_shutdown_ && has_resumed_ &&
+            input.written.time >= programs.recovery_start)
             return InputFate::late;
-        return needs_time_ ? InputFate::behind : InputFate::missing;
+        return was_progressing_at_shutdown_ ? InputFate::behind : InputFate::missing;
     }
 
 private:
     FlowCheckContext const& context_;
-    sim::Instant late_after_;
+    sim::Instant late_after_;        // Later inputs may still be in flight at the final shutdown.
     bool may_follow_commit_{false};  // An output may still come after its input was committed.
-    bool crosses_instances_{false};
-    bool has_resumed_{false};  // A recovery input has its output.
-    bool needs_time_{false};
+    bool instances_share_work_{false};  // Some output came from another process than its input.
+    bool has_resumed_{false};  // A recovery input (one sent after the faults) has its output.
+    bool was_progressing_at_shutdown_{false};
 };
 
 // Explains why the output is absent. The time is unset if no program tried to write the output.
 check::Proof describe_absent_output(FlowCheckContext const& context, std::string const& id)
 {
     using State = FlowItem::State;
-    // The row may exist, and only fail the query's condition.
+    // The row may exist, and only fail the query's condition: a WHERE clause, or the JSON filter at
+    // the end of a MongoDB query.
     if (std::string const& query = context.flow.output.query;
         lower(query).find(" where ") != std::string::npos || query.ends_with('}'))
         return {{},
@@ -163,7 +174,7 @@ describe_input_without_output(FlowCheckContext const& context, FlowItem const& i
     if (input.is_call() || input.is_row())
         return {context.write_time(input), {describe_call_and_rows(context, input.id)}};
     std::string const verb = context.output_verb();
-    if (auto const* const commit = context.programs.commits.passing(input).commit)
+    if (auto const* const commit = context.programs.commits.commit_past(input).commit)
         return {commit->at,
                 {"was committed " + (verb.empty() ? "without an output" : "and never " + verb),
                  fmt::format("group {} committed {} offset {} at {}{}", flow_id_text(commit->group),
@@ -177,7 +188,7 @@ describe_input_without_output(FlowCheckContext const& context, FlowItem const& i
     return {input.written,
             {input.was_fetched ? lacks : "was never reached",
              fmt::format("{} was readable from {} and {} when {} at {}", context.place(input),
-                         flow_time_text(input.readable),
+                         flow_time_text(input.readable_at),
                          input.was_fetched ? "fetched, though not committed," : "still unfetched",
                          context.programs.were_stopped ? "the drain phase ended"
                                                        : "the last program exited",
@@ -188,20 +199,21 @@ describe_input_without_output(FlowCheckContext const& context, FlowItem const& i
 std::string missing_output_hint(FlowCheckContext const& context,
                                 FlowCheckContext::Items const& inputs)
 {
-    constexpr std::uint64_t inputs_per_filtered_input = 5;
+    // If 1 input in 5 is missing, suspect a filter.
+    constexpr std::uint64_t filter_hint_one_in_n = 5;
     if (!inputs.front()->was_fetched)
         return "hint: no program fetched it, so check auto.offset.reset and any seek";
     // Only the consumer can have moved the input to another topic. The topics of related flows need
     // no hint.
     std::string const topic = context.programs.topic_outside_flow(
-        context.flow, context.programs.commits.passing(*inputs.front()).commit->client);
+        context.flow, context.programs.commits.commit_past(*inputs.front()).commit->client);
     if (!topic.empty() && std::ranges::none_of(context.related, [&](ItemStream const* stage) {
             return stage->endpoint().topic == topic;
         }))
         return fmt::format("hint: if inputs wait in {}, increase application.drain; if it is a "
                            "dead-letter topic, declare it as the flow's \"deadLetter\"",
                            flow_id_text(topic));
-    if (inputs.size() * inputs_per_filtered_input >= context.totals.inputs)
+    if (inputs.size() * filter_hint_one_in_n >= context.totals.inputs)
         return "hint: if the program filters on purpose, give the flow's input a \"filter\"";
     return {};
 }
@@ -211,10 +223,11 @@ void report_missing_outputs(FlowCheckContext& context, FlowCheckContext::Items c
     FlowItem const& first = *inputs.front();
     auto [last_seen, parts] = describe_input_without_output(context, first);
     check::Proof const output = describe_absent_output(context, first.id);
-    bool const is_passed = context.programs.commits.passing(first).commit != nullptr;
+    bool const has_any_group_committed =
+        context.programs.commits.commit_past(first).commit != nullptr;
     parts.title.insert(0, context.name(first) + " ");
-    (parts.detail.empty() ? parts.title : parts.detail) +=
-        fmt::format(", {} {}", is_passed || !first.is_record() ? "but" : "and", output.what);
+    (parts.detail.empty() ? parts.title : parts.detail) += fmt::format(
+        ", {} {}", has_any_group_committed || !first.is_record() ? "but" : "and", output.what);
     // An input that misses several outputs is counted and listed once.
     std::size_t const known = context.missing_inputs.size();
     for (FlowItem const* const input : inputs)
@@ -226,11 +239,12 @@ void report_missing_outputs(FlowCheckContext& context, FlowCheckContext::Items c
         context.violation(count == 0 ? FlowCheckContext::Items{&first} : inputs,
                           output.at.time != sim::Instant{} ? output.at : last_seen, parts);
     violation.count = count;
-    if (is_passed && output.at.time == sim::Instant{} && context.mismatch_hint().empty())
+    if (has_any_group_committed && output.at.time == sim::Instant{} &&
+        context.mismatch_hint().empty())
         add_clause(violation, missing_output_hint(context, inputs));
-    if (context.unreadable_outputs != 0)
+    if (context.outputs_without_id != 0)
         add_clause(violation, fmt::format("outputs without an ID can explain at most {} of them",
-                                          context.unreadable_outputs));
+                                          context.outputs_without_id));
     if (first.is_record() && count != 0)
         violation.missing.push_back(
             {context.name(first), first.offset,
@@ -258,7 +272,7 @@ void check_missing_outputs(FlowCheckContext& context)
             inputs[fate].push_back(&input);
     }
     // An output without an ID may belong to any input. The flow is inconclusive already.
-    if (inputs[InputFate::missing].size() <= context.unreadable_outputs)
+    if (inputs[InputFate::missing].size() <= context.outputs_without_id)
         inputs[InputFate::missing].clear();
     for (FlowItem const* const input : inputs[InputFate::compacted])
         context.outcomes[input->id] = check::InputOutcome::skipped;

@@ -74,7 +74,7 @@ void PartitionHistory::advance(Context context)
     for (; stable_ < stable_end; ++stable_)
         for (FlowItem& item : items_of(context, log_[stable_]))
             if (item.is_committed())
-                item.readable = std::min(item.readable, context.now);
+                item.readable_at = std::min(item.readable_at, context.now);
 }
 
 void PartitionHistory::on_leader_append(Context context, RecordsAppended const& appended,
@@ -136,7 +136,7 @@ void PartitionHistory::on_deleted(Context context, Offset end)
         for (FlowItem& item : items_of(context, log_[deleted_])) {
             if (item.offset >= end)
                 return;
-            item.removed = std::min(item.removed, context.now);
+            item.removed_at = std::min(item.removed_at, context.now);
         }
 }
 
@@ -148,8 +148,8 @@ void PartitionHistory::on_compacted(Context context, LogCompacted const& compact
     for (std::size_t const batch : log_)
         for (FlowItem& item : items_of(context, batch))
             if (item.offset >= compacted.from && item.offset < compacted.to &&
-                item.removed > context.now && !kept.has(item.offset.value)) {
-                item.removed = context.now;
+                item.removed_at > context.now && !kept.has(item.offset.value)) {
+                item.removed_at = context.now;
                 item.was_compacted = true;
             }
 }

@@ -56,9 +56,9 @@ private:
     Epoch leader_epoch_{no_epoch};
     Offset high_watermark_{0};
     // The remaining members contain indexes into log_.
-    std::size_t replicated_{0};
-    std::size_t stable_{0};
-    std::size_t deleted_{0};
+    std::size_t replicated_{0};  // The first batch that ends above the high watermark.
+    std::size_t stable_{0};      // The first batch at or above the last stable offset.
+    std::size_t deleted_{0};     // The first batch that is not entirely deleted.
     std::map<ProducerId, std::vector<std::size_t>> open_transactions_;
 };
 

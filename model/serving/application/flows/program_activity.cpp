@@ -39,7 +39,7 @@ void GroupCommits::observe(ObserverContext const& context, Observation const& ob
     commits.emplace(committed->offset, std::move(commit));
 }
 
-GroupCommits::Passing GroupCommits::passing(FlowItem const& record) const
+GroupCommits::CommitPastRecord GroupCommits::commit_past(FlowItem const& record) const
 {
     auto const groups = positions_.find(record.partition.topic);
     if (!record.is_record() || groups == positions_.end())

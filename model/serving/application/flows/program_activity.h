@@ -26,14 +26,14 @@ public:
     };
     // Whether committed offsets have moved past a record. Only groups for which programs commit
     // offsets of the record's topic count.
-    struct Passing {
+    struct CommitPastRecord {
         Commit const* commit{nullptr};  // The commit of the last group to pass the record.
         bool by_all_groups{false};
     };
 
     void on_dispatched(ObserverContext const& context, Message const& request);
     void observe(ObserverContext const& context, Observation const& observation);
-    Passing passing(FlowItem const& record) const;
+    CommitPastRecord commit_past(FlowItem const& record) const;
 
 private:
     struct Position {

@@ -13,7 +13,8 @@ namespace {
 
 std::size_t permitted_outputs(FlowCheckContext const& context, std::string const& id)
 {
-    // Not the sum: the sources may be successive stages of one item.
+    // Each input with this ID permits one output. The result is the maximum over the sources and
+    // not their sum, because they may be successive stages of one item.
     std::size_t most = 0;
     for (ItemStream const* const source : context.sources) {
         std::size_t count = 0;
@@ -62,7 +63,8 @@ std::string dirty_read_clause(FlowCheckContext const& context, std::string const
     return {};
 }
 
-// The items must belong to one stream, whose vector has them in this order.
+// The items must belong to one stream, whose vector has them in the order of writing. Sorting by
+// address then gives that order.
 void sort_as_written(FlowCheckContext::Items& items) { std::sort(items.begin(), items.end()); }
 
 }  // namespace

@@ -41,8 +41,6 @@ std::int64_t Consumption::records_handled(std::uint32_t client) const
     return known != records_handled_.end() ? known->second : 0;
 }
 
-// A retry topic is also written by its reader, but is not compacted. ZooKeeper mode reports no
-// configuration, so the usual name counts too.
 bool Consumption::is_written_by(ConsumingGroup const& group, TopicId topic) const
 {
     return std::ranges::any_of(group.workloads, [&](std::string const& name) {
@@ -50,6 +48,9 @@ bool Consumption::is_written_by(ConsumingGroup const& group, TopicId topic) cons
     });
 }
 
+// A changelog is a compacted topic that the group writes and never commits. A retry topic is also
+// written by its reader, but is not compacted. ZooKeeper mode reports no configuration, so
+// "changelog" in the name counts as compaction.
 bool Consumption::is_changelog(ConsumingGroup const& group, TopicId topic) const
 {
     auto const topic_name = topic_names_.find(topic);

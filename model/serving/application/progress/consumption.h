@@ -43,7 +43,7 @@ struct ConsumingProcess {
     struct GroupUse {
         bool has_joined{false};
         sim::Duration session_timeout{consumer_grace_period};
-        std::optional<sim::Instant> left;
+        std::optional<sim::Instant> left;     // When it left the group.
         std::set<std::string> topics;         // Subscribed or assigned.
         std::set<TopicPartition> partitions;  // Those whose offsets it has committed or looked up.
         sim::Instant last_heartbeat{sim::Instant::never()};
@@ -55,9 +55,10 @@ struct ConsumingProcess {
     std::optional<sim::Instant> ended{};
     std::optional<sim::Instant> first_request{};
     std::map<TopicPartition, Reading> readings{};
-    // Those for which it asked ListOffsets for the latest offset or a timestamp.
+    // The partitions for which it asked ListOffsets for the latest offset or a timestamp.
     std::set<TopicPartition> listed{};
     std::map<std::string, GroupUse> groups{};
+    // When it last fetched new records that had waited for longer than consumer_grace_period.
     sim::Instant worked_on_backlog{};
     sim::Instant last_write{};  // The time of its last acknowledged write.
     // When it first received records after its last attempt to commit or to find a coordinator.
@@ -95,6 +96,7 @@ struct ConsumingGroup {
     bool is_rebalancing{false};
     sim::Instant state_changed{};
     RecentTimes rebalances;
+    // When it last committed past records that had waited for longer than consumer_grace_period.
     sim::Instant worked_on_backlog{};
 };
 

@@ -15,7 +15,7 @@ constexpr sim::Duration drain_retry_time{90'000'000'000};
 // more than consumer_grace_period.
 constexpr sim::Duration drain_poll_timeout{350'000'000'000};
 
-// Until then, a process may still join a group, or cause a rebalance by its absence.
+// Until the returned time, a process may still join a group, or cause a rebalance by its absence.
 sim::Instant membership_settles_at(ConsumingProcess const& process)
 {
     if (!process.ended)
@@ -118,8 +118,8 @@ bool DrainMonitor::has_caught_up(Context const& context) const
 {
     using State = ExpectedOutputs::State;
     sim::Instant const now = context.now;
-    sim::Instant const disturbed = last_disturbance(context);
-    if (disturbed + drain_quiet_time > now || has_pending_rebalance(context))
+    sim::Instant const disturbed_at = last_disturbance(context);
+    if (disturbed_at + drain_quiet_time > now || has_pending_rebalance(context))
         return false;
     RemainingWork const work(context);
     State const outputs = context.outputs.state;
@@ -128,32 +128,32 @@ bool DrainMonitor::has_caught_up(Context const& context) const
         return false;
 
     // A source is an instance that only writes. It need not ever stop.
-    sim::Instant active =
-        std::max({disturbed, context.consumption.last_activity(), context.outputs.last_line});
-    sim::Instant source_active{};
+    sim::Instant last_activity =
+        std::max({disturbed_at, context.consumption.last_activity(), context.outputs.last_line});
+    sim::Instant last_source_write{};
     for (auto const& [client, time] : last_writes_) {
         bool const is_source = context.consumption.process_of(client)->readings.empty();
-        sim::Instant& latest = is_source ? source_active : active;
+        sim::Instant& latest = is_source ? last_source_write : last_activity;
         latest = std::max(latest, time);
     }
-    sim::Duration quiet = consumer_grace_period;
+    sim::Duration required_quiet_time = consumer_grace_period;
     if (outputs == State::missing)
-        quiet = drain_retry_time;
+        required_quiet_time = drain_retry_time;
     else if (outputs == State::undeclared && work.member_may_hang)
-        quiet = drain_poll_timeout;
+        required_quiet_time = drain_poll_timeout;
     else if (work.uncommitted == sim::Instant::never() &&
              (outputs == State::complete || work.has_commits))
-        quiet = drain_quiet_time;
-    if (work.unfetched == sim::Instant::never() && active + quiet <= now)
+        required_quiet_time = drain_quiet_time;
+    if (work.unfetched == sim::Instant::never() && last_activity + required_quiet_time <= now)
         return true;
 
     // With endless input the programs are never quiet, and it is enough that they keep up.
     bool const may_stop_busy =
         outputs == State::complete ||
-        (outputs == State::undeclared && source_active + consumer_grace_period > now);
+        (outputs == State::undeclared && last_source_write + consumer_grace_period > now);
     sim::Instant const oldest =
         work.has_commits ? std::min(work.unfetched, work.uncommitted) : work.unfetched;
-    return may_stop_busy && disturbed + drain_retry_time <= now &&
+    return may_stop_busy && disturbed_at + drain_retry_time <= now &&
            oldest + consumer_grace_period > now;
 }
 

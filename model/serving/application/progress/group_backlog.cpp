@@ -27,6 +27,7 @@ std::set<TopicPartition> consumed_partitions(ConsumingProcess const& process,
     return partitions;
 }
 
+// Combines the processes that consume one partition for one group. See GroupBacklog for the fields.
 struct PartitionConsumers {
     Offset position{0};
     sim::Instant consumed_until{};
@@ -88,7 +89,9 @@ void measure_backlog(GroupBacklog& backlog, PartitionConsumers const& consumers,
     if (state.advances == 0)
         return;
     backlog.commit_interval = (state.advanced - state.first_appended) / state.advances;
-    // A member may commit only when it rebalances, so it needs more commits to show a pattern.
+    // Commits have stopped if they were regular, and the consumers have since fetched for more than
+    // three times the usual time and records. Some group members commit only when they rebalance,
+    // so members need more commits to show a pattern.
     backlog.commits_have_stopped =
         state.advances >= (consumers.has_members ? 10 : 3) &&
         consumers.fetched_without_commit >
@@ -102,14 +105,14 @@ struct StallSymptom {
     bool may_be_paused{false};
 };
 
-StallSymptom symptom_of_stall(GroupBacklog const& backlog, sim::Instant stalled,
+StallSymptom symptom_of_stall(GroupBacklog const& backlog, sim::Instant stalled_since,
                               sim::Duration limit, sim::Instant now)
 {
     ConsumingGroup::Partition const& state = commits_of_backlog(backlog);
     auto const recurs = [&](RecentTimes const& times) {
         return times.all_after(now - limit) && times.last() > now - limit / 2;
     };
-    if (stalled + limit > now)
+    if (stalled_since + limit > now)
         return {};
     if (recurs(backlog.group->rebalances))
         return {"it keeps rebalancing"};
@@ -119,14 +122,14 @@ StallSymptom symptom_of_stall(GroupBacklog const& backlog, sim::Instant stalled,
         return {"it keeps fetching the same records"};
     // A consumer whose handler hangs leaves its group after max.poll.interval.ms.
     sim::Instant const until = std::min(now, backlog.consumed_until);
-    if (std::max(stalled, backlog.unfetched.first_appended) + limit <= until)
+    if (std::max(stalled_since, backlog.unfetched.first_appended) + limit <= until)
         return {backlog.group->is_rebalancing
                     ? "its rebalance does not finish"
                     : fmt::format("no running instance has fetched offset {}; it may have paused "
                                   "the partition",
                                   backlog.unfetched.first.value),
                 backlog.last_write + limit / 2 > now, !backlog.group->is_rebalancing};
-    if (backlog.commits_have_stopped && stalled + limit <= until)
+    if (backlog.commits_have_stopped && stalled_since + limit <= until)
         return {fmt::format("its commits stopped at {}, although it went on fetching",
                             to_string(state.advanced))};
     return {};
@@ -192,18 +195,18 @@ std::string check_stuck_groups(Consumption const& consumption, sim::Instant drai
                         context.names.partition(backlog.partition));
         sim::Duration const limit =
             std::max({consumer_grace_period, (now - drain_start) / 2, 2 * backlog.commit_interval});
-        sim::Instant const stalled =
+        sim::Instant const stalled_since =
             std::max({drain_start, backlog.last_progress, backlog.uncommitted.first_appended});
-        StallSymptom symptom = symptom_of_stall(backlog, stalled, limit, now);
+        StallSymptom symptom = symptom_of_stall(backlog, stalled_since, limit, now);
         // A program may keep its state, or its delayed work, in a topic that it has paused.
         if (symptom.may_be_paused && flows.is_complete &&
             consumption.is_written_by(*backlog.group, backlog.partition.topic))
             symptom = {};
-        if (symptom.text.empty() && stalled + consumer_grace_period <= now)
+        if (symptom.text.empty() && stalled_since + consumer_grace_period <= now)
             symptom = symptom_of_hang(backlog, now);
         std::string const stall =
             fmt::format("{} and made no progress in the last {} of the drain phase: {}", lag,
-                        check::to_ms(now - stalled), symptom.text);
+                        check::to_ms(now - stalled_since), symptom.text);
         if (symptom.text.empty()) {
             if (waiting.count != 0)
                 findings.notice(

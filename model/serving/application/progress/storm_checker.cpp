@@ -16,6 +16,8 @@ constexpr sim::Duration storm_window{1'000'000'000};
 constexpr std::int64_t storm_min_repeats = 20;
 // A program may commit, end a transaction or look up offsets for every record.
 constexpr std::int64_t storm_requests_per_record = 2;
+// A storm causes a notice after the first of these durations. It is a violation after the second in
+// a healthy cluster, and (except for fetches) after the third in any cluster.
 constexpr std::int64_t storm_notice_seconds = 3;
 // This exceeds the default broker session timeout, until which a dead broker looks healthy.
 constexpr std::int64_t storm_healthy_seconds = 10;

@@ -21,6 +21,7 @@ public:
 
     void on_delivered(ObserverContext const& context, ResponsePayload const& response,
                       Consumption const& consumption, Findings& findings);
+    // When an unreported storm last exceeded the limit.
     sim::Instant last_excess() const { return last_excess_; }
 
 private:
