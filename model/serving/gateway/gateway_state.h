@@ -113,7 +113,7 @@ private:
     std::optional<NodeId> next_to_flush(World const& world) const;
 
     std::shared_ptr<ExternalSetup const> setup_;
-    bool has_machines_;
+    bool has_machines_;  // The scenario models the servers' hardware, so requests have a cost.
     std::map<std::uint32_t, Endpoint> endpoints_;
     std::map<ConnectionId, Connection> connections_;
     ClientObserver observer_;

@@ -60,7 +60,7 @@ void SecurityMonitor::apply(SecuritySteps::Change const& change)
     }
 }
 
-// The newest change that has not ended decides.
+// Ends a temporary password. The user's newest change that has not ended determines the password.
 void SecurityMonitor::restore_password(std::uint32_t number)
 {
     auto const ended = temporary_passwords_.extract(number);
@@ -132,13 +132,13 @@ void SecurityMonitor::set_acls(std::map<Acl, CreatedBy> const& acls, bool are_pr
 // -- Connections
 
 std::string SecurityMonitor::fail(Context const& context, ConnectionSecurity const& connection,
-                                  std::string const& problem, Excuse excuse,
+                                  std::string const& problem, BenignCause benign_cause,
                                   std::string const& user)
 {
     std::string const message = sim::one_line(
         describe_secure_client(connection.client_name, context.origin.client_id) + " " + problem);
     bool const is_new = logins_.on_failure({context.origin.client, context.origin.client_id, user,
-                                            message, excuse, context.now, context.event});
+                                            message, benign_cause, context.now, context.event});
     return is_new ? message : "";
 }
 
@@ -150,21 +150,21 @@ void SecurityMonitor::on_transport_input(Context const& context, ConnectionSecur
     else if (input.kind == ExternalInput::Kind::peer_certificate)
         connection.user = input.bytes;
     else if (!input.bytes.empty())
-        fail(context, connection, input.bytes, Excuse::none);
-    else if (std::string message =
-                 fail(context, connection,
-                      "began TLS, but never sent a request; let it trust ca.pem or truststore.p12, "
-                      "and connect to a host that the certificate names; a probe must end its "
-                      "TLS session with a close notice",
-                      input.kind == ExternalInput::Kind::tls_abandoned ? Excuse::shutdown
-                                                                       : Excuse::any_request);
+        fail(context, connection, input.bytes, BenignCause::none);
+    else if (std::string message = fail(
+                 context, connection,
+                 "began TLS, but never sent a request; let it trust ca.pem or truststore.p12, "
+                 "and connect to a host that the certificate names; a probe must end its "
+                 "TLS session with a close notice",
+                 input.kind == ExternalInput::Kind::tls_abandoned ? BenignCause::shutdown
+                                                                  : BenignCause::possible_probe);
              !message.empty())
         findings_.notice("tls-abandoned", connection.client_name, std::move(message));
 }
 
 void SecurityMonitor::on_client_close(Context const& context, ConnectionSecurity const& connection)
 {
-    if (connection.is_working)
+    if (connection.is_active)
         logins_.on_close_by_client(context.origin.client, context.now);
 }
 
@@ -189,9 +189,11 @@ void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connecti
         result.problem = "uses SASL, but the brokers do not; add --user NAME:PASSWORD, or change "
                          "its security.protocol";
     if (!result.problem.empty()) {
-        Excuse const excuse =
-            changed_users_.contains(result.user) ? Excuse::later_login : Excuse::none;
-        if (std::string message = fail(context, connection, result.problem, excuse, result.user);
+        BenignCause const benign_cause = changed_users_.contains(result.user)
+                                             ? BenignCause::password_changed
+                                             : BenignCause::none;
+        if (std::string message =
+                fail(context, connection, result.problem, benign_cause, result.user);
             !message.empty())
             warnings_.push_back(std::move(message));
     } else if (!result.user.empty()) {
@@ -202,7 +204,7 @@ void SecurityMonitor::admit(Context const& context, ConnectionSecurity& connecti
                          connection.client_name + " did not renew its SASL session in time, so a "
                                                   "broker closed its connection");
     }
-    if (!std::exchange(connection.is_working, true))
+    if (!std::exchange(connection.is_active, true))
         logins_.on_first_request(context.origin.client);
     request.admission = std::move(result.admission);
     request.authorizer = {state_, connection.user, connection.host};

@@ -25,7 +25,7 @@ struct ConnectionSecurity {
     std::string user;
     std::string host{"127.0.0.1"};
     SaslSession sasl{};
-    bool is_working{false};  // From its first request until it is closed.
+    bool is_active{false};  // From its first request until it is closed.
 };
 
 class SecurityMonitor {
@@ -55,11 +55,11 @@ public:
 
 private:
     using StateChange = std::function<void(SecurityState&)>;
-    using Excuse = AuthenticationChecker::Excuse;
+    using BenignCause = AuthenticationChecker::BenignCause;
     struct AclChange {
         bool grants{false};
-        std::set<Acl> listed{};
-        std::map<Acl, CreatedBy> changed{};
+        std::set<Acl> listed{};              // All ACLs that the step names.
+        std::map<Acl, CreatedBy> changed{};  // The ACLs to revert when the step ends.
     };
     struct TemporaryPassword {
         std::string user;
@@ -73,7 +73,8 @@ private:
     void restore_password(std::uint32_t number);
     // Returns the message if it is new.
     std::string fail(Context const& context, ConnectionSecurity const& connection,
-                     std::string const& problem, Excuse excuse, std::string const& user = {});
+                     std::string const& problem, BenignCause benign_cause,
+                     std::string const& user = {});
 
     std::shared_ptr<Expect const> expect_;
     std::shared_ptr<SecurityState const> state_;

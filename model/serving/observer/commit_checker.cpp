@@ -143,9 +143,9 @@ void CommitChecker::on_fetch_dispatched(Origin const& origin,
 {
     Fetch fetch;
     if (log.coordinators().is_deposed(origin.broker, request.group))
-        fetch.excuse = "it did not know that it was no longer the coordinator";
+        fetch.stale_reason = "it did not know that it was no longer the coordinator";
     else if (!request.require_stable && log.is_catching_up(request.group))
-        fetch.excuse = "it had just been elected, and the request did not set require_stable";
+        fetch.stale_reason = "it had just been elected, and the request did not set require_stable";
     std::set const requested(request.partitions.begin(), request.partitions.end());
     for (auto entry = histories_.lower_bound({request.group, {metadata_topic, 0}});
          entry != histories_.end() && entry->first.first == request.group; ++entry) {
@@ -179,7 +179,7 @@ void CommitChecker::on_fetch_response(Context const& context, Origin const& orig
             report(context, key, commit,
                    fmt::format(", but broker-{} responded to a later OffsetFetch with offset {}",
                                origin.broker.value, fetched.offset.value),
-                   fetch.excuse);
+                   fetch.stale_reason);
     }
 }
 
@@ -190,25 +190,26 @@ LawId CommitChecker::invariant_of(Commit const& commit)
 
 // If Kafka does not promise to keep the commit, its loss is a notice.
 void CommitChecker::report(Context const& context, Key const& key, Commit const& commit,
-                           std::string const& outcome, char const* excuse) const
+                           std::string const& outcome, char const* stale_reason) const
 {
     auto const& [group, partition] = key;
     std::string const topic = context.names.topic(partition.topic);
     if (context.partitions.find(topic, partition.partition) != partition)
         return;  // Offsets are deleted with their topic.
     if (deleted_topics_.contains(std::string{consumer_offsets_topic_name}))
-        excuse = "__consumer_offsets was deleted";
+        stale_reason = "__consumer_offsets was deleted";
     else if (context.log.had_unclean_election(group))
-        excuse = "__consumer_offsets had an unclean election";
+        stale_reason = "__consumer_offsets had an unclean election";
     else if (deleted_topics_.contains(topic))
-        excuse = "the topic was recreated, and the coordinator may have deleted its offsets late";
+        stale_reason =
+            "the topic was recreated, and the coordinator may have deleted its offsets late";
     std::string what =
         fmt::format("group {}: the commit of offset {} for {} by {} was acknowledged at {}{}",
                     sim::one_line(group), commit.offset.value, context.names.partition(partition),
                     context.names.client(commit.client), to_string(commit.acknowledged), outcome);
-    if (excuse != nullptr)
+    if (stale_reason != nullptr)
         context.findings.notice("stale-committed-offset", sim::one_line(group),
-                                what + "; " + excuse);
+                                what + "; " + stale_reason);
     else
         context.findings.verdicts.violated(
             invariant_of(commit),

@@ -62,6 +62,8 @@ private:
         std::uint32_t client{0};
         sim::Instant acknowledged{};
     };
+    // The commits of one group for one partition. `candidates` are those that may be the current
+    // one.
     struct History {
         std::multimap<std::uint64_t, Commit> candidates;  // By the clock value at dispatch.
         std::optional<Commit> confirmed;
@@ -81,12 +83,12 @@ private:
 
     struct Fetch {
         std::map<TopicPartition, History> histories;  // At dispatch.
-        char const* excuse{nullptr};                  // Why the response may be stale.
+        char const* stale_reason{nullptr};            // Why the response may be stale.
     };
 
     void allow_deletion(Key const& key);
     void report(Context const& context, Key const& key, Commit const& commit,
-                std::string const& outcome, char const* excuse) const;
+                std::string const& outcome, char const* stale_reason) const;
     static LawId invariant_of(Commit const& commit);
 
     std::uint64_t clock_{0};  // Counts requests.

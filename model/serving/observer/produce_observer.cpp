@@ -37,7 +37,7 @@ static bool is_rejection_before_append(Error error, std::int16_t acks)
     case Error::concurrent_transactions:
     case Error::transaction_abortable:
         return true;
-    // These also end the wait for replication.
+    // With acks=all, these two can also follow the append, during the wait for replication.
     case Error::not_leader_or_follower:
     case Error::unknown_topic_or_partition:
         return acks == 1;
@@ -258,6 +258,8 @@ void ProduceObserver::on_success(Context const& context, Send& send, Offset offs
         return report_acknowledged(context, send, offset);
 
     std::string const where = context.names.partition(partition);
+    // The batch cannot be a retry if the original was aborted, came from a simulated producer, or
+    // has other contents.
     if (original != nullptr &&
         (original->state == Append::State::aborted ||
          !context.names.is_external(original->identity.client) ||

@@ -12,6 +12,7 @@ void ResendDetector::on_appended(Contents const& contents, Offset offset)
 void ResendDetector::on_acknowledged(Contents const& contents, Offset offset)
 {
     unacknowledged_.erase({contents, offset});
+    // Marks this batch as the copy of the earlier, unacknowledged batches that have none yet.
     auto const first = unacknowledged_.lower_bound({contents, no_offset});
     for (auto entry = unacknowledged_.lower_bound({contents, offset});
          offset != no_offset && entry != first && (--entry)->second == no_offset;)

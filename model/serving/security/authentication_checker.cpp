@@ -24,7 +24,7 @@ void AuthenticationChecker::on_login(std::uint32_t client, std::string const& cl
 {
     std::erase_if(failures_, [&](auto const& entry) {
         Failure const& failure = entry.second.first;
-        return failure.excuse == Excuse::later_login && failure.client == client &&
+        return failure.benign_cause == BenignCause::password_changed && failure.client == client &&
                failure.user == user &&
                client_id_without_digits(failure.client_id) == client_id_without_digits(client_id);
     });
@@ -41,7 +41,8 @@ void AuthenticationChecker::on_close_by_client(std::uint32_t client, sim::Instan
     last_closes_[client] = time;
 }
 
-// A close cannot be too late, because it first decides all older failures.
+// True if the client closed an active connection within max_shutdown_time of the failure. A much
+// later close needs no test here, because on_close_by_client() first decides all older failures.
 bool AuthenticationChecker::is_near_close(Failure const& failure) const
 {
     auto const close = last_closes_.find(failure.client);
@@ -69,9 +70,9 @@ std::string AuthenticationChecker::ambiguous_failure() const
 bool AuthenticationChecker::add(Failures& failures, Failure failure)
 {
     constexpr std::size_t max_messages = 100;
-    std::pair key{failure.excuse, failure.message};
+    std::pair key{failure.benign_cause, failure.message};
     if (failures.size() >= max_messages && !failures.contains(key))
-        key = {failure.excuse, {}};
+        key = {failure.benign_cause, {}};
     Repeated& known = failures[key];
     if (known.count == 0)
         known.first = std::move(failure);
@@ -80,7 +81,7 @@ bool AuthenticationChecker::add(Failures& failures, Failure failure)
 
 bool AuthenticationChecker::on_failure(Failure failure)
 {
-    if (failure.excuse != Excuse::shutdown)
+    if (failure.benign_cause != BenignCause::shutdown)
         return add(failures_, std::move(failure));
     decide_until(failure.time);
     undecided_.push_back(std::move(failure));
@@ -97,14 +98,14 @@ void AuthenticationChecker::finish(check::Verdicts& verdicts) const
             add(all, failure);
     std::vector<Repeated> failures;
     for (auto const& [key, repeated] : all)
-        if (repeated.first.excuse != Excuse::any_request ||
+        if (repeated.first.benign_cause != BenignCause::possible_probe ||
             !clients_.contains(repeated.first.client))
             failures.push_back(repeated);
     verdicts.exercised(invariant, clients_.size() + failures.size());
     if (failures.empty())
         return;
     std::ranges::stable_sort(failures, {}, [](Repeated const& repeated) {
-        return std::pair{repeated.first.excuse >= Excuse::shutdown, repeated.first.time};
+        return std::pair{repeated.first.benign_cause >= BenignCause::shutdown, repeated.first.time};
     });
     Failure const& first = failures.front().first;
     check::Violation violation{

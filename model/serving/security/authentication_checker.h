@@ -15,23 +15,23 @@ namespace odradek::kafka::serving {
 class AuthenticationChecker {
 public:
     // A reason why a failure may be harmless.
-    enum class Excuse : std::uint8_t {
+    enum class BenignCause : std::uint8_t {
         none,
-        later_login,  // The user's password has changed, and the client may still get the new one.
-        shutdown,     // A client that closes gives up its TLS handshakes too.
-        any_request,  // The connection may have been a probe.
+        password_changed,  // Harmless if the client logs in later, with the new password.
+        shutdown,          // A client that closes gives up its TLS handshakes too.
+        possible_probe,    // Perhaps a port check. Harmless if the client ever sends a request.
     };
     struct Failure {
         std::uint32_t client{0};
         std::string client_id;
         std::string user;
         std::string message;
-        Excuse excuse{Excuse::none};
+        BenignCause benign_cause{BenignCause::none};
         sim::Instant time;
         std::uint64_t event{0};
     };
 
-    // A connection counts as working from its first request on.
+    // A connection counts as active from its first request on.
     void on_first_request(std::uint32_t client) { clients_.insert(client); }
     void on_close_by_client(std::uint32_t client, sim::Instant time);
     void on_login(std::uint32_t client, std::string const& client_id, std::string const& user);
@@ -39,10 +39,10 @@ public:
     bool on_failure(Failure failure);
     bool has_definite_failure() const
     {
-        return !failures_.empty() && failures_.begin()->first.first == Excuse::none;
+        return !failures_.empty() && failures_.begin()->first.first == BenignCause::none;
     }
     void finish(check::Verdicts& verdicts) const;
-    // The message of a handshake that was abandoned while its client closed working connections,
+    // The message of a handshake that was abandoned while its client closed active connections,
     // which does not tell a shutdown from a rejected certificate. Empty if there was none.
     std::string ambiguous_failure() const;
 
@@ -51,7 +51,7 @@ private:
         Failure first;
         std::uint64_t count{0};
     };
-    using Failures = std::map<std::pair<Excuse, std::string>, Repeated>;
+    using Failures = std::map<std::pair<BenignCause, std::string>, Repeated>;
 
     bool is_near_close(Failure const& failure) const;
     void decide_until(sim::Instant time);
@@ -61,7 +61,7 @@ private:
     std::deque<Failure> undecided_;  // Recent failures that may yet be part of a shutdown.
     std::string ambiguous_;
     std::set<std::uint32_t> clients_;  // The clients that have sent a request.
-    // When each client last closed a working connection.
+    // When each client last closed an active connection.
     std::map<std::uint32_t, sim::Instant> last_closes_;
 };
 
