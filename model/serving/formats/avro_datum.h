@@ -1,5 +1,5 @@
-// A tree of Avro values, which the library reads and writes. Unlike the library's generic values,
-// it limits its depth and size, and validates enums and strings.
+// A tree of Avro values, which the Avro C library reads and writes. Unlike the library's generic
+// values, it limits its depth and size, and validates enums and strings.
 #pragma once
 
 #include <cstdint>

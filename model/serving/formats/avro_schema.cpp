@@ -39,7 +39,7 @@ void adapt_to_avro_library(Node& json)
         adapt_to_avro_library(item);
 }
 
-// The library's message does not have the name.
+// Throws an error that quotes the invalid name, which the library's own error omits.
 void refuse_invalid_avro_names(Node const& json, bool is_field)
 {
     constexpr std::string_view characters =

@@ -1,4 +1,5 @@
-// An Avro schema as the library parsed it, with the defaults and logical types that it discards.
+// An Avro schema as the Avro C library parsed it, with the defaults and logical types that it
+// discards.
 #pragma once
 
 #include <cstdint>

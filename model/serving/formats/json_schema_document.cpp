@@ -58,7 +58,7 @@ JsonSchemaDocument::JsonSchemaDocument(SchemaFile const& file)
     by_uri_.emplace(root_uri_, &root_);
     index(root_, location);
     for (Reference& reference : references_) {
-        // A URL stands for the file with its last part.
+        // A URL stands for the local file that its last path segment names.
         std::string const& other = reference.file;
         bool const is_url = other.find("://") != std::string::npos;
         bool const is_own =

@@ -28,6 +28,7 @@ bool is_one_of_words(std::string_view words, std::string_view word);  // `words`
 // A placeholder is a name in braces in a producer's record template. A string or number that
 // consists of one placeholder takes the type of its field: {id} also fills a string, and {key} and
 // {time} also fill a number.
+// The mark is stored in `truth`, which otherwise only a boolean node uses.
 inline void mark_as_placeholder(Node& node) { node.truth = true; }
 inline bool is_placeholder(Node const& node)
 {

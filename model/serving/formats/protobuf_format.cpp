@@ -83,7 +83,7 @@ void adapt_protobuf_any(protobuf::Descriptor const& any, Node& value, std::strin
 void adapt_protobuf_message(protobuf::Descriptor const& type, Node& value,
                             std::string const& pointer)
 {
-    // The size of the nanoseconds would differ from record to record.
+    // Drops the fraction of a second, whose encoded size would differ from record to record.
     if (type.full_name() == "google.protobuf.Timestamp" && is_placeholder(value) &&
         value.text.ends_with('Z'))
         value.text = value.text.substr(0, value.text.find_first_of(".Z")) + "Z";

@@ -35,7 +35,7 @@ void rewrite_protobuf_any(protobuf::Message& any, std::size_t depth)
     }
 }
 
-// A user's file could define another message with that name.
+// Also checks the fields, because a user's file could define its own google.protobuf.Any.
 bool is_protobuf_any(protobuf::Descriptor const& type)
 {
     auto const is_text = [&](int index) {
@@ -99,7 +99,7 @@ std::string canonical_protobuf_bytes(protobuf::Message& message, std::size_t dep
     return bytes;
 }
 
-// A JSON string cannot contain these texts, because its quotes are escaped.
+// A plain text search is safe: both patterns have quotes, which a JSON string would escape.
 std::string with_opaque_members(std::string const& json)
 {
     std::string const url = fmt::format(R"("{}","url":)", opaque_any_url);

@@ -75,7 +75,8 @@ void report_restored_log(RestoredLog const& log, std::uint32_t client,
 void report_restored_logs(std::vector<RestoredLog> const& logs, std::uint32_t client,
                           InitialState::Observe const& observe)
 {
-    // This explains the existing gaps. It precedes all records, so it cannot excuse a later loss.
+    // An empty compaction tells the checkers to accept the log's existing offset gaps. It precedes
+    // all records, so it cannot excuse a later loss.
     Offset const zero{0};
     for (RestoredLog const& log : logs)
         if (has_offset_gaps(log))

@@ -142,7 +142,7 @@ DecodedPart RecordDecoder::decode(Part const& part, std::optional<std::string> c
         return {.problem = "cannot be decoded: it does not begin with a zero byte and a schema ID",
                 .is_invalid = true};
     if (framing == Framing::external)
-        return decode_external(part, *id, *bytes);
+        return decode_with_external_schema_id(part, *id, *bytes);
     // Without a subject, the bytes may only look like a frame, as a binary integer key does.
     bool const has_subject = is_declared || registry->subjects().contains(part.subject);
     if (!id || (!has_subject && &part == &key_))
@@ -160,8 +160,8 @@ DecodedPart RecordDecoder::decode(Part const& part, std::optional<std::string> c
 }
 
 // Odradek cannot ask an external registry, so an unknown ID is assumed to mean the latest schema.
-DecodedPart RecordDecoder::decode_external(Part const& part, std::int32_t id,
-                                           std::string_view bytes) const
+DecodedPart RecordDecoder::decode_with_external_schema_id(Part const& part, std::int32_t id,
+                                                          std::string_view bytes) const
 {
     auto const known =
         std::ranges::find_if(schemas_->declared, [&](DeclaredSchema const& candidate) {

@@ -24,7 +24,8 @@ struct ScenarioSchemas;
 struct DecodedPart {
     std::string json{};
     std::string problem{};  // "cannot be decoded as Avro: ..."
-    // It contradicts a declared schema. Other problems may be limits of Odradek's knowledge.
+    // It contradicts a declared schema. Other problems may only mean that Odradek lacks the schema,
+    // or that the record exceeds a limit.
     bool is_invalid{false};
 };
 
@@ -42,7 +43,7 @@ struct DecodedRecord {
 
 class RecordDecoder {
 public:
-    RecordDecoder() = default;  // For items that are not records.
+    RecordDecoder() = default;  // For printed lines, HTTP calls and rows, which need no decoding.
     RecordDecoder(Scenario const& scenario, std::string const& topic);
 
     // `registry` is the built-in one, if the run has it.
@@ -60,7 +61,8 @@ private:
     void add_pointers(FlowEndpoint const& endpoint, std::string const& topic);
     DecodedPart decode(Part const& part, std::optional<std::string> const& bytes,
                        SchemaRegistry const* registry) const;
-    DecodedPart decode_external(Part const& part, std::int32_t id, std::string_view bytes) const;
+    DecodedPart decode_with_external_schema_id(Part const& part, std::int32_t id,
+                                               std::string_view bytes) const;
 
     std::shared_ptr<ScenarioSchemas const> schemas_;
     Part key_;

@@ -181,7 +181,8 @@ private:
     RegisteredSchemaRef posted_schema() const
     {
         Node const body = parse_json_value(request_.body, "the request");
-        // A serializer would rely on the rules, or on the ID that it asked for.
+        // These unsupported fields cannot just be ignored: a serializer would rely on its rules, or
+        // on the ID that it asked for.
         for (char const* const name : {"metadata", "ruleSet", "id", "version"})
             if (Member const* const given = body.member(name);
                 given != nullptr &&

@@ -21,7 +21,8 @@ bool has_only_members(Node const& sample, std::string_view names)
         sample.members, [&](Member const& member) { return is_one_of_words(names, member.name); });
 }
 
-// The check command's topic files have the further members.
+// Besides key, value and headers, accepts the members of the TOPIC.jsonl files that Odradek writes
+// for the check command.
 bool could_be_whole_record(Node const& sample)
 {
     return sample.member("value") != nullptr &&
@@ -115,7 +116,8 @@ private:
         if (document.kind != Node::Kind::array)
             return add(document, place);
         if (!file_.ends_with(".json")) {
-            doubt(place, "is sent as one record, because only a .json file is an array of samples");
+            note_ambiguity(
+                place, "is sent as one record, because only a .json file is an array of samples");
             return add(document, place);
         }
         for (Node const& item : document.items)
@@ -137,7 +139,7 @@ private:
         }
     }
 
-    void doubt(std::string const& place, std::string_view reading)
+    void note_ambiguity(std::string const& place, std::string_view reading)
     {
         if (result_.ambiguity.empty() && !template_.samples.form)
             result_.ambiguity = fmt::format("{} {}", place, reading);
@@ -152,11 +154,12 @@ private:
             !(has_parts || is_plain || is_exported_record(sample)))
             return false;
         if (!could_be_whole_record(sample)) {
-            doubt(place, "is sent whole, because it has more members than a record");
+            note_ambiguity(place, "is sent whole, because it has more members than a record");
             return false;
         }
         if (!is_exported_record(sample) && !(has_parts && is_plain))
-            doubt(place, R"(is read as a record, so only its member "value" becomes the value)");
+            note_ambiguity(place,
+                           R"(is read as a record, so only its member "value" becomes the value)");
         return true;
     }
 

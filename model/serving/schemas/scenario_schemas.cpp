@@ -163,7 +163,7 @@ private:
         return std::move(samples.records);
     }
 
-    // The run would stop at the first record that does not fit.
+    // Warns if an {id} with more digits does not fit the schema: the run would stop at that record.
     void try_longer_ids(std::optional<JsonTemplate> const& part, PartEncoder const& encoder) const
     {
         TextTemplate::Facts facts = first_facts();
@@ -234,6 +234,8 @@ private:
         try {
             for (facts.probe = 0; facts.probe < pattern.probes; facts.probe = *facts.probe + 1)
                 encoder.encode(*part, facts);
+            // The encoded size must not depend on a random {key}. Protobuf omits a field that is 0,
+            // so the second attempt writes default values too.
             auto const has_one_size = [&] {
                 TextTemplate::Facts last = facts;
                 std::string const key = last_key();

@@ -30,7 +30,8 @@ struct ScenarioSchemas final : CompiledSchemas {
                                                       Workload const& producer) const override;
 };
 
-// The value of `schema_compiler`.
+// Compiles the schemas and templates of a scenario that is being read. The reader calls it through
+// the hook `schema_compiler`.
 void compile_scenario_schemas(Decoder& decoder);
 
 std::shared_ptr<ScenarioSchemas const> schemas_of(Scenario const& scenario);  // Or null.

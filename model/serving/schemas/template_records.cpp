@@ -147,7 +147,7 @@ private:
         return (*patterns_)[facts.number % patterns_->size()];
     }
 
-    // Validation cannot try every {id}.
+    // Encoding can still fail during the run, because validation cannot try every {id}.
     static std::string encode(PartEncoder const& encoder, JsonTemplate const& pattern,
                               TextTemplate::Facts const& facts)
     try {

@@ -19,7 +19,7 @@ namespace odradek::kafka::serving {
 // A JSON value whose strings and member names have placeholders.
 struct JsonTemplate {
     Node::Kind kind{};
-    bool truth{false};
+    bool truth{false};      // The value of a boolean.
     std::string literal{};  // Used if `text` is empty.
     TextTemplate text{};
     std::vector<JsonTemplate> names{};  // An object's member names, one for each part.

@@ -42,13 +42,15 @@ HttpResponse parse_http_response(std::string_view bytes, bool is_for_head, bool 
         boost::system::error_code error;
         parser.skip(is_for_head);
         while (!error && !parser.is_done() && !bytes.empty()) {
-            // The body would reserve its declared length.
+            // Skips an oversized body, because the parser would allocate its whole declared length.
             if (parser.is_header_done() && parser.content_length().value_or(0) > max_length)
                 return {HttpResponse::State::complete, parser.get().result_int()};
             bytes.remove_prefix(parser.put(boost::asio::buffer(bytes.data(), bytes.size()), error));
         }
         if (error && error != http::error::need_more)
             return {HttpResponse::State::malformed};
+        // An unfinished body counts as complete if it was cut at the size limit, or if the close of
+        // the connection delimits it.
         if (!parser.is_done() &&
             !(parser.is_header_done() && ((is_cut && (is_legacy || !parser.content_length())) ||
                                           (has_ended && parser.need_eof()))))

@@ -247,6 +247,9 @@ bool StreamNetwork::on_event(World const& world, WireEvent const& event,
 {
     using Kind = WireEvent::Kind;
     NodeId const node = world.engine.last().node;
+    // Ignores Kafka traffic. The kinds up to `delivered` occur at the connecting side, where the
+    // channel identifies a stream. The others occur at the accepting side, which for a stream is
+    // never a broker.
     if (event.kind <= Kind::delivered ? event.channel < first_channel
                                       : !world.roster.client_number(node))
         return false;

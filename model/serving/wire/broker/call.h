@@ -160,7 +160,8 @@ private:
     void set_timeout_response()
     {
         Response response;
-        if constexpr (requires { response.error; })  // Otherwise it lacks the requested items.
+        // A response without a top-level error stays empty, which handlers treat as a timeout.
+        if constexpr (requires { response.error; })
             response.error = Error::request_timed_out;
         state_.timeout_response = std::move(response);
     }

@@ -14,7 +14,9 @@ namespace odradek::kafka::serving {
 
 namespace {
 
-// The roles see the model requests of a call one after the other, all with the call's RequestId.
+// Runs the calls (see call.h) of one broker. The broker's roles, such as the replica manager, see
+// the model requests of a call one after the other, all with the call's RequestId. The listener
+// takes their replies out of the broker's pending effects (sim::Wish), and sends a wire response.
 class Listener final : public WireListener {
 public:
     std::unique_ptr<WireListener> clone() const override
@@ -27,6 +29,7 @@ public:
     void after_input(Process& server, Env const& env, Out& out) override;
 
 private:
+    // The context for handling one input of the broker.
     struct Turn {
         Process& server;
         Env const& env;

@@ -71,7 +71,8 @@ Problem prepare_config_change(Call const& call, std::int8_t type_id, std::string
     return type == ConfigResourceType::topic ? check_config_topic_name(name) : Problem{};
 }
 
-// The controller spells out a denial. The broker, which checks its own resources, does not.
+// In Kafka, a denial by the controller has an error message. A denial by the broker, which
+// authorizes changes of broker resources itself, has none.
 std::optional<std::string> config_change_message(Problem const& outcome, std::int8_t type)
 {
     bool const is_denial = outcome.error == Error::topic_authorization_failed ||

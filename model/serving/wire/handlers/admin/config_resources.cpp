@@ -28,6 +28,7 @@ Error authorize_config_resource(Call const& call, AclOperation operation, Config
 
 std::int8_t config_source_id(ConfigSource source)
 {
+    // The IDs of Kafka's DescribeConfigsResponse.ConfigSource, in the order of our ConfigSource.
     constexpr std::array<std::int8_t, 6> ids{1, 8, 2, 3, 4, 5};
     return ids.at(static_cast<std::size_t>(source));
 }

@@ -67,7 +67,7 @@ Result partition_metadata(Call const& call, PartitionRegistration const& partiti
     return result;
 }
 
-// Likewise, without the partitions.
+// The topic fields that both APIs have in common, without the partitions.
 template <class Result>
 Result topic_metadata(std::string const& name, std::optional<TopicView> topic)
 {

@@ -148,8 +148,9 @@ Error txn_offset_commit_error(Call const& call, Error error)
     }
 }
 
-// Applications commit an entry for each record of a batch, and the last one applies. Each entry
-// gets a copy of the IDs, so only a huge request is refused.
+// A request may repeat a partition: some applications commit an entry for each record, and the last
+// one applies. Each entry costs a copy of the group and member IDs (`id_bytes`), so repetitions are
+// refused, but only in a huge request.
 bool has_excessive_offset_entries(Call& call, std::vector<TopicPartition> const& entries,
                                   std::size_t id_bytes)
 {
@@ -218,7 +219,7 @@ void handle(Call& call, TxnOffsetCommitRequest const& request)
         });
     if (request.group_id.empty())
         return builder.respond(call, Error::invalid_group_id);
-    // The roles would write a commit without a producer outside of any transaction.
+    // The group coordinator would write a commit without a producer outside of any transaction.
     if (request.producer_id < 0)
         return builder.respond(call, Error::invalid_producer_id_mapping);
     if (request.producer_epoch < 0)
@@ -236,7 +237,8 @@ void handle(Call& call, OffsetDeleteRequest const& request)
         return;
     call.ask(kafka::OffsetDeleteRequest{request.group_id, builder.accepted()},
              [builder](Call& resumed, kafka::OffsetDeleteResponse const& result) mutable {
-                 // The role reports a failed write for each partition, but Kafka for the request.
+                 // The simulated coordinator reports a failed write for each partition, but Kafka
+                 // reports it for the whole request.
                  Error failure = result.error;
                  for (auto const& [partition, error] : result.partitions)
                      if (error != Error::none && error != Error::group_subscribed_to_topic &&

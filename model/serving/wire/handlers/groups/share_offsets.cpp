@@ -10,7 +10,8 @@ namespace odradek::kafka::serving {
 
 namespace {
 
-// Each partition causes a call to a share coordinator, and has its own copy of both names.
+// Each partition causes a call to a share coordinator, and has its own copy of the group and topic
+// names.
 bool names_too_many_share_offsets(Call& call, std::size_t count, std::string const& topic)
 {
     return groups::exceeds_limit(call, count, 10'000, "partitions") ||
@@ -45,7 +46,7 @@ Response share_offsets_response(Call const& call, std::string const& group, Erro
     return response;
 }
 
-// They precede the denied topics, which `group` already has.
+// Inserts the offsets before the denied topics, which `group` already has.
 void add_described_share_offsets(
     Call const& call, ShareGroupAdminResponse const& result,
     DescribeShareGroupOffsetsResponse::DescribeShareGroupOffsetsResponseGroup& group)

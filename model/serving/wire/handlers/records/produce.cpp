@@ -47,7 +47,7 @@ ProduceEntries produce_entries(Call const& call, ProduceRequest const& request)
     return entries;
 }
 
-// Kafka adds it only to the errors that it does not expect from an append.
+// Kafka adds the log start offset only to the errors that it does not expect from an append.
 bool produce_error_has_log_start(Error error)
 {
     switch (error) {

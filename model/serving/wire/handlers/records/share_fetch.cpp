@@ -38,7 +38,8 @@ bool translate_share_request(Call& call, Request const& request, ModelRequest& t
     }
     for (auto const& topic : request.topics)
         if (std::optional<std::string> const name = call.topic_name(topic.topic_id)) {
-            call.authorize_topic(AclOperation::read, *name);  // For the report.
+            // Only records the needed ACL. `denied_topics` below enforces it.
+            call.authorize_topic(AclOperation::read, *name);
         } else if (call.security().spec.has_authorizer) {
             // Kafka passes a null name to its authorizer.
             call.respond(Response{.error_code = Error::unknown_server_error});
