@@ -28,7 +28,7 @@ public:
     RealTimePrograms(ProgramCluster& cluster, LaunchBuilder& launches)
         : cluster_(cluster), launches_(launches), streams_(cluster), queries_(cluster, launches)
     {
-        // The programs would otherwise use, and change, a server that is not part of the run.
+        // If a port is taken, the programs would use, and change, a server outside the run.
         for (auto const& [client, instance] : cluster.instances())
             if (instance.port && is_loopback_port_open(*instance.port))
                 throw UserError{ExitCode::io,

@@ -54,7 +54,7 @@ void SupervisedConnections::deliver_outputs()
             continue;
         output_.clear();
         if (output.kind == kafka::ExternalOutput::Kind::closed) {
-            if (connections_.at(found->second).stream.write_close_notice(output_))
+            if (connections_.at(found->second).stream.write_close_notify(output_))
                 supervisor_.send(found->second, output_);
             erase(found->second);
         } else {

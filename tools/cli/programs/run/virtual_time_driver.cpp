@@ -267,7 +267,8 @@ public:
                                          : run_in_real_time(launch, watch_.interrupted);
                 });
         } catch (supervisor::Error const& error) {
-            // After a fault, the other seeds may not reach this code.
+            // A program that spins after a fault may not do so with other seeds, so only this run
+            // ends.
             if (error.kind == supervisor::Error::Kind::spinning && cluster.is_running() &&
                 !cluster.cluster().deeds().empty())
                 cluster.cut_short(fmt::format("{} {}; raise --spin-limit if it is only computing",

@@ -57,9 +57,12 @@ ProgramVariableFiles::Values ProgramVariableFiles::read(std::vector<std::string>
             settings_.exposed_secrets.insert(name);
             secret = EnvSecret(name, value, true);
         }
-        if (!secret.occurs_in(saved_text_))  // The saved scenario must still work.
+        // Masking a value that occurs in the saved scenario would break that scenario.
+        if (!secret.occurs_in(saved_text_))
             add_env_secret(secret);
-        if (secret.is_found_anywhere())  // Streams also mask the start of a hashed password.
+        // hash() also registers the value as a password. StreamSecrets then masks it even if it is
+        // split between two writes.
+        if (secret.is_found_anywhere())
             kafka::password_hooks().hash(value);
     }
     return values;

@@ -25,6 +25,7 @@ private:
     void poll_violations(kafka::Cluster const& cluster);
 
     std::vector<std::string> lines_;
+    // The counters say how many entries of each of the cluster's lists have been reported.
     std::size_t actions_{0};
     std::vector<std::size_t> unfinished_actions_;
     std::map<std::uint32_t, std::int64_t> dropped_frames_;  // By step.

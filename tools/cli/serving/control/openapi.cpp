@@ -2,6 +2,8 @@
 
 namespace odradek::cli {
 
+// "Heal" means ending all faults, and "settle" means letting the cluster recover. The states of a
+// step are explained at StepState, in step_status.h.
 static constexpr std::string_view control_openapi_text = R"json({
   "openapi": "3.1.0",
   "info": {

@@ -45,11 +45,14 @@ public:
                 ? "the server was killed or is still running, or the file was truncated"
                 : nullptr;
         if (reason != nullptr)
-            gap_ = fmt::format("the recording ends at {} because {}; the replay stops the clients "
-                               "there, and the rest of the run is not checked",
-                               sim::to_string(last_time_), reason);
+            truncation_warning_ =
+                fmt::format("the recording ends at {} because {}; the replay stops the clients "
+                            "there, and the rest of the run is not checked",
+                            sim::to_string(last_time_), reason);
         settle_time_ = reason != nullptr ? last_time_ : std::max(last_time_, settle_at);
-        // A served run settles by itself after its duration; another input would change the digest.
+        // The recording has no `settle` input, which starts the final recovery, so the replay adds
+        // one. The exception is a `serve` run that reached run.duration: it settles by itself, and
+        // an extra input would change the run's digest (the hash of its events).
         adds_settle_ = scenario.has_program_workload() ||
                        settle_time_ < sim::Instant{} + scenario.run.duration;
     }
@@ -65,13 +68,13 @@ public:
         if (!entry)
             file_.reject(position, "was changed during the replay");
         if (entry->input.kind == Kind::steps)
-            entry->input.timeline = timelines_.at(position);
+            entry->input.timeline = extended_scenarios_.at(position);
         position = entry->end;
         return std::move(entry->input);
     }
 
     sim::Instant settle_time() const { return settle_time_; }
-    std::string const& gap() const { return gap_; }
+    std::string const& truncation_warning() const { return truncation_warning_; }
 
 private:
     using Kind = kafka::ExternalInput::Kind;
@@ -94,7 +97,9 @@ private:
                 if (!connections.insert(input.connection).second)
                     file_.reject(end_, "reuses a connection ID");
             } else if (input.kind == Kind::steps) {
-                add_steps(timelines_.empty() ? scenario : *timelines_.rbegin()->second, input);
+                add_steps(extended_scenarios_.empty() ? scenario
+                                                      : *extended_scenarios_.rbegin()->second,
+                          input);
             } else if (input.kind == Kind::settle) {
                 settle_time_ = std::min(settle_time_, input.time);
             } else if (input.is_from_program() || input.is_of_stream()) {
@@ -132,7 +137,7 @@ private:
         if (!json.starts_with('{') && !json.starts_with('['))
             file_.reject(end_, "has invalid steps: expected a JSON object or array");
         try {
-            timelines_.emplace(end_, with_more_steps(previous, json, input.time, "steps"));
+            extended_scenarios_.emplace(end_, with_more_steps(previous, json, input.time, "steps"));
         } catch (UserError const& error) {
             file_.reject(end_, "has invalid steps: " + error.message);
         }
@@ -140,12 +145,13 @@ private:
 
     InputFile file_;
     std::uint64_t end_{0};  // The position after the last valid input.
-    std::map<std::uint64_t, std::shared_ptr<kafka::Scenario const>> timelines_;  // By position.
+    // The scenario after each input that adds steps, by the input's position in the file.
+    std::map<std::uint64_t, std::shared_ptr<kafka::Scenario const>> extended_scenarios_;
     kafka::ConnectionId last_stream_{0};
     std::optional<std::uint32_t> registry_;  // The schema registry's client index.
     sim::Instant last_time_;
     sim::Instant settle_time_{sim::Instant::never()};
-    std::string gap_;
+    std::string truncation_warning_;
     bool abandoned_{false};
     bool adds_settle_{false};
 };
@@ -161,7 +167,7 @@ with_recording(kafka::Scenario const& scenario, std::string const& folder, sim::
         folder + "/" + recording_inputs_file, scenario, *setup, settle_at);
     setup->recording = recording;
     setup->recording_end = recording->settle_time();
-    setup->recording_gap = recording->gap();
+    setup->recording_gap = recording->truncation_warning();
     kafka::serving::use_wire_protocol(*setup);
     auto replayed = std::make_shared<kafka::Scenario>(scenario);
     replayed->external = std::move(setup);

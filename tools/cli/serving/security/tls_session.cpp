@@ -31,7 +31,7 @@ std::string TlsSession::decrypt(std::string_view bytes)
         plaintext.append(record.data(), size);
     if (SSL_get_error(ssl_.get(), 0) == SSL_ERROR_SSL)
         problem_ = describe_failure();
-    else if (has_close_notice())
+    else if (has_close_notify())
         shut_down();  // The client may wait for the reply.
     return plaintext;
 }
@@ -77,7 +77,7 @@ void TlsSession::shut_down()
 
 std::string TlsSession::take_output() { return openssl::take_contents(*SSL_get_wbio(ssl_.get())); }
 
-bool TlsSession::has_close_notice() const
+bool TlsSession::has_close_notify() const
 {
     return (SSL_get_shutdown(ssl_.get()) & SSL_RECEIVED_SHUTDOWN) != 0;
 }

@@ -24,7 +24,7 @@ public:
     // The reason why the session failed, as the end of a sentence about the client; otherwise
     // empty.
     std::string const& problem() const { return problem_; }
-    bool has_close_notice() const;  // True if the client has sent close_notify.
+    bool has_close_notify() const;  // True if the client has sent close_notify.
     // The subject of the client's verified certificate, as in RFC 2253.
     std::optional<std::string> peer_name() const;
 

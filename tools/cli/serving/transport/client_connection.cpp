@@ -26,7 +26,8 @@ static std::string java_address_text(boost::asio::ip::address const& address)
     return text.substr(1);
 }
 
-// The peer's close acknowledges all that it had received by then.
+// Call after the peer has closed. Its FIN acknowledges all that it had received, so bytes that are
+// still in the send queue were never read.
 static bool has_unacknowledged_bytes(tcp::socket& socket)
 {
     int bytes = 0;
@@ -166,7 +167,7 @@ void ClientConnection::begin_close()
     if (std::exchange(closing_, true))
         return;
     stream_.discard_input();
-    stream_.write_close_notice(queued_);
+    stream_.write_close_notify(queued_);
     destroy_after(std::chrono::seconds{30});  // The client may never read its responses.
     read();
 }

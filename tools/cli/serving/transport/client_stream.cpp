@@ -84,14 +84,16 @@ void ClientStream::fail(std::string problem)
     cluster_.report(id_, ExternalInput::Kind::protocol_error, std::move(problem));
 }
 
-// Node.js rejects a certificate by closing the socket, but only after reading the whole handshake.
-// A client that only tests the TLS port ends its session in good order.
+// Reports a TLS connection that ends without a request. It may mean a rejected certificate
+// (tls_abandoned): Node.js then just closes the socket, but only after reading the whole handshake.
+// A client that sends close_notify or leaves output unread may only have tested the port, which is
+// reported as a protocol_error without a text.
 void ClientStream::close()
 {
     if (!std::exchange(is_closed_, true) && tls_ && has_input_ && !has_plaintext_ &&
         problem_.empty())
         cluster_.report(id_,
-                        tls_->has_close_notice() || has_unread_output_
+                        tls_->has_close_notify() || has_unread_output_
                             ? ExternalInput::Kind::protocol_error
                             : ExternalInput::Kind::tls_abandoned,
                         {});
@@ -115,7 +117,7 @@ bool ClientStream::write_handshake(std::string& output)
     return output.size() != size;
 }
 
-bool ClientStream::write_close_notice(std::string& output)
+bool ClientStream::write_close_notify(std::string& output)
 {
     if (tls_)
         tls_->shut_down();

@@ -38,7 +38,7 @@ public:
     void write_frame(std::string& output, std::string const& frame);
     // Appends the messages of the TLS handshake that are due. Returns false if there are none.
     bool write_handshake(std::string& output);
-    bool write_close_notice(std::string& output);  // The same, for the end of a TLS session.
+    bool write_close_notify(std::string& output);  // The same, for the end of a TLS session.
 
 private:
     void check_protocol(std::string_view first_bytes);
