@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the Java program with Kafka's clients as a C++ source, so that the program carries it.
+"""Embeds the sources of the Java client program in a C++ file, for the odradek binary.
 
 usage: embed_java.py FOLDER OUTPUT DEPFILE
 """
@@ -9,7 +9,7 @@ import sys
 
 
 def main(folder, output, depfile):
-    """Writes OUTPUT, and into DEPFILE what makes it stale: each file, and files to come."""
+    """Writes OUTPUT. DEPFILE lists each source, and FOLDER so that a new file causes a rebuild."""
     names = sorted(name for name in os.listdir(folder) if name.endswith(".java"))
     with open(output, "w", encoding="utf-8") as out:
         out.write("// Made by tools/cli/real/embed_java.py from tools/cli/real/clients/.\n")

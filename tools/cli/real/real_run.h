@@ -31,7 +31,7 @@ struct RealRun {
     sim::Duration began_after{};          // From the first server's start to time 0.
     std::map<std::string, sim::Duration> without_leader;  // See WithoutLeader::times().
     MigrationHistory migration;
-    bool virtual_time{false};  // The next two are then set.
+    bool virtual_time{false};  // Only a run in virtual time has the next two members.
     RunDigest digest;
     kafka::Scenario explicit_scenario;  // With the applied faults as fixed steps.
 };

@@ -16,7 +16,7 @@ namespace odradek::cli {
 std::string version_setting(std::string const& release_or_folder);
 
 // Throws a UserError for the first part of the scenario that real servers cannot run, or if this
-// machine has too little memory. `file` is the scenario's.
+// machine has too little memory. `file` is the scenario's path.
 void require_runnable(kafka::Scenario const& scenario, std::string const& file, bool virtual_time);
 
 // Finds Kafka, and builds its class archive and the clients, so that parallel runs need not.

@@ -77,7 +77,7 @@ std::string virtual_time_limit(kafka::Action const& action, kafka::Scenario cons
         return {};
     if (clock->freeze)
         return "a frozen clock";
-    // The checkers take the times of events from these clocks.
+    // The checkers take the times of client events from the clients' clocks.
     if (clock->drift_ppm != 0 && selects({SelectorKind::client, SelectorKind::clients,
                                           SelectorKind::there, SelectorKind::requester}))
         return "a drifting clock of a client";

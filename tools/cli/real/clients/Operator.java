@@ -52,7 +52,7 @@ final class Operator {
         config.putAll(Map.of("client.id", "admin", "metric.reporters", "", "retry.backoff.ms", 50,
                              "request.timeout.ms", REQUEST_TIMEOUT_MS,
                              "default.api.timeout.ms", API_TIMEOUT_MS,
-                             // Otherwise it rebootstraps in a tight loop while no broker is
+                             // By default, an Admin rebootstraps in a tight loop while no broker is
                              // reachable.
                              "metadata.recovery.strategy", "none"));
         synchronized (admins) {
@@ -112,6 +112,7 @@ final class Operator {
         }
     }
 
+    // Tries the step on one more Admin after each HEDGE_DELAY_MS without any response.
     private Round round(Step step, JsonNode command, boolean inDoubt) throws InterruptedException {
         BlockingQueue<Attempt> results = new LinkedBlockingQueue<>();
         long begun = Clock.now();

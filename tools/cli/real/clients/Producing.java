@@ -223,7 +223,8 @@ final class Producing implements AutoCloseable {
         }
     }
 
-    // A call also throws the timeout of an expired batch, which is reported with the abort.
+    // Reports that the call itself timed out. A call also rethrows the timeout of an expired batch;
+    // that one is reported with the abort instead.
     void reportTimeout(String call) {
         if (abortableError() == null)
             reportError(call, "TimeoutException");

@@ -20,7 +20,7 @@ final class ShareSteps implements Operator.Step {
             case "delete-group" -> admin.deleteShareGroups(List.of(group)).all().get();
             case "delete-offsets" -> admin.deleteShareGroupOffsets(
                 group, new HashSet<>(command.path("topics").findValuesAsText("topic"))).all().get();
-            default -> {
+            default -> {  // "reset-offsets"
                 var starts = new HashMap<TopicPartition, Long>();
                 GroupSteps.resetTargets(admin, command, startOffsets(admin, group))
                     .forEach((partition, target) -> starts.put(partition, target.offset()));

@@ -50,7 +50,7 @@ final class Steps {
         Map.entry("delete-group", GroupSteps::deleteGroup),
         Map.entry("describe", GroupSteps::describe));
 
-    private static final byte GROUPS = 32;  // Kafka 3.9 has no name for it.
+    private static final byte GROUP_RESOURCE_TYPE = 32;  // Kafka 3.9 has no name for it.
 
     private Steps() {}
 
@@ -146,7 +146,7 @@ final class Steps {
             command.has("topic")
                 ? new ConfigResource(ConfigResource.Type.TOPIC, command.get("topic").asText())
             : command.has("group")
-                ? new ConfigResource(ConfigResource.Type.forId(GROUPS),
+                ? new ConfigResource(ConfigResource.Type.forId(GROUP_RESOURCE_TYPE),
                                      command.get("group").asText())
                 : new ConfigResource(ConfigResource.Type.BROKER, command.path("broker").asText());
         var changes = new ArrayList<AlterConfigOp>();

@@ -23,8 +23,8 @@ struct ComparedMetric {
     std::vector<std::int64_t> values{};  // By simulated run; 0 if that run lacks the metric.
 };
 
-// Ranges hide differences, because each value may come from another seed or lie between two. This
-// compares the real run with whole simulated runs.
+// Compares the real run with each simulated run as a whole. Ranges alone hide differences: each
+// real value may match a different seed, or lie between the values of two seeds.
 struct SeedMatch {
     std::size_t matching{0};  // The seeds with the real verdict and similar counts.
     std::size_t closest{0};   // The index of a simulated run, if possible with the real verdict.

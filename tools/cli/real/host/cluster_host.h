@@ -37,7 +37,8 @@ struct RelayedMessage {
     bool is_response{false};
 };
 
-// The faults that need control over system calls. They apply to a name, and so outlast a restart.
+// The faults that need control over system calls. They apply to a process name, and so outlast a
+// restart.
 class MachineControl {
 public:
     using MessageFilter = std::function<kafka::RequestFaults::Effect(RelayedMessage const&)>;
@@ -46,7 +47,7 @@ public:
 
     virtual void change_clock(std::string const& process, sim::Duration step,
                               std::int64_t drift_ppm) = 0;
-    // Only their `write`, `flush` and `stalled` have an effect.
+    // Only the faults' `write`, `flush` and `stalled` have an effect.
     virtual void set_disk_faults(std::string const& server,
                                  std::vector<sim::DiskFault> const& faults) = 0;
     // The host sends nothing, not even a reset, until the server is started again.
@@ -80,8 +81,10 @@ public:
     virtual RelayNetwork& network() = 0;
     virtual std::uint16_t free_port() = 0;
     virtual std::uint64_t cluster_number() const = 0;  // The source of the cluster's ID.
-    // For the text of a file that the processes read. Commands and input are translated anyway.
+    // Replaces the paths in `text` by those that the processes see. Call it for the contents of a
+    // file that they read; the host itself translates command lines and standard input.
     virtual std::string with_visible_paths(std::string text) const { return text; }
+    // Call it after writing a file or folder, so that a virtual host can set its timestamps.
     virtual void on_files_written(std::string const& /*folder*/) {}
     virtual MachineControl* machine_control() { return nullptr; }
 };

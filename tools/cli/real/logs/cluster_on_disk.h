@@ -54,7 +54,8 @@ public:
         kafka::TopicPartition partition;
         kafka::Offset to;
     };
-    // Empty unless the cluster has tiered storage.
+    // The increases of log start offsets that brokers logged. Empty unless the cluster has tiered
+    // storage.
     std::vector<StartIncrease> const& start_increases() const { return start_increases_; }
 
 private:

@@ -33,8 +33,9 @@ void CommittedMetadata::compare(Replica& replica) const
 void CommittedMetadata::on_truncation(std::int32_t node, std::int64_t from, std::int64_t to)
 {
     Replica& replica = replicas_[node];
-    // Kafka counts only flushed batches towards a majority, but the files also show the others. If
-    // a power loss takes a batch, it may not have been committed. An empty log is a replaced disk.
+    // Kafka counts only flushed batches towards a majority, but the files also show unflushed ones.
+    // A batch that a power loss removes may thus never have been committed, so forget it. A
+    // truncation to 0 is a replaced disk, and casts no such doubt.
     std::int64_t const agreed_end = replica.first_conflict.value_or(from);
     if (to > 0 && to < agreed_end)
         committed_.erase(committed_.lower_bound(to), committed_.lower_bound(agreed_end));

@@ -22,7 +22,8 @@ public:
     void on_append(std::int32_t node, kafka::BatchInFile const& batch);
     void on_truncation(std::int32_t node, std::int64_t from, std::int64_t to);
 
-    // A minority may have other batches, which a deposed leader appended.
+    // Empty unless a majority of `voters` has batches that conflict with committed ones. A conflict
+    // on a minority is normal: a deposed leader may have appended those batches.
     std::optional<MetadataLoss> loss(std::set<std::int32_t> const& voters) const;
 
 private:

@@ -50,7 +50,9 @@ private:
     std::int64_t last_size_{-1};
     std::int64_t last_changed_{-1};
     std::vector<KnownBatch> known_;
-    std::int64_t reported_end_{0};  // Before the last move or compaction.
+    // After a move or compaction, the log is read again. Batches below this offset were already
+    // reported, and are skipped.
+    std::int64_t reported_end_{0};
 };
 
 }  // namespace odradek::cli

@@ -169,7 +169,8 @@ struct MetadataTail::State {
             elected.voters.push_back({voter, {}});
         return elected;
     }
-    // Kafka can write several operations in one batch. These records are the last of theirs.
+    // Kafka can write several operations in one batch. A broker's registration or fencing is the
+    // last record of its operation, so the batch is split there.
     static bool ends_operation(kafka::MetadataRecord const& record)
     {
         auto const* const change = std::get_if<kafka::BrokerRegistrationChangeRecord>(&record);

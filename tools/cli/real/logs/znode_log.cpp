@@ -185,6 +185,7 @@ std::vector<ZnodeTransaction> ZnodeLog::read_new()
         if (is_majority(has_zxid))
             transactions.push_back(
                 std::find_if(servers_.begin(), servers_.end(), has_zxid)->unreported.at(zxid));
+        // Wait for the transaction, unless a majority has moved on without it.
         else if (!is_majority([&](Server const& server) { return server.last > zxid; }))
             break;
         last_reported_ = zxid;

@@ -70,6 +70,7 @@ std::optional<ZookeeperMetadata::Step> ZookeeperMetadata::next(MetadataImage con
         transactions_ = log_.read_new();
         next_index_ = 0;
     }
+    // After a KRaft controller has taken over, wait until the metadata log shows the migration.
     while (next_index_ < transactions_.size() && is_taken_over_ == is_migrated_) {
         ZnodeTransaction const& transaction = transactions_[next_index_++];
         if (Records records = records_of(transaction, image); !records.empty())

@@ -33,7 +33,8 @@ public:
     explicit RelayPath(sim::Actor number, std::optional<sim::LinkQuality> const& quality = {});
 
     void set(PathFaults const& faults);
-    void set_unpowered(bool is_unpowered) { is_unpowered_ = is_unpowered; }  // Either end.
+    // A path is unpowered if the host at either end has lost power.
+    void set_unpowered(bool is_unpowered) { is_unpowered_ = is_unpowered; }
     bool is_cut() const { return faults_.cut || is_unpowered_; }
     bool is_held() const { return faults_.held; }
     // Whether messages arrive without delay or loss.

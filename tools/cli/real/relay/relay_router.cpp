@@ -14,6 +14,7 @@ void RelayRouter::route(RelayConnection& connection, std::string caller,
     std::string const& server = connection.server_name();
     RelayPath& to_server = path({caller, server});
     RelayPath& to_caller = path({server, caller});
+    // The host of a killed server refuses the connection, but no reset crosses a cut path.
     if (dead.contains(caller) ||
         (dead.contains(server) && !to_server.is_cut() && !to_caller.is_cut()))
         return connection.reset();

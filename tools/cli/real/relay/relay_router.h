@@ -24,7 +24,7 @@ struct RelayRouter {
     sim::Chance chance{0};
     std::function<sim::LinkQuality(ProcessPair const&)> quality{};  // Optional.
     std::map<std::int32_t, std::string> servers{};                  // By node.id.
-    std::set<std::string> dead{};
+    std::set<std::string> dead{};  // Killed processes, until they may reconnect.
     std::map<std::string, QuotaClientIds> client_ids{};
 
 private:

@@ -27,7 +27,8 @@ struct NewCluster {
     std::string id;
     kafka::KafkaVersion version;
     kafka::FeatureLevels features;  // Without kraft.version.
-    // Only with kraft.version 1 (KIP-853). Otherwise server.properties lists the voters.
+    // Set only with kraft.version 1 (KIP-853). For a static quorum, server.properties lists the
+    // voters.
     std::optional<std::vector<Voter>> voters;
 };
 

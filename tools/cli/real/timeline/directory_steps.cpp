@@ -81,6 +81,7 @@ nlohmann::json DirectorySteps::moves(kafka::ResolvedStep const& step, sim::Chanc
         if (!roster.roster().is_broker(node) || details.broker.value_or(broker) != broker)
             continue;
         kafka::BrokerConfig const config = current_broker_config(*this, broker);
+        // A step that names one replica and its destination is sent without further checks.
         if (!details.from && !details.topic.empty() && details.partition && details.broker &&
             details.directory) {
             auto const index = static_cast<std::size_t>(*details.directory);
@@ -101,6 +102,7 @@ nlohmann::json DirectorySteps::moves(kafka::ResolvedStep const& step, sim::Chanc
                     move_json(topic, id.partition, broker, paths[next_path++ % paths.size()]));
         });
     }
+    // With `from`, all matching replicas move. Without it, a random one does.
     return details.from || result.empty()
                ? result
                : nlohmann::json::array({result[random.below(site, 0, result.size())]});

@@ -10,7 +10,7 @@ namespace odradek::cli {
 MachineFaults::MachineFaults(MachineControl& control, ProcessRoster const& roster, Servers& servers)
     : control_(control), roster_(roster), servers_(servers)
 {
-    // Otherwise the run need not stop at every message.
+    // A filter interrupts the run at every message, so install it only if the scenario needs it.
     if (depends_on_requests(roster.situation().scenario))
         control_.set_message_filter(
             [this](RelayedMessage const& message) { return on_message(message); });

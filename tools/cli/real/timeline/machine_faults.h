@@ -25,7 +25,7 @@ public:
     void arm_request_fault(kafka::ResolvedStep& step);
     bool revert(kafka::Undo const& change);  // False: it is none of the three above.
 
-    // These three are called in this order; the server is killed after the first.
+    // Call cut_power(), kill the server, and then call either lose_unflushed() or wipe().
     void cut_power(kafka::NodeId server) { control_.cut_power(roster_.name(server)); }
     // Returns one line for each file that has lost data.
     std::vector<std::string> lose_unflushed(kafka::NodeId server, kafka::PowerLoss model);

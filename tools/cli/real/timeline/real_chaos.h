@@ -1,5 +1,5 @@
-// Decides which random faults a real cluster gets, by the simulator's rules: the swarm, the
-// triggers and the budget.
+// Decides which random faults a real cluster gets, by the simulator's rules: the enabled subset of
+// the faults (the swarm), their `when` triggers, and the limits on them (the budget).
 #pragma once
 
 #include "model/cluster/actions/sequencer.h"

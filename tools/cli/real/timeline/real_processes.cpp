@@ -27,7 +27,7 @@ RealProcesses::Releases RealProcesses::find_upgrade_releases(kafka::Scenario con
         fmt::print(stderr, "odradek: the upgrade to {} uses Kafka release {}\n",
                    to_string(other.version), other.release);
         if (kafka::uses_tiered_storage(scenario))
-            store_class_path(other);
+            store_class_path(other);  // Downloads and compiles the plug-in ahead of the run.
     }
     return releases;
 }

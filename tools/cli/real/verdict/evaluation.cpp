@@ -183,8 +183,9 @@ void RunEvaluator::infer_compaction()
             checkers_.see({ending_.at, 0, nullptr, kafka::Observation{cleaning}}, names_);
             if (!log.leads)
                 continue;
-            // The checkers of transactions and groups need the gaps. The record account still
-            // requires a later record with the key of each removed one.
+            // Report the leader's remaining batches, because the checkers of transactions and
+            // groups need to know the gaps. A removed record is still accepted only if a later
+            // record has its key.
             cleaning.from = log.log_start;
             cleaning.to = cleaning.mapped = cleaning.high_watermark = log.log_end;
             for (kafka::BatchRef const& batch : log.batches.one_by_one())
@@ -199,7 +200,8 @@ void RunEvaluator::add_feature_checkers()
 {
     if (kafka::uses_tiered_storage(scenario_))
         tiers_.emplace(scenario_, names_, checkers_, disks_.zero_ms());
-    // This reason excuses no record in the account; the TierChecker decides that.
+    // With leader_offset_incremented as the reason, the other checkers do not count the records
+    // below the new start as legitimately deleted. The TierChecker decides whether they were.
     for (ClusterOnDisk::StartIncrease const& entry : disks_.start_increases())
         facts_.observations.push_back(
             {entry.at, entry.at,
@@ -350,7 +352,7 @@ Evaluation RunEvaluator::evaluate()
             property.exercised = property.violated = 0;
     result_.truncations = facts_.truncations;
     result_.process_crashes = facts_.crashes.size();
-    result_.process_halts = facts_.halts;
+    result_.process_halts = facts_.unexpected_exit_count;
     std::vector<std::uint64_t> sometimes_counts = ending_.sometimes;
     sometimes_counts.resize(scenario_.expect.sometimes.size());
     RealState const state(scenario_, names_, disks_, consumers_, end_, active_group_receipts());

@@ -53,7 +53,9 @@ Leaderships closed_leaderships(std::vector<TimedObservation> const& observations
     };
     auto crash = crashes.begin();
     for (TimedObservation const& entry : observations) {
-        for (; entry.change != 0 && crash != crashes.end() && crash->first < entry.at; ++crash)
+        for (;
+             entry.metadata_change_number != 0 && crash != crashes.end() && crash->first < entry.at;
+             ++crash)
             closed.insert(crash->second);
         if (auto const* unfenced = get_if<kafka::BrokerUnfenced>(&entry.observation))
             open(unfenced->broker);
@@ -74,7 +76,8 @@ Leaderships closed_leaderships(std::vector<TimedObservation> const& observations
     return ended;
 }
 
-// A commit is seen when it is appended. Later coordinators need its record only if it was
+// Clears the log position (`record_end`) of each offset commit that may not have been replicated. A
+// commit is observed when it is appended, but later coordinators must have it only if it was
 // replicated, which an acknowledgement before the next election proves.
 void forget_unconfirmed_positions(std::vector<TimedObservation>& observations)
 {
@@ -150,7 +153,7 @@ private:
     SortKey key_of(std::size_t i) const
     {
         TimedObservation const& entry = observations_[i];
-        if (entry.change != 0)
+        if (entry.metadata_change_number != 0)
             return {entry.at, Rank::metadata, i};
         if (holds_alternative<kafka::BecameLeader>(entry.observation))
             return {entry.at, Rank::leaders, i};
@@ -229,9 +232,9 @@ facts_in_order(std::vector<TimedObservation> observations,
         if (key.at > end)
             break;
         TimedObservation& entry = observations[key.index];
-        if (entry.change == 0 || entry.change != change)
+        if (entry.metadata_change_number == 0 || entry.metadata_change_number != change)
             ++event;
-        change = entry.change;
+        change = entry.metadata_change_number;
         if (auto const* partition = get_if<kafka::PartitionChanged>(&entry.observation))
             epochs[partition->partition] = partition->leader_epoch;
         else if (auto* consumed = get_if<kafka::RecordsConsumed>(&entry.observation))

@@ -66,7 +66,7 @@ void Journal::Facts::add_observation(sim::Instant at, sim::Instant since,
     if (auto const* partition = get_if<kafka::PartitionChanged>(&observation))
         leaders[partition->partition] = partition->leader;
     if (std::string line = trace_line_of(observation, clients.names()); !line.empty())
-        lines.push_back({at, std::move(line)});
+        trace_lines.push_back({at, std::move(line)});
     if (listener)
         listener(at, observation);
     observations.push_back({at, since, std::move(observation), change});
@@ -109,16 +109,17 @@ std::optional<kafka::TopicId> Journal::Facts::topic_of(ReplicaChanges const& rep
 {
     std::string const name = fmt::format("{}-{}", replica_changes.log.partition.topic,
                                          replica_changes.log.partition.partition);
-    auto known = replicas.find({replica_changes.log.broker, name});
-    if (known == replicas.end()) {
+    auto known = topic_id_by_replica.find({replica_changes.log.broker, name});
+    if (known == topic_id_by_replica.end()) {
         auto const topic = clients.topic(replica_changes.log.partition.topic, replica_changes.at);
         if (!topic)
             return std::nullopt;
-        known = replicas.emplace(std::pair(replica_changes.log.broker, name), *topic).first;
+        known =
+            topic_id_by_replica.emplace(std::pair(replica_changes.log.broker, name), *topic).first;
     }
     kafka::TopicId const topic = known->second;
     if (replica_changes.log.deleted)
-        replicas.erase(known);
+        topic_id_by_replica.erase(known);
     return topic;
 }
 
@@ -137,9 +138,10 @@ bool Journal::Facts::try_add(ReplicaChanges const& replica_changes)
     }
     if (log.truncated_to && *log.truncated_to < log.end_before && !log.while_stopped) {
         ++truncations;
-        lines.push_back({now, fmt::format("broker-{} truncates {} from offset {} to {}",
-                                          log.broker.value, clients.names().partition(partition),
-                                          log.end_before, *log.truncated_to)});
+        trace_lines.push_back(
+            {now,
+             fmt::format("broker-{} truncates {} from offset {} to {}", log.broker.value,
+                         clients.names().partition(partition), log.end_before, *log.truncated_to)});
     }
     if (log.truncated_to)
         add_observation(now, since,
@@ -162,8 +164,8 @@ bool Journal::Facts::try_add(ReplicaChanges const& replica_changes)
     if (leads && log.partition.topic == transaction_log_name)
         for (std::string const& bytes : log.batches)
             if (auto const batch = kafka::BatchReader(bytes).next())
-                for (kafka::Observation& observation :
-                     coordinators.state_changes_in(log.broker, log.partition.partition, *batch))
+                for (kafka::Observation& observation : transaction_coordinators.state_changes_in(
+                         log.broker, log.partition.partition, *batch))
                     add_observation(now, since, std::move(observation));
     if (is_internal(log.partition.topic))
         return true;
@@ -177,7 +179,7 @@ bool Journal::Facts::try_add(ReplicaChanges const& replica_changes)
 }
 
 // Records buffered in a producer when their topic is deleted go to the next topic with that name.
-void Journal::Facts::retarget_send(kafka::RecordsAcknowledged const& acknowledged)
+void Journal::Facts::move_send_to_recreated_topic(kafka::RecordsAcknowledged const& acknowledged)
 {
     std::uint64_t const number = acknowledged.batch->first_number;
     kafka::TopicId const sent_topic = clients.sent_to(acknowledged.client, number).topic;
@@ -207,10 +209,10 @@ bool Journal::Facts::try_add(nlohmann::json const& report)
         transactions.erase(ended->client);
     }
     if (auto const* acknowledged = get_if<kafka::RecordsAcknowledged>(&*observation))
-        retarget_send(*acknowledged);
+        move_send_to_recreated_topic(*acknowledged);
     std::vector<kafka::Observation> implied;
     groups.observe(*observation, implied);
-    if (auto refused = coordinators.observe(*observation))
+    if (auto refused = transaction_coordinators.observe(*observation))
         implied.push_back(*std::move(refused));
     if (auto const* deleted = get_if<kafka::RecordsDeleted>(&*observation))
         implied.emplace_back(
@@ -236,10 +238,10 @@ kafka::Names const& Journal::names() const { return facts_->clients.names(); }
 
 void Journal::add(MetadataChange const& change)
 {
-    ++facts_->changes;
+    ++facts_->metadata_change_count;
     for (kafka::Observation const& observation : change.observations) {
         facts_->clients.observe(change.at, observation);
-        facts_->add_observation(change.at, change.at, observation, facts_->changes);
+        facts_->add_observation(change.at, change.at, observation, facts_->metadata_change_count);
         facts_->track_compaction(change.at, observation);
         facts_->track_isr_change(change.at, observation);
     }
@@ -270,7 +272,7 @@ void Journal::add(nlohmann::json const& report)
 
 void Journal::add_trace_line(sim::Instant at, std::string line)
 {
-    facts_->lines.push_back({at, std::move(line)});
+    facts_->trace_lines.push_back({at, std::move(line)});
 }
 
 void Journal::on_crash(sim::Instant at, std::string const& process)
@@ -285,13 +287,13 @@ void Journal::on_crash(sim::Instant at, std::string const& process)
 
 void Journal::on_unexpected_exit(sim::Instant at, std::string const& server)
 {
-    ++facts_->halts;
+    ++facts_->unexpected_exit_count;
     add_trace_line(at, server + " exits unexpectedly");
 }
 
 std::vector<Journal::Line> Journal::story() const
 {
-    std::vector<Line> lines = facts_->lines;
+    std::vector<Line> lines = facts_->trace_lines;
     std::stable_sort(lines.begin(), lines.end(),
                      [](Line const& a, Line const& b) { return a.at < b.at; });
     return lines;

@@ -46,8 +46,8 @@ public:
 
     // -- Actions on the cluster, as trace lines: "broker-1 crashes".
     void add_trace_line(sim::Instant at, std::string line);
-    void on_crash(sim::Instant at, std::string const& process);           // A server or a client.
-    void on_unexpected_exit(sim::Instant at, std::string const& server);  // It exited unexpectedly.
+    void on_crash(sim::Instant at, std::string const& process);  // A server or a client.
+    void on_unexpected_exit(sim::Instant at, std::string const& server);
 
     struct Line {
         sim::Instant at;

@@ -30,7 +30,7 @@ struct Journal::Facts {
         sim::Instant at;
         sim::Instant since;  // Equal to `at`, except for changes in logs.
         kafka::Observation observation;
-        std::uint64_t change{0};  // The number of its metadata change, from 1; otherwise 0.
+        std::uint64_t metadata_change_number{0};  // From 1; 0 if not part of a metadata change.
     };
 
     Facts(std::shared_ptr<kafka::Scenario const> run_scenario, std::vector<ServerFolder> brokers);
@@ -43,14 +43,14 @@ struct Journal::Facts {
     RecordsOnDisk records;
     ReplicaTails tails;
     std::vector<TimedObservation> observations;  // In order of arrival.
-    std::vector<Line> lines;
+    std::vector<Line> trace_lines;
     Listener listener;
-    std::uint64_t changes{0};  // Metadata changes.
+    std::uint64_t metadata_change_count{0};
     using Crashes = std::vector<std::pair<sim::Instant, std::string>>;
     Crashes crashes;  // Of servers, by name.
     std::set<kafka::TopicId> compacted_topics;
     bool brokers_compact{false};  // A step has altered log.cleanup.policy.
-    std::uint64_t halts{0};
+    std::uint64_t unexpected_exit_count{0};
     std::uint64_t truncations{0};  // By brokers; a power loss also shortens logs.
     std::vector<std::pair<sim::Instant, std::uint32_t>> client_kills;  // The time and the client.
 
@@ -64,7 +64,8 @@ struct Journal::Facts {
     // Deferred until their topics appear in the metadata.
     std::vector<nlohmann::json> deferred_reports;
     std::deque<ReplicaChanges> deferred_log_changes;
-    std::map<std::pair<kafka::BrokerId, std::string>, kafka::TopicId> replicas;  // "orders-0"
+    // Keyed by broker and partition name, such as "orders-0".
+    std::map<std::pair<kafka::BrokerId, std::string>, kafka::TopicId> topic_id_by_replica;
     sim::Instant last_poll;
     std::map<kafka::TopicPartition, kafka::BrokerId> leaders;
     std::map<kafka::TopicPartition, std::size_t> isr_sizes;
@@ -78,14 +79,14 @@ struct Journal::Facts {
     };
     std::map<ReplicaEpoch, std::int64_t> epoch_starts;
     GroupFacts groups;
-    TransactionFacts coordinators;
+    TransactionFacts transaction_coordinators;
 
     void add_observation(sim::Instant at, sim::Instant since, kafka::Observation observation,
                          std::uint64_t change = 0);
     // These return false if the topic is not known yet.
     bool try_add(ReplicaChanges const& replica_changes);
     bool try_add(nlohmann::json const& report);
-    void retarget_send(kafka::RecordsAcknowledged const& acknowledged);
+    void move_send_to_recreated_topic(kafka::RecordsAcknowledged const& acknowledged);
     std::optional<kafka::TopicId> topic_of(ReplicaChanges const& replica_changes);
     void track_compaction(sim::Instant at, kafka::Observation const& observation);
     // Adds the leader's observation of an ISR change that the controller has committed.

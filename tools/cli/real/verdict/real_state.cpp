@@ -76,10 +76,10 @@ RealState::RealState(kafka::Scenario const& scenario, kafka::Names const& names,
         auto const unread = group.missed.find(kafka::ReceiptResult::Why::not_yet);
         if (unread == group.missed.end())
             continue;
-        if (std::optional<UnmetState> lack = ownership_problem(group.name)) {
-            lack->what = fmt::format("group {} has not read {} of {} records; {}", group.name,
-                                     unread->second, group.acknowledged, lack->what);
-            stalled_ = Stalled{static_cast<std::int64_t>(unread->second), *std::move(lack)};
+        if (std::optional<UnmetState> problem = ownership_problem(group.name)) {
+            problem->what = fmt::format("group {} has not read {} of {} records; {}", group.name,
+                                        unread->second, group.acknowledged, problem->what);
+            stalled_ = Stalled{static_cast<std::int64_t>(unread->second), *std::move(problem)};
         }
     }
 }
@@ -102,7 +102,7 @@ std::optional<std::int64_t> RealState::lag() const
 RealState::UnmetState RealState::describe_largest_lag() const
 {
     if (stalled_)
-        return stalled_->lack;
+        return stalled_->problem;
     std::vector<ConsumerTracker::PartitionLag> const result = consumers_.lags(end_);
     auto const furthest =
         std::max_element(result.begin(), result.end(),

@@ -57,7 +57,7 @@ private:
     // An unstable group with unread records. Its unowned partitions have no consumer position.
     struct Stalled {
         std::int64_t unread;
-        UnmetState lack;
+        UnmetState problem;
     };
 
     // A partition without exactly one owner in the group `only_group`, or in any group if that is

@@ -8,8 +8,8 @@
 
 namespace odradek::cli {
 
-// Makes a passing run inconclusive if a producer sent under a tenth of its records in every
-// simulated run.
+// Makes a passing run inconclusive if a real producer sent less than a tenth of its lowest record
+// count in the simulated runs.
 void check_records_sent(RunRecord& real, std::vector<SimulatedRun> const& simulated);
 
 }  // namespace odradek::cli

@@ -34,7 +34,8 @@ private:
         kafka::Offset to;
     };
     struct Partition {
-        std::map<kafka::Offset, kafka::BatchRef> records;  // Retained, in the newest branch.
+        // The retained records. If replicas differ at an offset, the highest leader epoch wins.
+        std::map<kafka::Offset, kafka::BatchRef> records;
         std::map<kafka::BrokerId, kafka::Offset> local_starts;
         kafka::Offset start{0};
         kafka::Offset deletion_requested{0};

@@ -18,7 +18,8 @@ std::string_view MessageTap::api_of(std::string_view frame, bool is_response)
         if (request == pending_.end())
             return {};
         std::string_view const api = request->second;
-        pending_.erase(pending_.begin(), std::next(request));  // With acks=0, none comes.
+        // Also forget earlier requests: a Produce request with acks=0 gets no response.
+        pending_.erase(pending_.begin(), std::next(request));
         return api;
     }
     auto const apis = kafka::serving::served_apis();

@@ -315,7 +315,8 @@ supervisor::Time VirtualHost::disk_delay(ProgramId program, supervisor::DiskOper
 {
     static constexpr sim::Site site("real.disk");
     bool const is_flush = operation == supervisor::DiskOperation::flush;
-    should_return_ = should_return_ || is_flush;  // Such as a change of the metadata.
+    // A flush may commit something that the caller must observe, such as a metadata change.
+    should_return_ = should_return_ || is_flush;
     Node const& state = node(names_[program]);
     sim::Distribution const* duration = is_flush ? &state.disk.flush : &state.disk.write;
     for (sim::DiskFault const& fault : state.disk_faults)

@@ -171,7 +171,8 @@ void VirtualNetwork::accept(supervisor::Event const& event)
         *(relays_[event.connection] = std::make_unique<Relay>(*this, event.connection, listener));
     std::string const& caller =
         listener.caller.empty() ? names_.at(event.program) : listener.caller;
-    // A process with several clients, or with one and the admin client, needs the client id.
+    // A server is identified by its process. Clients ("shop[0]") are identified later by their
+    // client id, because their process may also run other clients or the admin client.
     if (!caller.empty() && !caller.ends_with(']'))
         router_.route(relay.connection, caller, {}, now());
     if (event.server && !relay.connection.caller_name().empty())

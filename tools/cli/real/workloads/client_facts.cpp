@@ -260,6 +260,7 @@ kafka::Observation ClientFacts::failed(Fields const& fields)
     std::uint32_t const client = fields.client();
     auto const number = static_cast<std::uint64_t>(fields.number("record"));
     kafka::BatchRef const batch = record(client, number);
+    // The topic ID is still the default, metadata_topic, if the record was never reported as sent.
     kafka::TopicPartition const known = sent_[client][number].partition;
     return kafka::RecordsFailed{
         client, known.topic == kafka::metadata_topic ? fields.partition() : known, batch,

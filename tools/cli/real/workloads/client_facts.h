@@ -58,6 +58,7 @@ private:
     };
     class Fields;
 
+    // Like read(), but throws if the topic is not known yet.
     std::optional<kafka::Observation> read_known(std::string const& kind, Fields const& fields);
     kafka::Observation sent(Fields const& fields);
     kafka::Observation acknowledged(Fields const& fields);
