@@ -11,7 +11,8 @@ namespace {
 
 constexpr std::size_t word = 8;  // mimalloc rounds every size up to it.
 constexpr std::size_t largest = 512;
-constexpr std::size_t max_blocks_per_size = 2048;  // As many as packing a long list frees at once.
+// Enough for the blocks that a sim::LongList frees at once when it packs its elements.
+constexpr std::size_t max_blocks_per_size = 2048;
 
 struct FreeBlock {
     FreeBlock* next;

@@ -32,7 +32,8 @@ void remove_abandoned_scratch_directories(std::string const& prefix);
 void remove_stale_directories(std::string const& parent, std::string const& lock_suffix,
                               std::function<bool(std::string const& name)> const& is_candidate);
 
-// Replaces an existing one, and returns its absolute path. Throws a UserError (74) on failure.
+// Replaces any existing directory, and returns its absolute path. Throws a UserError (74) on
+// failure.
 std::string create_empty_directory(std::string const& path);
 
 // Skips sockets and pipes, and follows no link. Returns the first error, or an empty string.

@@ -123,7 +123,8 @@ private:
                           });
     }
 
-    // A client that is still sending would get a reset instead of the response.
+    // Discards input until the client closes. If we closed first, a client that is still sending
+    // would get a reset instead of the response.
     void drain()
     {
         buffer_.clear();
@@ -141,7 +142,8 @@ private:
     State& server_;
 };
 
-// A page of another site may know this address, or make its own name resolve to it.
+// The error response, if the request is not allowed. A page of another site may know this address,
+// or make its own name resolve to it.
 std::optional<Response>
 Server::State::refusal(http::request<http::string_body> const& request) const
 {

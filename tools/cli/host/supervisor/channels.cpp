@@ -216,7 +216,8 @@ bool Channels::drain(ConnectionId id, Channel& channel)
     pollfd hang_up{channel.end.number(), 0, 0};
     bool const is_half_closed = !is_open && size == 0 && ::poll(&hang_up, 1, 0) == 0;
     is_open = is_open || is_half_closed;
-    // The buffer may have been full. A slice has too few calls to fill it with less.
+    // Wake the program's writers, because the kernel's buffer may have been full. A time slice has
+    // too few calls to fill that buffer with fewer than PIPE_BUF bytes.
     if (event.bytes.size() >= PIPE_BUF)
         channel.program.notify(channel.inode);
     if (!event.bytes.empty() && !channel.is_closing)

@@ -41,6 +41,7 @@ public:
     // A program is about to use its end. These return false if the file is not a channel.
     bool before_read(ino_t inode);
     bool before_write(ino_t inode);  // Or close.
+    // Makes the next exchange() examine all of the program's channels.
     void check_all(Program const& program);
     // Transfers the bytes of the channels that were used.
     void exchange();

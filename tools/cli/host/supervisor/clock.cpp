@@ -82,12 +82,12 @@ void write_vdso(char* memory)
 // A System V segment needs no file or descriptor in the program. Linux lets processes attach it
 // after its removal, and frees it with the last of them.
 VirtualClock::VirtualClock(std::chrono::nanoseconds start_date)
-    : start_date_(start_date), segment_(::shmget(IPC_PRIVATE, scratch_offset + scratch_bytes, 0700))
+    : start_date_(start_date), shm_id_(::shmget(IPC_PRIVATE, scratch_offset + scratch_bytes, 0700))
 {
-    if (segment_ < 0)
+    if (shm_id_ < 0)
         throw host_error("shmget");
-    memory_ = static_cast<char*>(::shmat(segment_, nullptr, 0));
-    ::shmctl(segment_, IPC_RMID, nullptr);
+    memory_ = static_cast<char*>(::shmat(shm_id_, nullptr, 0));
+    ::shmctl(shm_id_, IPC_RMID, nullptr);
     if (reinterpret_cast<std::intptr_t>(memory_) == -1)
         throw host_error("shmat");
     write_vdso(memory_);
@@ -125,9 +125,9 @@ void VirtualClock::set_cpu_times(Time process, Time thread)
     page_->origins_ns[CLOCK_THREAD_CPUTIME_ID] = (thread - now()).count();
 }
 
-void VirtualClock::charge_call()
+void VirtualClock::charge_syscall()
 {
-    page_->now_ns += call_cost().count();
+    page_->now_ns += syscall_cost().count();
     page_->ticks_left -= ticks_per_call;
 }
 

@@ -1,5 +1,5 @@
 // The virtual clock. It lives in memory that every program shares with us, beside a replacement for
-// the kernel's vDSO, so that a program reads it without a stop.
+// the kernel's vDSO, so that a program reads it without a ptrace stop.
 #pragma once
 
 #include <cstddef>
@@ -21,7 +21,7 @@ public:
     VirtualClock(VirtualClock const&) = delete;
     VirtualClock& operator=(VirtualClock const&) = delete;
 
-    int segment() const { return segment_; }  // For shmat(). It begins with the vDSO.
+    int shm_id() const { return shm_id_; }  // For shmat(). The memory begins with the vDSO.
     std::span<char> scratch() { return {memory_ + scratch_offset, scratch_bytes}; }
 
     Time now() const { return Time{page_->now_ns}; }
@@ -32,12 +32,12 @@ public:
     // How far the running program's clocks are ahead. origin() includes these offsets.
     void set_offsets(Time monotonic, Time wall);
 
-    // Each reading costs one tick, so that a loop that waits for a time ends.
+    // Starts a time slice of `ticks` ticks. Each clock read costs one, so busy-wait loops end.
     void begin_slice(Time tick, std::int64_t ticks);
     // The CPU clocks start at these readings, and run during the slice.
     void set_cpu_times(Time process, Time thread);
-    Time call_cost() const { return Time{ticks_per_call * page_->tick_ns}; }
-    void charge_call();
+    Time syscall_cost() const { return Time{ticks_per_call * page_->tick_ns}; }
+    void charge_syscall();
     bool is_slice_over() const { return page_->ticks_left <= 0; }
 
 private:
@@ -52,7 +52,7 @@ private:
     };
 
     std::chrono::nanoseconds start_date_;
-    int segment_;
+    int shm_id_;
     char* memory_;
     Page* page_;
 };

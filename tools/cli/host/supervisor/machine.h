@@ -20,7 +20,8 @@ struct Machine {
     Program* find_program(ProgramId id);
     Thread& add_thread(Process& process, Tracee tracee);
     void release_vfork_parent(Process& child);
-    void forget_files(Process& process);  // It may have closed any of them.
+    // Drops the cached state of the process's descriptors, because it may have closed any of them.
+    void forget_files(Process& process);
     // These three only mark the ended objects, so references stay valid until remove_ended().
     void reap_process(Process& process);  // It is exiting.
     void kill_process(Process& process);

@@ -29,7 +29,8 @@ bool PollingThrottle::admit(Thread const& thread, Time now)
         load = {};  // A restarted program may reuse an ID.
     Time const gap = now - std::exchange(load.updated, now);
     bool const has_waited = std::exchange(load.is_waiting, false);
-    // The threads of a loop wait for each other during the pauses. Any other wait ends the polling.
+    // The threads of one polling loop wait for each other during the pauses, which is no rest. A
+    // wait counts as rest only if it lasts until its own timeout, or beyond the end of the pause.
     bool const has_rested =
         has_waited && gap >= 1ms && now >= std::min(load.timeout, pause_end_ + 1ms);
     if (has_rested || gap > 4 * longest_polling_pause)

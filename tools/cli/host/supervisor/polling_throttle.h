@@ -20,10 +20,10 @@ public:
 private:
     using ThreadKey = std::pair<ProgramId, pid_t>;
     struct Load {
-        Time busy{};
+        Time busy{};  // Grows while the thread is runnable, and shrinks while it waits.
         Time updated{};
         bool is_waiting{true};
-        Time timeout{never};  // Of that wait.
+        Time timeout{never};  // The deadline of its current wait.
     };
     static ThreadKey key_of(Thread const& thread);
 

@@ -53,14 +53,15 @@ struct SocketState {
     sockaddr_in local{AF_INET};
     sockaddr_in peer{};
     int connect_error{0};        // Until the program has seen it.
-    bool was_refused{false};     // Its Unix socket is then used up.
+    bool was_refused{false};     // Its Unix socket cannot connect again.
     bool rejects_writes{false};  // After a reset, or its own shutdown.
     bool is_bound{false};
     bool is_listening{false};
     std::map<std::pair<int, int>, std::string> options{};  // By level and name.
 };
 
-// Debian gives its own host name an address in 127.0.0.0/16, so the programs' begin after those.
+// Debian gives its own host name an address in 127.0.0.0/16, so program addresses lie above that
+// range.
 inline constexpr std::uint32_t first_program_address = 0x7f01'0001;
 
 // A connection to a port of the program, until it is accepted.
@@ -90,7 +91,9 @@ struct Process {
     Thread& leader() { return threads.front(); }
     OpenFile file(int descriptor);
     void send_signal(siginfo_t info, Thread* target = nullptr);  // Not SIGKILL.
-    void restore_signal(siginfo_t& info);  // For a signal that one of its threads receives.
+    // Rewrites a signal that a thread receives to the form that the program must see: with virtual
+    // IDs, and with the si_code that send_signal() had to disguise.
+    void restore_signal(siginfo_t& info);
     void fire_timers(Time now);
     void wake_threads();
 
@@ -142,7 +145,7 @@ struct Program {
     bool is_disk_stalled{false};
     sim::Clock clock{};
     Time last_uptime{};  // Its monotonic clock at the end of its last slice, from time 0.
-    bool hides_root{false};
+    bool fakes_unprivileged_user{false};  // See Launch::is_unprivileged.
     std::string host_name{};
     std::map<pid_t, pid_t> real_ids{};  // By virtual ID. Includes processes that have ended.
     std::set<pid_t> zombies{};

@@ -20,13 +20,14 @@ constexpr Time longest_slice = 2ms;
 constexpr Time max_busy_time = 25s;
 constexpr int idle_weight = 4;  // Busy time accumulates above 80 % utilization.
 
-// The throttle misses a loop of many or short-lived threads, so time also passes faster on a
-// machine that is rarely idle. The growth is slow, so that a burst of real work does not cause
-// timeouts.
+// The virtual time that one clock read costs. The PollingThrottle misses a loop of many or
+// short-lived threads, so time also passes faster on a machine that is rarely idle. The growth is
+// slow, so that a burst of real work does not cause timeouts.
 Time tick_after(Time busy) { return 1us + 1us * (busy / 250ms); }
 
-// Longer ticks alone can keep ordinary work above that utilization after the polling has ended.
-// A polling thread leaves no long gap, so each one shortens them.
+// Reduces the busy time after an idle gap. A gap of 1 ms shows that no thread is polling, so it
+// also halves the busy time. Without that, the longer ticks alone could keep the utilization of
+// ordinary work above 80 % after the polling has ended.
 Time busy_after_gap(Time busy, Time gap)
 {
     return std::max((gap >= 1ms ? busy / 2 : busy) - idle_weight * std::min(gap, busy), Time{});

@@ -28,7 +28,7 @@ struct Supervisor::State {
     Machine machine;
     CpuClaim cpu;
     Scheduler scheduler{machine};
-    std::map<ProgramId, std::uint64_t> starts;
+    std::map<ProgramId, std::uint64_t> start_counts;
 };
 
 Supervisor::Supervisor(Settings settings) : state_(std::make_unique<State>(std::move(settings))) {}
@@ -39,10 +39,10 @@ try {
     Machine& machine = state_->machine;
     ENSURE(!machine.programs.contains(id), "a program ID is reused only after the program's end");
     sim::Words const random(
-        sim::Words::at(sim::Words::at(~machine.settings.seed, id), state_->starts[id]++));
+        sim::Words::at(sim::Words::at(~machine.settings.seed, id), state_->start_counts[id]++));
     Program& program = machine.programs.emplace(id, Program{id, random}).first->second;
     program.host_name = launch.host_name;
-    program.hides_root = launch.is_unprivileged && ::geteuid() == 0;
+    program.fakes_unprivileged_user = launch.is_unprivileged && ::geteuid() == 0;
     auto const output = machine.channels.open_output(program, Event::Kind::standard_output);
     auto const errors = machine.channels.open_output(program, Event::Kind::standard_error);
     std::optional<ConnectionId> input_id;

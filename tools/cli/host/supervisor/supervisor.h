@@ -111,8 +111,8 @@ struct Event {
     bool is_reset{false};  // disconnected: the program left bytes unread.
 };
 
-// Afterwards, only take_events() may be called. The message of `unsupported` is a predicate
-// without a subject: "uses the system call chroot".
+// After the supervisor has thrown this, only take_events() may be called. The message of
+// `unsupported` is a predicate without a subject: "uses the system call chroot".
 struct Error : std::runtime_error {
     enum class Kind : std::uint8_t {
         unavailable,   // This machine does not permit ptrace or seccomp.

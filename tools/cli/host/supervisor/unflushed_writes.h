@@ -14,7 +14,8 @@ class UnflushedWrites {
 public:
     void on_write(FileId file, std::uint64_t size_before, Time now);
     void on_flush(FileId file) { files_.erase(file); }
-    // The size of the file before each of them, ascending. They count as flushed afterwards.
+    // The size of the file before each unflushed append, ascending. The appends count as flushed
+    // afterwards.
     std::vector<std::uint64_t> take(FileId file, Time now);
 
 private:

@@ -13,8 +13,8 @@
 
 namespace odradek::supervisor {
 
-// The thread continues as it is. A call that has not been executed then goes to the kernel, which
-// saves the second stop.
+// Resumes the thread unchanged. If the handler has not executed the call, the kernel executes it,
+// which saves a second ptrace stop at the call's exit.
 struct Continue {};
 // A number is the call's result, or a negated errno.
 using Outcome = std::variant<long, Wait, Continue>;

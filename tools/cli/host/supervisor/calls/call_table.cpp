@@ -8,7 +8,7 @@ namespace odradek::supervisor {
 
 namespace {
 
-// They never wait for another thread, and their results do not depend on time.
+// These calls never wait for another thread, and their results do not depend on time.
 constexpr std::string_view untraced_calls =
     "brk mmap munmap mremap mprotect madvise msync mincore mlock mlock2 munlock mlockall "
     "munlockall membarrier get_mempolicy set_mempolicy mbind pkey_alloc pkey_free pkey_mprotect "
@@ -50,7 +50,7 @@ void CallTable::add_untimed(std::string_view names, Handler const& handler)
 void CallTable::add(std::string_view names, Handler const& handler)
 {
     add_untimed(names, [handler](Call& call) {
-        call.machine.clock.charge_call();
+        call.machine.clock.charge_syscall();
         return handler(call);
     });
 }

@@ -58,10 +58,12 @@ struct PathArgument {
     std::optional<int> directory{};
 };
 
+// Maps a path as the program sees it to the one that the kernel must get.
 std::string real_path(Call const& call, std::string path);
-std::string translate_path(Call& call, int index);           // Returns the program's own path.
+// Replaces the path in argument `index` by its real_path(), and returns the original.
+std::string translate_path(Call& call, int index);
 std::string host_path(Call const& call, PathArgument path);  // Valid in this process.
-// Empty if the program may read the real file.
+// Reproducible contents for a file such as /proc/stat. Empty if the program may read the real file.
 std::optional<std::string> stable_kernel_file(Call const& call, std::string const& path);
 void stamp_file(Call const& call, OpenFile const& file);
 void stamp_path(Call const& call, std::string const& host_path);

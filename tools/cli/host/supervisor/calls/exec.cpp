@@ -35,8 +35,8 @@ namespace {
 
 Address attach_clock(Call& call)
 {
-    auto const segment = static_cast<std::uint64_t>(call.machine.clock.segment());
-    long const address = inject_call(call, SYS_shmat, {segment, 0, SHM_EXEC});
+    auto const shm_id = static_cast<std::uint64_t>(call.machine.clock.shm_id());
+    long const address = inject_call(call, SYS_shmat, {shm_id, 0, SHM_EXEC});
     if (address < 0) {
         errno = static_cast<int>(-address);
         throw host_error("mapping the virtual clock into the program");

@@ -66,7 +66,7 @@ CallTable::Handler status_handler(std::optional<int> path, int buffer)
         if (result == 0) {
             auto status = call.tracee.read<Status>(call.argument(buffer));
             show_virtual_times(call.machine.file_times, status);
-            if (call.program.hides_root && file_owner(status) == 0)
+            if (call.program.fakes_unprivileged_user && file_owner(status) == 0)
                 file_owner(status) = unprivileged_user_id;
             call.tracee.write(call.argument(buffer), status);
         }

@@ -58,8 +58,8 @@ Outcome on_futex(Call& call)
 
 long wake_futex(Process& process, Wait::Futex const& futex, int count)
 {
-    // Other processes may map the futex elsewhere. They repeat their calls, which compare the
-    // value.
+    // Other processes may map a shared futex at another address, so wake all their threads that
+    // wait for any shared futex. Each repeats its call, and waits again if its value is unchanged.
     if (futex.is_shared)
         process.program.for_each_thread([&](Thread& thread) {
             if (&thread.process != &process && waits_for_futex(thread) &&

@@ -40,7 +40,7 @@ Contents read_host_file(std::string const& path)
     return text.str();
 }
 
-// Replaces each word that is a number, from the given one in each line.
+// Replaces each number by 0, except in the first `first_word` words of each line.
 Contents with_zero_counters(Contents const& text, int first_word = 0)
 {
     if (!text)

@@ -78,7 +78,8 @@ CallTable::Handler changing(PathChange change, std::vector<PathArgument> const& 
     };
 }
 
-// The program keeps the file after its removal.
+// Makes the call open a temporary file with these contents. The file is unlinked at once, but stays
+// readable through the program's descriptor.
 long open_with_contents(Call& call, int index, std::string const& contents)
 {
     std::string const path = call.machine.settings.private_directory + "/.kernel-file";
@@ -155,7 +156,8 @@ std::string real_path(Call const& call, std::string path)
     std::string const& hidden = call.machine.settings.private_directory;
     if (is_within(path, private_mount))
         return path.replace(0, private_mount.size(), hidden);
-    // Two runs of a seed choose the same random names, and a killed program removes nothing.
+    // Keep new shared memory files in the private directory: two runs of a seed choose the same
+    // random names, and a killed program removes nothing.
     if (path.starts_with(shared_memory) && !call.process.has_other_user &&
         !exists_on_host(path.substr(0, path.find('/', shared_memory.size()))))
         return path.replace(0, shared_memory.size(), hidden + "/.shm-");

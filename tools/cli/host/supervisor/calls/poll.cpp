@@ -44,17 +44,20 @@ Outcome on_ppoll(Call& call)
     return wait_for_polled_files(call, call.timespec_argument(2));
 }
 
-// KafkaJS always has a timer of 1 ms, which would take most of a run's CPU time. So the timers of
-// such an event loop become late while it is idle, as on a busy machine. Events wake it at once.
+// The extra delay for an idle event loop that polls with a timeout of 1 ms. KafkaJS always has such
+// a timer, which would take most of a run's CPU time. Its timers thus fire late, as on a busy
+// machine, but I/O events still wake it at once.
 Time idle_loop_delay(Thread& thread, Time timeout)
 {
-    constexpr std::int64_t exact_at_start = 1000;
-    constexpr std::int64_t exact_after_work = 4;
+    constexpr std::int64_t undelayed_polls_at_start = 1000;
+    constexpr std::int64_t undelayed_polls_after_work = 4;
     constexpr std::int64_t max_steps = 10;
     constexpr std::chrono::milliseconds step{2};
-    if (thread.wait || timeout != millisecond_timeout(1) || ++thread.short_polls <= exact_at_start)
+    if (thread.wait || timeout != millisecond_timeout(1) ||
+        ++thread.short_polls <= undelayed_polls_at_start)
         return {};
-    return step * std::clamp<std::int64_t>(++thread.idle_polls - exact_after_work, 0, max_steps);
+    return step *
+           std::clamp<std::int64_t>(++thread.idle_polls - undelayed_polls_after_work, 0, max_steps);
 }
 
 Outcome on_epoll_wait(Call& call)

@@ -118,7 +118,8 @@ void add_identity_calls(CallTable& table)
         return call.thread.virtual_id;
     });
     table.add_untimed("getuid geteuid", [](Call& call) {
-        return call.program.hides_root ? Outcome{long{unprivileged_user_id}} : Continue{};
+        return call.program.fakes_unprivileged_user ? Outcome{long{unprivileged_user_id}}
+                                                    : Continue{};
     });
     table.add_untimed("setuid setreuid setresuid", [](Call& call) {
         int const effective = call.integer(call.number() == SYS_setuid ? 0 : 1);

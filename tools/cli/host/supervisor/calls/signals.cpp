@@ -103,14 +103,15 @@ void restore_fault_handler(Machine& machine, Thread& thread)
                 {SIGSEGV, call.store(bytes_of(action.original)), 0, sizeof(std::uint64_t)});
 }
 
-// Instructions that read the cycle counter or the processor's features fault, and get ours instead.
+// Instructions that read the cycle counter or the processor's features are set up to fault.
+// Completes such an instruction with virtual values, or returns false for any other fault.
 bool emulate_instruction(Machine& machine, Thread& thread)
 try {
     VirtualClock& clock = machine.clock;
     Registers registers = thread.tracee.registers();
-    Time const uptime = clock.now() + clock.call_cost() + clock.origin(CLOCK_MONOTONIC);
+    Time const uptime = clock.now() + clock.syscall_cost() + clock.origin(CLOCK_MONOTONIC);
     if (registers.emulate_counter_reading(thread.tracee, static_cast<Address>(uptime.count())))
-        clock.charge_call();
+        clock.charge_syscall();
     else if (!registers.emulate_feature_reading(thread.tracee))
         return false;
     restore_fault_handler(machine, thread);

@@ -1,4 +1,5 @@
-// The network of a program: IPv4 loopback, with its own ports, the caller's and other programs'.
+// The network of a program: IPv4 loopback, on which it reaches its own ports, those of other
+// programs, and those of the "caller", which is the code that uses the Supervisor.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -294,7 +295,8 @@ Outcome on_listen(Call& call)
         long const result = bind_port(call, socket, {AF_INET});
         return result == 0 ? Outcome{Wait{.deadline = call.now()}} : result;
     }
-    // A TCP client would wait for room and retry. A Unix socket would fail with EAGAIN.
+    // Use a large backlog. If it is full, a TCP client waits and retries, but the Unix socket that
+    // replaces it would fail with EAGAIN.
     call.replace(1, backlog);
     long const result = call.execute();
     if (result == 0 && !std::exchange(socket.is_listening, true)) {

@@ -49,7 +49,7 @@ Outcome on_process_control(Call& call)
 {
     if (call.integer(0) == PR_SET_TSC || call.integer(0) == PR_SET_SECCOMP)
         throw unsupported("changes its own restrictions with the system call prctl");
-    // Without root, we could no longer read the memory of the process.
+    // Ignore PR_SET_DUMPABLE: only root can read the memory of a process that is not dumpable.
     return call.integer(0) == PR_SET_DUMPABLE ? Outcome{0} : Continue{};
 }
 

@@ -111,7 +111,7 @@ Outcome on_read(Call& call)
         return read_random_device(call);
     if (!file.can_wait())
         return Continue{};
-    call.machine.clock.charge_call();
+    call.machine.clock.charge_syscall();
     if (FileTimer* const timer = call.program.find_timer(file))
         return read_timer_file(call, *timer, file);
     if (long const error = prepare_receive(call, file); error != 0)
@@ -153,7 +153,7 @@ Outcome on_write(Call& call)
         stamp_file(call, file);
         return Continue{};
     }
-    call.machine.clock.charge_call();
+    call.machine.clock.charge_syscall();
     if (std::optional<long> const result = drop_datagrams(call, file))
         return *result;
     bool const has_one_buffer = call.number() == SYS_write || call.number() == SYS_sendto;
@@ -196,7 +196,8 @@ void add_transfer_calls(CallTable& table)
 {
     table.add_untimed("read readv recvfrom recvmsg recvmmsg", on_read);
     table.add_untimed("write writev sendto sendmsg sendmmsg", on_write);
-    // It fails if an interrupt is pending. Callers fall back to write().
+    // sendfile() fails if an interrupt is pending, so Call::attempt() cannot be used. Reject a call
+    // that could block; programs then fall back to write().
     table.add_untimed("sendfile", [](Call& call) {
         OpenFile const file = call.process.file(call.integer(0));
         return file.can_wait() && file.is_blocking ? -EINVAL : on_write(call);

@@ -29,13 +29,14 @@ std::vector<int> syscall_numbers(std::string_view names)
         int const number = ::seccomp_syscall_resolve_name(name.c_str());
         if (number == __NR_SCMP_ERROR)
             throw Error(Error::Kind::unavailable, "libseccomp does not know " + name);
-        if (number >= 0)  // Otherwise, only other processors have the call.
+        if (number >= 0)  // Negative for a call that only other architectures have.
             numbers.push_back(number);
     }
     return numbers;
 }
 
-// seccomp_load() allocates, which the child of a process with threads must not do.
+// The filter is compiled before fork(), because seccomp_load() allocates, which the child of a
+// multithreaded process must not do.
 std::vector<sock_filter> compile_syscall_filter(std::vector<int> const& untraced)
 {
     auto const check = [](int result) {
