@@ -20,8 +20,8 @@ namespace odradek::importer {
 
 namespace {
 
-// Copies the settings that matter to applications. It omits replication, because a development
-// cluster's would lose records by itself.
+// Copies the settings that matter to applications. It omits the replication settings, because those
+// of a development cluster would lose records even with a correct application.
 void copy_application_settings(Config const& config, DraftJson& into)
 {
     static Pattern const deployment(R"(replica|min\.isr|unclean|zookeeper|controller)"
@@ -182,7 +182,7 @@ private:
         return found && !service.node["build"];
     }
 
-    // Programs wait for Kafka and the databases anyway.
+    // Copies only the dependencies between programs, which wait for Kafka and the databases anyway.
     void add_dependencies(YamlNode const& service)
     {
         DraftJson& programs = draft_.json["workloads"];

@@ -30,7 +30,8 @@ void report_unused_fields(ComposeService const& service, ScenarioDraft& draft)
         draft.missing[service.node.key] = service.missing;
 }
 
-// Returns the port in the container. Other options may name the container's files and addresses.
+// Copies the database's known command-line options, and returns its port in the container. Other
+// options are left out, because they may name the container's files and addresses.
 std::int32_t read_server_options(ComposeService const& service, ServiceKind const& kind,
                                  DraftJson& json, ScenarioDraft& draft)
 {

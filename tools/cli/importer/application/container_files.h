@@ -7,8 +7,8 @@ namespace odradek::importer {
 
 struct HostFile {
     std::filesystem::path path;
-    // If a build writes the file outside its sources: the path in the image. `path` then assumes
-    // `bin/`.
+    // Set if the file is a build output outside the copied sources: its path in the build stage.
+    // `path` is then a guess, such as the context's `bin/` folder.
     std::filesystem::path built_at{};
     bool is_named{false};  // A copy names the file itself, not just a folder that may contain it.
 };

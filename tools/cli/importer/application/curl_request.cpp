@@ -52,7 +52,9 @@ void read_curl_option(std::string const& option, std::string const& value, CurlR
     } else if (equals_one_of(option, {"-A", "--user-agent"})) {
         request.headers["user-agent"] = value;
     } else if (equals_one_of(option, {"-b", "--cookie"})) {
-        if (contains_one_of(value, {"="}))  // The cookies of a login are passed on without a jar.
+        // A value without "=" names a cookie file. It is not needed, because the cookies of a login
+        // are passed on automatically.
+        if (contains_one_of(value, {"="}))
             request.headers["cookie"] = value;
     } else if (!equals_one_of(option, {"-c", "--cookie-jar", "-o", "--output", "-w", "--write-out",
                                        "-m", "--max-time", "--connect-timeout"})) {
@@ -95,7 +97,7 @@ CurlRequest parse_curl_request(std::string_view command)
     if (request.body)
         request.headers.emplace("content-type", "application/x-www-form-urlencoded");
     for (char const* const name : {"accept-encoding", "connection", "content-length"})
-        request.headers.erase(name);  // The caller decides these.
+        request.headers.erase(name);  // These depend on how the request is sent.
     return request;
 }
 

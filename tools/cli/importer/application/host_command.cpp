@@ -219,7 +219,8 @@ private:
         return word;
     }
 
-    // The commands that name the file, or else all that build something.
+    // A hint that quotes the Dockerfile's build command for the file, or else all of its build
+    // commands.
     std::string build_advice(HostFile const& file) const
     {
         Words all;

@@ -16,7 +16,7 @@ struct CommandLine {
     bool needs_shell{false};  // It has a pipe, list, redirection or command substitution.
 };
 
-// A line break separates words. Refuses an open quote.
+// A line break separates words. Throws a UserError for an unterminated quote.
 CommandLine split_command_line(std::string_view text, Origin const& origin);
 
 }  // namespace odradek::importer

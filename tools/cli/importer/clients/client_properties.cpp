@@ -111,7 +111,8 @@ bool is_client_properties(Settings const& settings)
                             kafka::find_key(setting.key, kafka::Scope::controller) != nullptr;
         if (clients::is_listed(setting.key, "broker.id node.id process.roles log.dirs"))
             return false;
-        // The old consumer has more ZooKeeper keys than client keys.
+        // group.id weighs more, because a file of the old Scala consumer has more ZooKeeper keys,
+        // which count for a server, than client keys.
         balance += setting.key == "group.id" ? 4 : (client ? 1 : 0) - (server ? 1 : 0);
     }
     return balance > 0;

@@ -23,8 +23,8 @@ public:
           origin_{documents.front().origin.file, 0}
     {
         for (SpringDocument const& document : documents)
-            origin_.file =
-                std::max(origin_.file, document.origin.file);  // The file without a profile.
+            // The file without a profile sorts last, because '.' follows '-'.
+            origin_.file = std::max(origin_.file, document.origin.file);
     }
 
     void read()

@@ -35,7 +35,8 @@ Setting decode_property(std::string_view source, Origin const& origin)
     }
 }
 
-// Java accepts any line as a property, even the remainder of a value that lost its backslash.
+// True if the line does not look like an intended property. Java accepts any line as a property,
+// even the remainder of a value that lost its backslash.
 bool is_stray_property(std::string_view source, std::string const& key, bool follows_secret)
 {
     static Pattern const assignment(

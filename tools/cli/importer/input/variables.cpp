@@ -162,8 +162,9 @@ private:
     std::size_t inserted_{0};
 };
 
-// Only the IDs and the number of items matter in these lists. A variable that is a whole item may
-// stand for several.
+// True if the value is usable despite its unresolved variables. Only the IDs and the number of
+// items matter in these lists. A variable must not replace a whole voter or host entry, because it
+// may stand for several.
 bool only_addresses_are_unresolved(std::string_view key, std::string_view value)
 {
     static Pattern const voters(R"((?: \d+@[^,]+,?)+)");

@@ -14,7 +14,8 @@ InferredVersion infer_broker_version(DescribedConfig const& broker)
             setting.precedence == Precedence::kafka_default)
             return {kafka::parse_kafka_version(setting.value.substr(0, setting.value.find('-')))};
 
-    // Hosted services show a selection of the keys, which would fit any version equally badly.
+    // With this many mismatches, no version is inferred. Hosted services show only a selection of
+    // the keys, which would fit any version equally badly.
     int fewest_mismatches = 30;
     InferredVersion inferred;
     for (kafka::KafkaVersion const version : kafka::simulated_versions()) {

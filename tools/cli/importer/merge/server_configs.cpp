@@ -60,7 +60,8 @@ private:
         return nullptr;
     }
 
-    // Adds the static settings of a model, except where the server's own value is known.
+    // Copies the static settings of another server (the model), except where the server's own value
+    // is known.
     static void inherit(Settings& settings, Settings const& model)
     {
         std::set<std::string> known;

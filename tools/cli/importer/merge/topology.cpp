@@ -345,14 +345,17 @@ private:
         return racks;
     }
 
-    // A quorum outside the brokers' racks would survive every rack failure. `described` has the
-    // brokers' racks before --racks renamed them.
+    // Places the quorum's servers in the brokers' racks by default, because a quorum outside the
+    // brokers' racks would survive every rack failure. `described` has the brokers' racks before
+    // --racks renamed them.
     void choose_quorum_racks(std::vector<std::string> const& described)
     {
         std::vector<std::string> zones;
         for (std::string const& rack : plan_.racks)
             if (rack.empty() || rack == "unknown")
-                zones.emplace_back();  // Otherwise one known rack would get the whole quorum.
+                // Keep an entry for each broker without a known rack, so that a single known rack
+                // does not get the whole quorum.
+                zones.emplace_back();
             else if (std::ranges::count(zones, rack) == 0)
                 zones.push_back(rack);
         auto const stated =

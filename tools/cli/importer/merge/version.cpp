@@ -216,7 +216,7 @@ void plan_features(Merge& merge)
         features.push_back(
             {assume<std::string>("1", "a quorum without controller.quorum.voters is dynamic"),
              std::string{kafka::kraft_version_feature}});
-    // An existing cluster is not assumed to have the safer quorum.
+    // Default to the safer dynamic quorum only if no input describes an existing cluster.
     Facts const& facts = merge.facts;
     if (facts.nodes.empty() && facts.topics.empty() && facts.voters.empty() &&
         facts.features.empty() && facts.cluster_settings.empty() && facts.live_brokers.empty() &&

@@ -93,6 +93,7 @@ bool continues_command(WrappedLines const& lines, JoinedLines const& command, Or
     if (!continues_text(lines, command, nullptr))
         return false;
     bool const is_complete = complete_list.occurs_in(command.text);
+    // The next line is ambiguous only if it could be the first name that a --list command prints.
     if (command.text.find("--list") == std::string::npos || !match_listed_name(next) ||
         trim(next).starts_with('-') ||
         (!is_complete && complete_list.occurs_in(command.text + std::string{next})))

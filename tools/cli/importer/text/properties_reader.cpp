@@ -44,6 +44,7 @@ std::ptrdiff_t count_keys(Settings const& settings, bool (*predicate)(std::strin
     return std::ranges::count_if(settings, predicate, &Setting::key);
 }
 
+// True if a file with few keys still looks like a part of server.properties.
 bool is_server_fragment(Settings const& settings, std::ptrdiff_t stray_lines)
 {
     static Pattern const file_name(R"((?:server|broker|controller)[\d_-]*\.\w+$)");

@@ -62,6 +62,8 @@ void read_partition_state(Captures const& fields, RecordContext& context)
     topic.partitions.push_back(std::move(partition));
 }
 
+// The fields are: 1 topic, 2 partition count, 3 replication factor, 4 configs, 5 partition, 6 its
+// leader and replica lists, 7 the deletion mark. A line has either 2 to 4, or 5 and 6.
 void read_topic_record(Captures const& fields, RecordContext& context)
 {
     context.block = {};

@@ -64,7 +64,8 @@ private:
         if (lines_[next_].starts_with("GROUP") && read_row())  // A group can have that name.
             return;
         // Use the line alone if that suffices: the widest line of a file need not be wrapped.
-        std::string const head = stands_alone() ? std::string{lines_[next_]} : lines_.head(next_);
+        std::string const head =
+            is_unwrapped_listed_name() ? std::string{lines_[next_]} : lines_.head(next_);
         if (is_command_line(head))
             read_command();
         else if (context_.block.entity != ConfigEntity::none && indented_entry.starts(head))
@@ -79,7 +80,7 @@ private:
             skip_unknown_line();
     }
 
-    [[nodiscard]] bool stands_alone() const
+    [[nodiscard]] bool is_unwrapped_listed_name() const
     {
         return !is_wrapped_ && expects_names() && match_listed_name(lines_[next_]);
     }
@@ -173,7 +174,8 @@ private:
         expected_ = prints.occurs_in(command.text) ? Output::file : Output::records;
         if (auto const tool = lists.find(command.text))
             expected_ = (*tool)[1] == "topics" ? Output::topic_names : Output::group_names;
-        // Root's prompt is also the comment sign of properties.
+        // "#" is root's prompt, but also starts a comment in properties. Such a line ends the
+        // properties only if its command prints a file or a list of names.
         if (expected_ != Output::records || !command.text.starts_with('#'))
             end_properties();
         context_.command = std::move(command.text);

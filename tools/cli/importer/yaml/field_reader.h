@@ -19,7 +19,7 @@ struct FieldReader {
     // Expands a scalar without reporting it. Unresolved variables remain as written.
     Expansion peek(YamlNode const& node) const;
 
-    // These report the node as used, and refuse an unresolved variable.
+    // These report the node as used, and throw a UserError for an unresolved variable.
     std::string text(YamlNode const& node) const;
     bool flag(YamlNode const& node, bool fallback) const;
     std::int32_t number(YamlNode const& node, std::int32_t fallback,
@@ -39,11 +39,11 @@ struct FieldReader {
     void difference(YamlNode const& node, std::string reason) const;  // Skips an empty node too.
     // Reports a difference without marking a node as reported.
     void difference(Origin const& origin, std::string subject, std::string reason) const;
-    // Reports all leaves that no reader took as ignored.
+    // Marks every leaf that has not been reported yet as ignored.
     void ignore_rest(YamlNode const& node) const;
 };
 
-// Returns the value of `key`, or refuses the map if it has none.
+// Returns the value of `key`, or throws a UserError if the map has none.
 YamlNode const& required_field(YamlNode const& map, std::string_view key);
 
 bool equals_one_of(std::string_view text, std::initializer_list<std::string_view> candidates);

@@ -98,7 +98,8 @@ bool read_topic_script(YamlNode const& command, FieldReader const& read)
         auto const topic = tool == words.end()
                                ? std::nullopt
                                : topic_of_arguments({tool + 1, words.end()}, command.origin);
-        // Other arguments can be passwords.
+        // Find an unset variable to name in the message. Search only these three options, because
+        // other arguments can be passwords.
         for (auto word = tool; !topic && variables.empty() && word != words.end(); ++word)
             if (word != tool &&
                 equals_one_of(word->starts_with("--") ? word->substr(0, word->find('=')) : word[-1],

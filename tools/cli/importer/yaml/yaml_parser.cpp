@@ -200,7 +200,7 @@ std::vector<YamlNode> parse_yaml(InputFile const& file, Facts& facts)
     } catch (YAML::Exception const& error) {
         if (error.msg == YAML::ErrorMsg::DOC_IN_SCALAR)
             refuse_yaml_syntax(file, builder.last_line(), "a quote here or below is not closed");
-        // The text after a colon comes from the input.
+        // Cut the message at its colon: the rest quotes the input, which can be a secret.
         refuse_yaml_syntax(file, error.mark.line + 1, error.msg.substr(0, error.msg.find(':')));
     }
     return builder.take_documents();

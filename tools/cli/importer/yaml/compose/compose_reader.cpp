@@ -106,9 +106,9 @@ private:
     {
         YamlNode const& environment = service["environment"];
         std::string const image = read_.peek(service["image"]).text;
-        bool const is_bystander =
+        bool const only_shares_env_file =
             has_server_environment(service) && shares_broker_env_file(service, services, read_);
-        bool const server = (!is_bystander && runs_kafka_server(service, read_)) ||
+        bool const server = (!only_shares_env_file && runs_kafka_server(service, read_)) ||
                             runs_server_from_mounted_file(service, services, read_);
         if (server && service_replicas(service, read_) == 0)
             return read_.ignore(service, "it has no replicas");
@@ -131,7 +131,7 @@ private:
             zookeepers_[service.key] = &service;
             for (char const* field : {"hostname", "container_name"})
                 zookeepers_.emplace(read_.peek(service[field]).text, &service);
-        } else if (has_server_environment(service) && !is_bystander) {
+        } else if (has_server_environment(service) && !only_shares_env_file) {
             read_.difference(service, "it has a server's settings, but its image or command "
                                       "suggests a tool, so it is not imported as a server");
         } else if (!creates_topics) {

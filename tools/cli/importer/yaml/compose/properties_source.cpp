@@ -205,7 +205,8 @@ std::string mounted_server_file(YamlNode const& service, FieldReader const& read
         for (YamlNode const& mount : service[section].children)
             append_mounted_files(mount, {}, files, read);
     for (MountedFile const& file : files) {
-        // The mount's own target counts, because an application may mount the whole repository.
+        // Look at the mount as it is written, not at the file's path below it, because an
+        // application may mount the whole repository.
         std::string const& written = (*file.mount)["target"].otherwise(*file.mount).text;
         bool const suggests_kafka =
             contains_one_of(names + written, {"kafka", "kraft", "broker", "controller"});

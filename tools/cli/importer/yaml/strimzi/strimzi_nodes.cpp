@@ -205,7 +205,8 @@ void read_strimzi_nodes(YamlNode const& cluster, YamlNodes pools, Settings const
             refuse(cluster.origin,
                    "the inputs have no KafkaNodePool with a " + role + " for this cluster",
                    "add its node pools with --from, and check their strimzi.io/cluster labels");
-    // The grace period of brokers matters most, and the first one is kept.
+    // Brokers come first: all servers get the first pool's termination grace period, which matters
+    // most for brokers.
     std::ranges::sort(groups, {}, [](auto& pool) {
         return std::pair{pool.roles == "controller", *pool.ids.begin()};
     });
