@@ -23,7 +23,7 @@ public:
     std::size_t pack_size() const { return std::size_t{1} << bits_; }
     std::size_t open_packs() const { return open_.size(); }
 
-    // Opens the item's pack.
+    // Opens the item's pack. With `changes`, the pack is encoded again when it is closed.
     T& at(std::size_t index, bool changes)
     {
         Pack& pack = packs_[index >> bits_];
@@ -49,6 +49,7 @@ public:
     {
         unpacker.emplace(packs_[index >> bits_].packed);
     }
+    // The number of leading items in closed packs that both lists share.
     std::size_t packed_alike(OlderItems const& other) const
     {
         auto const is_same = [](Pack const& a, Pack const& b) {

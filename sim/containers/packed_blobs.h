@@ -45,7 +45,8 @@ private:
     };
 
     static PackedBlobs const* existing_pack(std::span<Blob const* const> blobs);
-    // Links the blob to this pack, unless the pack holds blobs, which could form a reference cycle.
+    // Links the blob to this pack, so that existing_pack() finds it. Does nothing if `kept_` holds
+    // blobs, because the link could then form a reference cycle.
     void mark(Blob const& blob, std::uint32_t place) const;
 
     std::size_t count_{0};

@@ -4,7 +4,7 @@
 
 namespace odradek::sim {
 
-void Packer::thing(Shared const* object)
+void Packer::object_reference(Shared const* object)
 {
     // Search only the latest entries, where a frequently used object is likely to be.
     constexpr std::size_t search_window = 32;

@@ -82,7 +82,7 @@ public:
     }
     void text(std::string const& value);
     // Stores a reference to the object, which may be null, without packing it.
-    void thing(Shared const* object);
+    void object_reference(Shared const* object);
 
     // Returns null if nothing was packed.
     Ref<ShelvedBytes> finish();
@@ -119,6 +119,7 @@ public:
         at_ += extra_bytes + 1;
         return static_cast<std::int64_t>(word >> 1 ^ (0 - (word & 1)));
     }
+    // Reads a value that Packer::difference() wrote.
     std::int64_t sum(std::int64_t before)
     {
         return static_cast<std::int64_t>(static_cast<std::uint64_t>(before) +
@@ -133,7 +134,10 @@ public:
         return value;
     }
     std::string text();
-    Shared const* thing() { return (*objects_)[static_cast<std::size_t>(number())].get(); }
+    Shared const* object_reference()
+    {
+        return (*objects_)[static_cast<std::size_t>(number())].get();
+    }
 
 private:
     std::uint64_t next_word() const

@@ -96,7 +96,7 @@ Duration Disk::busy() const
 
 Duration Disk::Device::busy() const
 {
-    return std::max(moving + (cache ? cache->moving() : Duration{}), committing);
+    return std::max(moving + (cache ? cache->write_back_time() : Duration{}), committing);
 }
 
 // The completion time of a flush whose data is transferred by `ready`. Flushes that become ready
@@ -127,6 +127,7 @@ Instant Disk::Device::transfer(Instant start, std::uint64_t bytes)
 
 // -- Time -----------------------------------------------------------------------------------------
 
+// The time at which write-back makes a change durable; never() if that is not yet known.
 Instant Disk::Device::due(Dirty const& change) const
 {
     if (frozen)
@@ -149,6 +150,7 @@ void Disk::settle(Instant now)
     }
 }
 
+// Applies the flushes and write-backs that have completed by `now`, in the order of their times.
 void Disk::settle_due(Device& device, Instant now)
 {
     Backend::Why reason = Backend::Why::written_back;

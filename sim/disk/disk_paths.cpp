@@ -45,6 +45,7 @@ FileId Disk::open(std::string_view path)
     return id;
 }
 
+// Records a new directory entry. With `loses_names`, a power loss can still remove it.
 void Disk::note_new_name(FileId id)
 {
     Device& device = device_of(id);
@@ -103,7 +104,8 @@ std::vector<FileId> Disk::rename_directory(Instant now, std::string const& from,
         renamed.push_back(id);
     }
     force_journal(device, device.journal_end());
-    // The journal does not overtake a pending replacement, but all files must move together.
+    // A pending file replacement can keep force_journal() from making a rename durable. A directory
+    // rename is atomic, so the remaining files are made durable here.
     for (FileId const id : renamed)
         if (files_.durable_path(id) != files_.path(id))
             files_.change(id).make_durable(files_[id].changes(), backend_.get(), name_of(id));

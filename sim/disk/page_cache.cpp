@@ -50,7 +50,7 @@ void PageCache::write_back(Instant now, Instant busy, std::uint64_t bandwidth)
         std::uint64_t const transferred = std::min(budget, is_old ? left : std::min(left, excess));
         budget -= transferred;
         if (bandwidth != 0)
-            moving_ += sending_time(transferred, bandwidth);
+            write_back_time_ += sending_time(transferred, bandwidth);
         flushed_ -= flushed;
         oldest.bytes -= flushed + transferred;
         dirty_ -= flushed + transferred;
@@ -98,6 +98,7 @@ std::uint64_t PageCache::read(FileId file, std::uint64_t from, std::uint64_t byt
     std::uint64_t missing = 0;
     for (std::uint64_t at = from; at < from + bytes; at = (at / piece + 1) * piece) {
         std::uint64_t& last_used = last_use(file, at);
+        // Approximates LRU: a piece is evicted once `memory` bytes have entered since its last use.
         if (inserted_bytes_ - last_used > rules_.memory) {
             missing += piece;
             inserted_bytes_ += piece;

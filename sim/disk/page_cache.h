@@ -47,7 +47,7 @@ public:
 
     std::uint64_t dirty() const { return dirty_ - flushed_; }
     // The total device time spent on write-back.
-    Duration moving() const { return moving_; }
+    Duration write_back_time() const { return write_back_time_; }
 
 private:
     // Writes from about the same time, merged into one entry.
@@ -67,7 +67,7 @@ private:
     std::uint64_t flushed_{0};  // The part of `dirty_` that explicit flushes cover.
     Instant written_back_{-1};
     Instant updated_at_;  // The time of the last write_back().
-    Duration moving_;
+    Duration write_back_time_;
     Instant blocked_until_;  // The time at which the last blocked writer resumes.
     // The total bytes that have entered the cache, and that counter's value at the last use of each
     // piece of each file.

@@ -29,7 +29,7 @@ void Engine<Model>::share_cores(std::vector<NodeId> const& nodes)
     for (NodeId const node : nodes)
         for (NodeId const other : nodes)
             if (node != other)
-                works_[nodes_[node.value].work].beside.push_back(nodes_[other.value].work);
+                works_[nodes_[node.value].work].core_sharers.push_back(nodes_[other.value].work);
 }
 
 // Tells a machine how many threads of other processes compete for its cores.
@@ -37,10 +37,10 @@ template <class Model>
 void Engine<Model>::look_beside(Work<Machine, Input>& work)
 {
     if constexpr (requires { work.machine.set_competing_threads(work.machine.busy(now())); }) {
-        if (work.beside.empty())
+        if (work.core_sharers.empty())
             return;
         std::size_t threads = 0;
-        for (std::uint32_t const other : work.beside)
+        for (std::uint32_t const other : work.core_sharers)
             threads += works_[other].machine.busy(now());
         work.machine.set_competing_threads(threads);
     }
@@ -113,6 +113,7 @@ Arriving<typename Model::Message> Engine<Model>::arriving(NodeId id, Input const
     return arrival;
 }
 
+// The thread time spent on the request's connection since the previous call.
 template <class Model>
 Duration Engine<Model>::take_worked(Node const& node, RequestId request)
 {
@@ -130,6 +131,7 @@ void Engine<Model>::schedule_work(NodeId id, std::uint32_t task)
                      std::uint64_t{task} << 32 | node.incarnation);
 }
 
+// Called when a task is due to complete.
 template <class Model>
 void Engine<Model>::on_worked(NodeId id, std::uint32_t task)
 {

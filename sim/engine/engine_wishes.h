@@ -1,4 +1,4 @@
-// Executes the effects that a handler has requested; part of engine_impl.h.
+// Executes the effects (`Wish`) that a handler has requested; part of engine_impl.h.
 #pragma once
 
 #include <algorithm>
@@ -152,6 +152,8 @@ void Engine<Model>::carry_out_network(NodeId node, Wish const& wish, Message* me
     }
 }
 
+// Starts or ends the fast-forwarding ("parking") of an idle request, whose empty responses and
+// repetitions are skipped. `..._under_way` restores the message that would be in flight at the end.
 template <class Model>
 void Engine<Model>::carry_out_parked(NodeId node, Wish const& wish)
 {

@@ -18,8 +18,8 @@ public:
     struct Task {
         Input input;
         Instant done;
-        bool is_forgotten{false};
-        bool is_overdue{false};  // Its event fired while the process was paused.
+        bool is_forgotten{false};  // The input was discarded, or this slot is free.
+        bool is_overdue{false};    // Its event fired while the process was paused.
     };
 
     explicit Work(Machine initial_machine) : machine(std::move(initial_machine)) {}
@@ -95,7 +95,7 @@ public:
 
     Machine machine;
     Instant paused_at;
-    std::vector<std::uint32_t> beside;  // The indexes of the Work objects that share its cores.
+    std::vector<std::uint32_t> core_sharers;  // Indexes of the Work objects on the same cores.
 
 private:
     struct PeerOrder {

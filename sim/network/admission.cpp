@@ -25,6 +25,7 @@ bool Network::is_port_open(Connection const& connection) const
            (connection.channel < 32 && (server.other_port >> connection.channel & 1U) != 0);
 }
 
+// The open connections above the server's limit, starting with the one that was idle longest.
 std::vector<RequestId> Network::excess(NodeId server) const
 {
     struct Open {
@@ -55,6 +56,7 @@ bool Network::is_heard(std::uint32_t index) const
     return server.waiting.size() < server.accepts.backlog;
 }
 
+// Whether the server is below its limit of open connections.
 bool Network::has_place(NodeId server) const
 {
     std::uint32_t const limit = nodes_[server.value].accepts.open;
@@ -81,6 +83,7 @@ void Network::admit(Agenda& agenda, Chance& chance, std::uint32_t index)
     ++waiting_;
 }
 
+// Accepts a connection, and closes it at once if the client's host exceeds the per-host limit.
 void Network::take_in(Agenda& agenda, Chance& chance, std::uint32_t index)
 {
     Connection& connection = connections_[index];

@@ -12,6 +12,7 @@ namespace odradek::sim {
 
 // -- Sending --
 
+// The client's connection to the server, or null. `found_at` caches the result of the search.
 inline Network::Dialed const* Network::dialed_to(NodeId client, Peer server) const
 {
     Node const& node = nodes_[client.value];

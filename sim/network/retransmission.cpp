@@ -107,6 +107,7 @@ NetworkInput Network::on_retransmission(Agenda& agenda, Chance& chance, std::uin
     return {};
 }
 
+// Delivers the segments that were held up behind a lost one.
 void Network::schedule_arrivals_of_due(Agenda& agenda, std::uint32_t index, End sender)
 {
     Lane const& lane = connections_[index].lanes[at(sender)];

@@ -6,7 +6,8 @@
 namespace odradek::sim {
 
 struct Transit {
-    // In ascending order of precedence. The last four are limits that have a queue.
+    // Where the messages are waiting. If several stages apply, a later one takes precedence. The
+    // last four are queues at a size or bandwidth limit; among them, the longest queue wins.
     enum class Stage : std::uint8_t {
         none,
         at_server,
@@ -20,7 +21,7 @@ struct Transit {
 
     Stage stage{Stage::none};
     bool belongs_to_server{false};  // The buffer or card belongs to the server.
-    std::uint64_t limit{0};         // Bytes, or bytes per second.
+    std::uint64_t limit{0};  // The buffer size in bytes, or the bandwidth in bytes per second.
 };
 
 }  // namespace odradek::sim

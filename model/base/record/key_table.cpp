@@ -73,7 +73,7 @@ void KeyTable::pack(KeyTable const* table, sim::Packer& packer)
 {
     if (table == nullptr || table->is_large()) {
         packer.number(0);
-        packer.thing(table);
+        packer.object_reference(table);
     } else {
         packer.number(static_cast<std::int64_t>(table->count_));
         packer.text(table->bytes_);
@@ -83,8 +83,9 @@ void KeyTable::pack(KeyTable const* table, sim::Packer& packer)
 sim::Ref<KeyTable> KeyTable::unpack(sim::Unpacker& unpacker)
 {
     auto const count = static_cast<std::size_t>(unpacker.number());
-    return count == 0 ? sim::Ref<KeyTable>(static_cast<KeyTable const*>(unpacker.thing()))
-                      : sim::share<KeyTable>(count, unpacker.text());
+    return count == 0
+               ? sim::Ref<KeyTable>(static_cast<KeyTable const*>(unpacker.object_reference()))
+               : sim::share<KeyTable>(count, unpacker.text());
 }
 
 }  // namespace odradek::kafka

@@ -1,5 +1,5 @@
-// The keys and tombstone flags of an external batch, by place. Checkers keep this table after the
-// logs have deleted the batch's payload.
+// The keys and tombstone flags of an external batch, by `place`: a record's index in the batch.
+// Checkers keep this table after the logs have deleted the batch's payload.
 #pragma once
 
 #include <cstdint>

@@ -187,7 +187,7 @@ sim::Ref<ExternalRecords> unpack_external(RecordBatch const& batch, sim::Unpacke
 
 }  // namespace
 
-// A payload stays in memory, where all replicas share it.
+// An external batch with its payload is not packed: it stays in memory, shared by all replicas.
 bool RecordBatch::packs() const
 {
     return !damaged && (synthetic() || (external() && !external_records_of(*this).payload));
@@ -226,7 +226,7 @@ void RecordBatch::pack_after(sim::Blob const& before, sim::Packer& packer) const
     if (header_differs) {
         std::apply([&](auto... field) { (packer.number(static_cast<std::int64_t>(field)), ...); },
                    stable_header_fields(*this));
-        packer.thing(shape.get());
+        packer.object_reference(shape.get());
     }
     if (times)
         pack_times(times->runs, base_timestamp.ms(), packer);
@@ -249,6 +249,7 @@ sim::Ref<sim::Blob> RecordBatch::copy() const
     return sim::Ref<sim::Blob>(new RecordBatch(*this));
 }
 
+// The inverse of pack_after(): overwrites this batch with the next packed one.
 void RecordBatch::become_next(sim::Unpacker& unpacker)
 {
     auto const parts = unpacker.plain<std::uint8_t>();
@@ -265,7 +266,7 @@ void RecordBatch::become_next(sim::Unpacker& unpacker)
         std::apply([&]<class... Field>(
                        Field&... field) { ((field = static_cast<Field>(unpacker.number())), ...); },
                    stable_header_fields(*this));
-        shape = ShapeRef(static_cast<RecordShape const*>(unpacker.thing()));
+        shape = ShapeRef(static_cast<RecordShape const*>(unpacker.object_reference()));
     }
     if ((parts & packed_times) != 0)
         unpack_times(base_timestamp.ms(), unpacker, own_times(*this));

@@ -9,8 +9,9 @@
 
 namespace odradek::kafka {
 
-// The results depend only on the facts. Clusters on several threads may share a source. Its
-// functions throw a sim::StorageError if a record does not fit its schema.
+// The results depend only on `facts`, the values for the placeholders of one record. Clusters on
+// several threads may share a source. Its functions throw a sim::StorageError if a record does not
+// fit its schema.
 class RecordSource {
 public:
     virtual ~RecordSource() = default;
