@@ -384,7 +384,7 @@ inline constexpr auto law_table = std::to_array<Law>({
                  "records that it has not received, even in new partitions (checked on request)",
      .counts = "offset",
      .judged = Law::Judged::on_request},
-    // -- The accounts of workloads and flows
+    // -- The success rate of workloads and flows
     {.name = "work-mostly-fails",
      .sentence =
          "at least half of the inputs of a workload or flow succeed while no fault is active",
@@ -584,7 +584,7 @@ inline constexpr auto law_table = std::to_array<Law>({
          "operations depend on each other's records in a cycle, so they have no serial order"},
 });
 
-// A name that is not declared above does not compile.
+// Looks up an invariant. A name that is not declared above does not compile.
 consteval LawId law(std::string_view name)
 {
     for (std::size_t i = 0; i < law_table.size(); ++i)

@@ -10,11 +10,14 @@
 
 namespace odradek::kafka {
 
+// An invariant.
 struct Law {
+    // Where a violation is visible.
     enum class Seen : std::uint8_t {
         inside,      // In the servers' internal state.
         by_clients,  // In the results that clients receive. The name is that of the anomaly.
     };
+    // When the invariant is checked.
     enum class Judged : std::uint8_t {
         always,
         on_request,     // An application may need it, but Kafka does not guarantee it.

@@ -35,7 +35,7 @@ struct TopicsByAsking {
         bool is_allowed{false};  // False while the client waits for the scenario to create it.
     };
     std::vector<Topic> unseen;  // The workload's topics, whether or not they exist yet.
-    bool once_seen{false};      // Also any topic that it has seen and that no longer exists.
+    bool once_seen{false};      // It may also recreate a topic that was deleted.
 
     void allow(std::string_view name);
 };
@@ -124,7 +124,7 @@ struct ConsumerConfig : ClientKeys, ConsumerKeys {
     std::vector<std::string> assignors;        // partition.assignment.strategy, by preference.
     bool consumer_protocol{false};             // group.protocol=consumer (KIP-848).
     bool polls_asynchronously{false};          // poll() does not wait for the background thread.
-    bool pauses_lost_partitions{false};        // Even before their callback (KAFKA-20321).
+    bool pauses_lost_partitions{false};  // Stops fetching before onPartitionsLost (KAFKA-20321).
     std::string remote_assignor;       // The server-side assignor; empty for the broker's default.
     bool broker_matches_topics{true};  // The broker evaluates topic patterns; since 4.0.
     bool leave_group_on_close{true};

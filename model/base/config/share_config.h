@@ -49,7 +49,7 @@ struct ShareKeys {
     std::int32_t share_coordinator_snapshot_update_records_per_snapshot;
     sim::Duration share_coordinator_cold_partition_snapshot_interval;
     sim::Duration share_coordinator_write_timeout;
-    sim::Duration share_coordinator_append_linger;  // 0 for the adaptive linger, -1.
+    sim::Duration share_coordinator_append_linger;  // The setting -1 (adaptive) is stored as 0.
 };
 KEYED(ShareKeys, group_share_enable, group_share_max_size, group_share_max_share_sessions,
       group_share_initialize_retry_interval, errors_deadletterqueue_auto_create_topics_enable,

@@ -17,8 +17,8 @@ struct ProtocolBytes : sim::Shared {
     std::string data;
     Parsed parsed{Parsed::everything};
     bool has_user_data{false};
-    // If false, the view's `owned` is only the previous assignment in a sticky assignor's user
-    // data.
+    // If false, the decoded ConsumerSubscription::owned is only the previous assignment from a
+    // sticky assignor's user data.
     bool has_owned_partitions{false};
 };
 template <class Visit>

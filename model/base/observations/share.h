@@ -28,7 +28,7 @@ enum class ShareChange : std::uint8_t {
     lock_expired,
     aborted,
     log_start,      // `offset` is the log start offset; `ranges` may be empty.
-    compacted,      // The read at `offset` began above it; `ranges` is empty in a gap.
+    compacted,      // Compaction removed the batch at `offset`; `ranges` is empty in a gap.
     rolled_back,    // The write failed with `error`; the coordinator may still have applied it.
     dead_lettered,  // ARCHIVED after the write to the dead-letter topic ended with `error`.
     // These change no record's state.

@@ -153,7 +153,7 @@ struct RemoteRead {
     TopicPartition partition;
     Kind kind{};
     Offset offset;
-    // Now; for offset_lookup, when the request arrived.
+    // The replica's current offsets; for offset_lookup, those at the request's arrival.
     Offset log_start{no_offset};
     Offset high_watermark{no_offset};
     std::uint64_t bytes{0};
@@ -161,7 +161,7 @@ struct RemoteRead {
     bool read_committed{false};
     std::vector<BatchRef> batches{};
     std::vector<RemoteAbort> aborted{};
-    std::int64_t timestamp{0};  // offset_lookup: the requested time in ms, or -3.
+    std::int64_t timestamp{0};  // offset_lookup: the requested time in ms, or -3 (MAX_TIMESTAMP).
 };
 DESCRIBE(RemoteRead, broker, partition, kind, offset, log_start, high_watermark, bytes, duration,
          read_committed, batches, aborted, timestamp)

@@ -46,7 +46,7 @@ std::string desanitized(std::string_view text)
     return name;
 }
 
-// "<first>USER<between><second>CLIENT" with either part.
+// "<user_prefix>USER<separator><client_prefix>CLIENT". Either half may be absent.
 std::string format_quota_entity(ClientQuotaEntity const& entity, std::string_view user_prefix,
                                 char separator, std::string_view client_prefix)
 {

@@ -94,10 +94,11 @@ ClientBatch accept_produced_batch(BatchInFile header, std::string& bytes, std::u
         header.max_timestamp = index->max_timestamp;
         batch = wrap_client_bytes(header, std::move(bytes), std::move(*index));
     } else if (header.codec() != Codec::none) {
-        // Kafka tries to renumber them, but fails because it has skipped their keys and values.
+        // The offset deltas are invalid. Kafka tries to renumber compressed records, but fails
+        // because it has skipped their keys and values.
         return ClientBatch::log_error(Error::unknown_server_error);
     } else {
-        // Unlike Kafka, which stores them as they are.
+        // Unlike Kafka, which stores uncompressed records with their invalid offset deltas.
         batch = encode_client_batch(header, with_consecutive_offsets(records));
     }
     if (append_time) {

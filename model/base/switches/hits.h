@@ -15,14 +15,15 @@
 
 namespace odradek::kafka {
 
-// A hit in a client also concerns that client. One without any subject concerns the whole cluster.
+// The entities that a hit affects. A hit in a client also affects that client. A hit without any
+// subject affects the whole cluster.
 struct HitSubject {
     std::optional<TopicPartition> partition{};
     std::string group{};
     std::string transactional_id{};
     ProducerId producer{no_producer};
-    // The role cannot know whether the branch was wrong, as when it may have been replaced. A
-    // detector decides that, with these values.
+    // The caller cannot know whether the branch did harm: a coordinator, for example, does not know
+    // that it was replaced. A detector in model/causes/ decides, using `epoch` and `error`.
     bool is_provisional{false};
     Epoch epoch{no_epoch};
     Error error{Error::none};

@@ -83,7 +83,7 @@ void add_driver_switches(std::vector<Switch>& switches)
                   "controller"}));
 }
 
-void add_telling_switches(std::vector<Switch>& switches)
+void add_propagation_switches(std::vector<Switch>& switches)
 {
     switches.push_back(row<&ProtocolSwitches::quorum_tells_brokers_first>(
         {.name = "quorum-tells-brokers-first",
@@ -154,7 +154,7 @@ void add_migration_switches(std::vector<Switch>& switches)
 {
     add_copy_switches(switches);
     add_driver_switches(switches);
-    add_telling_switches(switches);
+    add_propagation_switches(switches);
 }
 
 }  // namespace odradek::kafka

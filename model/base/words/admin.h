@@ -15,6 +15,7 @@ namespace odradek::kafka::words {
 
 // The admin client retries an operation.
 struct AdminAsksAgain {
+    // `all_of_it` repeats the whole operation.
     enum class How : std::uint8_t { all_of_it, same_broker, look_up_broker, look_up_coordinator };
     std::string_view operation;  // "create topic orders"
     How retry{};

@@ -39,6 +39,7 @@ struct MinimumForAll {
 };
 sim::Note words_of(MinimumForAll const& event, sim::Who const& node_names);
 
+// A broker-level min.insync.replicas is removed, because KIP-966 does not allow one.
 struct OwnMinimumEnds {
     BrokerId broker;
 };

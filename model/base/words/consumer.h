@@ -153,7 +153,7 @@ struct CommitFailed {
 };
 sim::Note words_of(CommitFailed const& event, sim::Who const& node_names);
 
-// Without an error, a transactional offset commit is still pending.
+// OffsetFetch has returned no offsets. Error::none means that a transactional commit is pending.
 struct NoCommittedOffsets {
     std::string_view group;
     Error error{Error::none};
@@ -232,7 +232,8 @@ struct BatchCorrupt {
 };
 sim::Note words_of(BatchCorrupt const& event, sim::Who const& node_names);
 
-// KIP-392
+// The consumer starts to fetch from a preferred read replica (KIP-392), or returns to the leader
+// because the replica may lag, its selection has expired (`old`) or it is unavailable (`gone`).
 struct ReadReplica {
     enum class Kind : std::uint8_t { chosen, lags, old, gone };
     Kind kind{};

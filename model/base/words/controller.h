@@ -120,6 +120,7 @@ struct ShutdownBegins {
 };
 sim::Note words_of(ShutdownBegins const& event, sim::Who const& node_names);
 
+// The controller approves a controlled shutdown. `replaced`: the partitions have new leaders.
 struct ShutdownGranted {
     enum class Because : std::uint8_t { fenced, led_nothing, replaced };
     BrokerId broker;

@@ -169,6 +169,7 @@ struct OffsetCounts {
     std::int32_t partition{0};
     Offset offset;
     ProducerId producer{no_producer};  // Set for a transactional commit.
+    // `overtaken`: a later commit supersedes this one.
     enum class How : std::uint8_t { at_once, with_transaction, overtaken } how{How::at_once};
 };
 sim::Note words_of(OffsetCounts const& event, sim::Who const& node_names);

@@ -119,11 +119,13 @@ struct SentToReplica {
     BrokerId to;
     Offset its_end;  // The log end offset of `to`.
 };
+// A fetch is rejected because of its fetch session.
 struct SessionRefused {
     std::int32_t session{0};
     std::int32_t epoch{0};
     Error error;
 };
+// The simulator fast-forwards an idle fetch: it skips the empty responses and repeated requests.
 struct FetchParked {
     BrokerId reader;
 };

@@ -41,6 +41,7 @@ inline sim::Subject subject(Matter::Kind kind, std::string name = {})
 {
     return {static_cast<std::uint16_t>(kind), std::move(name)};
 }
+// The same as subject(), for use in sim::Note::decides.
 inline sim::Subject decided(Matter::Kind kind, std::string name = {})
 {
     return subject(kind, std::move(name));
@@ -65,7 +66,8 @@ inline sim::Note note_on(Matter::Kind kind, std::string name, std::string_view t
     return note;
 }
 
-// Tags a note with its variant (sim::Gist::sense), for events that have several meanings.
+// Tags a note with the subtype of its event, so that notes of different subtypes are not treated as
+// repetitions of each other.
 template <class Variant>
 sim::Note with_variant(Variant variant, sim::Note note)
 {

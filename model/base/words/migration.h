@@ -67,6 +67,7 @@ sim::Note words_of(ZkReconciled const& event, sim::Who const& node_names);
 // The driver's current operation has failed.
 struct MigrationInterrupted {
     enum class Why : std::uint8_t { refused, session_over, deposed };
+    // The controller halts, or the driver restarts, retries the operation or drops it.
     enum class Then : std::uint8_t { halts, begins_anew, tries_again, forgets };
     Why reason{};
     Then reaction{};

@@ -34,13 +34,13 @@ struct Candidate {
         not_registered,
         shutting_down,
         fenced,
-        leaving,
+        leaving,  // Its replica is offline.
         not_in_isr,
         not_in_isr_or_elr,
-        would_do,  // Eligible, but not chosen.
-        comes_later,
+        would_do,     // Eligible, but not chosen.
+        comes_later,  // It follows the chosen replica in the replica list.
         // Reasons for being elected:
-        stays,
+        stays,  // It is the current leader.
         is_preferred,
         is_in_isr,
         is_in_elr,

@@ -57,7 +57,7 @@ struct LeaderNotKnown {
 };
 sim::Note words_of(LeaderNotKnown const& event, sim::Who const& node_names);
 
-// KIP-951
+// A Produce response names the current leader (KIP-951).
 struct LeaderTold {
     Partition partition;
     BrokerId leader;
@@ -126,7 +126,7 @@ struct TransactionStateMoved {
     std::string_view transactional_id;
     std::string_view from;
     std::string_view to;
-    bool was_ending{false};
+    bool was_ending{false};  // The transaction was committing or aborting.
     Error error{Error::none};
 };
 sim::Note words_of(TransactionStateMoved const& event, sim::Who const& node_names);

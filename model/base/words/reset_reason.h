@@ -8,8 +8,8 @@ namespace odradek::kafka::words {
 // A reset follows auto.offset.reset, or is requested by the application.
 enum class ResetReason : std::uint8_t {
     no_position,
-    begins_there,
-    seeks_there,
+    begins_there,  // The workload's `from` gives the initial position.
+    seeks_there,   // The application has called seek.
     out_of_range,
     nothing_committed,
     log_truncated,

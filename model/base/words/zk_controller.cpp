@@ -12,6 +12,7 @@ namespace odradek::kafka::words {
 
 namespace {
 
+// `plain` is the wording for beginners. An empty one hides the note from them.
 sim::Note explained_controller_note(std::string line, std::string plain)
 {
     sim::Note note = std::move(line);

@@ -1,4 +1,5 @@
-// Declares every named cause. Results, `expect.allow`, `odradek causes` and the manual read it.
+// The root causes that a violation can be attributed to: Kafka bugs, design limits and settings.
+// Results, `expect.allow`, `odradek causes` and the manual read this table.
 #pragma once
 
 #include <cstdint>
@@ -15,20 +16,21 @@ enum class CauseCategory : std::uint8_t { known_bug, design, setting };
 // Lists of names are separated by spaces. If a protocol switch has the same name, it supplies the
 // summary, ticket and version that the row omits.
 struct CauseRow {
-    std::string_view name;  // Released, so it stays even where it describes the fix.
+    // Part of the public interface, so it is kept even if it describes the fix, not the bug.
+    std::string_view name;
     CauseCategory category{CauseCategory::known_bug};
     std::string_view title{};
     std::string_view summary{};
     std::string_view ticket{};
     std::string_view fixed_in{};
     std::string_view pattern{};  // The observations that identify it without a rerun.
-    // The invariants, final states and metrics for which a rerun with the fix is tried. A bug also
-    // needs a hit (model/base/switches/hits.h).
+    // The invariants, final states and metrics that it can break. If one fails, the run is repeated
+    // with the fix. For a bug, its faulty branch must also have run (model/base/switches/hits.h).
     std::string_view breaks{};
-    std::string_view also_breaks{};  // From invariant_sets.h.
+    std::string_view also_breaks{};  // More of them, usually a set from invariant_sets.h.
     std::string_view companion{};    // A switch of another name that the fix needs.
     std::string_view settings{};     // The keys that decide whether it occurs.
-    std::string_view workaround{};   // With one, `known-kafka-bugs` does not accept a loss.
+    std::string_view workaround{};   // If set, `known-kafka-bugs` does not excuse data loss.
 };
 
 std::vector<CauseRow> const& cause_table();
@@ -36,7 +38,7 @@ CauseRow const* find_cause_row(std::string_view name);
 
 // Stands for the known bugs of the simulated version that lose nothing or have no workaround.
 inline constexpr std::string_view all_known_bugs = "known-kafka-bugs";
-// The names that `expect.allow` accepts: that one, the table's, and every protocol switch.
+// The names that `expect.allow` accepts: `all_known_bugs`, each row and each protocol switch.
 std::vector<Word> const& known_causes();
 
 // The parts of the table.

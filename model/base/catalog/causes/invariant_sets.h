@@ -51,7 +51,8 @@ inline constexpr std::string_view broken_by_stale_metadata =
 inline constexpr std::string_view record_losses =
     " lost-write unseen lost-processing share-record-skipped ";
 
-// A violation of one of the invariants keeps its partition or group from reaching the states.
+// A violation of one of `invariants` keeps its partition or group from reaching the final `states`
+// (expect.final).
 struct BlockedStates {
     std::string_view invariants;
     std::string_view states;
@@ -83,7 +84,8 @@ constexpr bool lists_name(std::string_view text, std::string_view name)
     return false;
 }
 
-// `state` can also be a notice about work that was not done.
+// Whether a violation of `invariant` can explain that the final state `state` was not reached.
+// `state` can also name a notice about work that was not done.
 constexpr bool can_block(std::string_view invariant, std::string_view state)
 {
     return std::ranges::any_of(blocked_states, [&](BlockedStates const& row) {

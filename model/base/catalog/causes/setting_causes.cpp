@@ -205,8 +205,8 @@ constexpr CauseRow setting_cause_rows[] = {
      .title = "the replicas of a partition share a rack",
      .summary = "The topic's assignment uses fewer racks than it could, so one rack's failure "
                 "takes several replicas. Spread them over the racks.",
-     // Another placement also changes all timing, so its rerun is evidence only for missing
-     // records.
+     // The rerun with another replica placement also changes all timing, so its success is evidence
+     // only for the invariants about missing records.
      .also_breaks = "lost-write unseen inconsistent-offsets leader-has-committed isr-has-committed "
                     "elr-holds-committed"},
     {.name = "data-lost-on-disk",

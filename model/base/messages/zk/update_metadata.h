@@ -46,9 +46,9 @@ struct MetadataUpdate final : sim::Shared {
     std::vector<NamedTopic> topics;
     std::vector<UpdateMetadataPartition> partitions;
     std::vector<LiveBroker> brokers;  // All live brokers.
-    // The last partition of each internal topic in `topics`. A key must map to the same partition
-    // while the controller has announced only some of them. Unlike Kafka: KafkaServer.startup reads
-    // the count from ZooKeeper or the configuration, so it is no field of the request.
+    // The last partition of each internal topic in `topics`. A broker needs the full count to map a
+    // key to its coordinator, even if the controller has announced only some partitions. Kafka's
+    // request has no such field: KafkaServer.startup reads ZooKeeper or the configuration.
     std::vector<TopicPartition> last_internal_partitions{};
 
     // Caches the result of MetadataImage::apply_update. It affects only performance.
