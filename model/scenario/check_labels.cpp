@@ -100,6 +100,7 @@ void LabelChecker::check_metric_labels(std::string const& metric, Node const& bo
 void LabelChecker::check_applies(std::string const& metric, Member const& label)
 {
     std::vector<std::string_view> const supported = labels_of_metric(metric);
+    // An unsupported label is harmless if there is only one topic or group that it could select.
     bool const selects_all =
         (label.name == "topic" && scenario_.topics.size() == 1) ||
         (groups_.size() == 1 &&

@@ -10,7 +10,7 @@ namespace odradek::kafka {
 
 namespace {
 
-// A sum that is reported at its largest term.
+// A total over several fields. A diagnostic points at the field that contributes most.
 class SizeTotal {
 public:
     // `noun` names the counted items. More than a tenth of `limit` is a warning.
@@ -65,7 +65,7 @@ std::int64_t typical_interval(DurationSpec const& spec)
 void check_repetitions(Decoder& decoder, Scenario const& scenario)
 {
     SizeTotal total{"repetitions of steps and faults", 5'000'000};
-    // A cluster that is served until it is stopped has the limit per hour.
+    // For `odradek serve` without a duration, the limit applies to one hour.
     sim::Duration const duration =
         scenario.has_external_workload() && scenario.run.duration == open_ended_duration
             ? sim::Duration{3'600'000'000'000}

@@ -27,6 +27,7 @@ void check_client_machine(Decoder& decoder, Workload const& workload, MachineSpe
     auto const differs = [&](std::int64_t Sysctl::*key) {
         return machine.sysctl.*key != defaults.sysctl.*key;
     };
+    // A heap of at least the default memory size requires a larger `memory`, so that is no mistake.
     for (auto const& [path, is_set] :
          {std::pair{"memory", machine.memory_bytes != defaults.memory_bytes &&
                                   machine.heap_bytes < defaults.memory_bytes},

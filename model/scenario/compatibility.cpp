@@ -23,7 +23,7 @@ constexpr std::array narrowed_keys{
     "sasl.login.refresh.",
 };
 
-// Prefixes of server keys that were listed for more versions or roles than have them.
+// Prefixes of server keys that Odradek once accepted for Kafka versions or roles that lack them.
 constexpr std::array withdrawn_keys{
     "group.coordinator.new.enable",
     "group.share.persister.class.name",
@@ -34,8 +34,8 @@ constexpr std::array withdrawn_keys{
     "share.fetch.purgatory.",
 };
 
-// The value to simulate instead of a rejected one. Empty: the key is ignored. Nothing: no release
-// accepted the value.
+// The value to simulate instead of a rejected one. An empty string means that the key is ignored,
+// and nullopt that no earlier Odradek release accepted the value either.
 std::optional<std::string> substitute_for(ConfigProblem const& problem, std::string const& value)
 {
     std::string const& key = problem.key;
@@ -72,9 +72,9 @@ std::optional<std::string> substitute_for(ConfigProblem const& problem, std::str
 
 Severity Decoder::severity_of_later_checks() const
 {
-    bool const was_possible = kafka() <= KafkaVersion{4, 1} &&
-                              scenario_.cluster.controllers.mode == ControllerMode::kraft;
-    return was_possible ? Severity::warning : Severity::error;
+    bool const was_in_first_release = kafka() <= KafkaVersion{4, 1} &&
+                                      scenario_.cluster.controllers.mode == ControllerMode::kraft;
+    return was_in_first_release ? Severity::warning : Severity::error;
 }
 
 void Decoder::later_error(Node const& at, std::string message, std::string suggestion)

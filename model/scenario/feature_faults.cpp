@@ -85,8 +85,8 @@ constexpr FeatureFault optional_faults[] = {
   { "every": { "dist": "exponential", "mean": "90s" },
     "when": { "event": "ServiceResponseSent", "where": { "contains": "HTTP/1.1" } },
     "do": "crash", "target": ["there", "!services"], "for": "2s" })json"},
-    // An idle connection continues with the first request of a transaction. Skipping reaches the
-    // later ones, whatever the protocol.
+    // The next request on an idle connection is the first of a database transaction. The "skip"
+    // values reach the later requests without knowing the database's protocol.
     {declares_services, "services", R"json(
   { "every": { "dist": "exponential", "mean": "60s" }, "do": "crash", "target": "services(1)",
     "for": { "dist": "uniform", "min": "1s", "max": "8s" } },

@@ -149,7 +149,7 @@ struct Shape {
     // Removes the fields that should not be written for this object.
     void (*tidy)(void const* object, Node& written){nullptr};
     bool by_kind{false};         // The first field determines which other fields apply.
-    bool has_notes{false};       // May have `_why` and `x-...`.
+    bool has_notes{false};       // Accepts comment fields: `_why`, `x-...`.
     std::string_view rules{};    // Additional schema keywords, as members of a JSON object.
     std::string_view none{};     // The error message if none of `ways` matches.
     std::string_view example{};  // The hint for that error.
@@ -212,7 +212,7 @@ extern FieldType const size;        // With a unit.
 extern FieldType const value_size;  // The same, or a number of bytes; at most 1 GB.
 extern FieldType const bandwidth;
 extern FieldType const pace;  // optional<Rate>: nullopt is "unlimited".
-extern FieldType const spec;
+extern FieldType const spec;  // DurationSpec: a duration or a distribution.
 extern FieldType const selector;
 extern FieldType const condition;
 extern FieldType const seek_to;
@@ -364,6 +364,7 @@ constexpr FieldRow among(Shape const& shape)
     return {.name = {}, .doc = {}, .in = &member_at<Member>, .shape = &shape};
 }
 
+// An obsolete field, which is ignored with a warning.
 constexpr FieldRow without_effect(std::string_view name)
 {
     return {.name = name, .doc = {}, .in = nullptr, .has_effect = false};

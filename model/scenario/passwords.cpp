@@ -32,7 +32,8 @@ bool names_password(std::string_view name)
                                [&](std::string_view key) { return name.ends_with(key); });
 }
 
-// Steps on the command line have the empty pointer.
+// Whether a JSON pointer names the password of a SASL user. A step on the command line has no
+// /timeline prefix, so only the end of its pointer is tested.
 bool is_user_password(std::string_view pointer)
 {
     return pointer.ends_with("/password") &&
@@ -204,6 +205,7 @@ std::string mask_passwords(std::string_view text)
         if (at >= text.size())
             break;
         if (text[at] == '=') {
+            // A property ends with its line, but a "/pointer=value" setting can span lines.
             while (++at < text.size() && (text[at] != '\n' || text.front() == '/'))
                 masked[at] = text[at] == '\n' ? '\n' : '*';
         } else if (is_quoted || text[at] == ':') {

@@ -11,10 +11,10 @@ struct Node;
 
 inline constexpr char const* hidden_password = "********";
 
-// The complete program sets these at its start. The base program has no cryptography, and no
-// clients to verify.
+// The complete executable installs these hooks at startup. The base executable, which has no
+// cryptography and no real clients to authenticate, keeps the defaults.
 struct PasswordHooks {
-    // Returns a hash unchanged.
+    // Hashes a password. An argument that is already a hash is returned unchanged.
     std::string (*hash)(std::string const& password) = [](std::string const&) -> std::string {
         return hidden_password;
     };
@@ -23,7 +23,7 @@ struct PasswordHooks {
 };
 PasswordHooks& password_hooks();
 
-// Replaces the passwords in a scenario. Programs keep their environment.
+// Replaces the passwords in a scenario, except in the `env` and `command` of programs.
 void hide_passwords(Node& node);
 
 // For display: overwrites the value in `"KEY": VALUE` and `KEY=VALUE` with as many asterisks. The
@@ -33,7 +33,8 @@ std::string mask_passwords(std::string_view text);
 // For JSON with timeline steps. Other text is returned unchanged.
 std::string hide_step_passwords(std::string const& json);
 
-// For an argument of --set and similar options. The result selects the same run.
+// Hides the passwords in an argument of --set or a similar option. The result still reproduces the
+// same run.
 std::string mask_setting(std::string const& setting);
 
 }  // namespace odradek::kafka

@@ -60,8 +60,9 @@ struct SampleFile {
     std::string file;
     FileContents contents;
     bool has_keys{false};
-    std::optional<Form> form{};  // Empty: the samples must show it.
-    bool is_literal{false};      // Placeholders are not replaced.
+    // Whether each sample is only a value or a whole record. Empty: detected for each sample.
+    std::optional<Form> form{};
+    bool is_literal{false};  // Placeholders are not replaced.
 
     bool operator==(SampleFile const&) const = default;
 };

@@ -124,7 +124,7 @@ void check_target(Decoder& decoder, Fields& fields, VerbRow const& row, std::str
                       "between two sides");
 }
 
-// At a service, these two need no "with".
+// These two actions need no "with" if they target a service.
 bool is_drop(Verb verb) { return verb == Verb::drop_request || verb == Verb::drop_response; }
 
 bool selects_services(SelectorTerm const& term)
@@ -162,6 +162,7 @@ bool can_select_workload(Selector const& selector, Workload const& workload)
             (term.kind == requester && !term.negated) ||
             (term.kind == rack && term.name == workload.rack) ||
             (term.kind == client && (term.name.empty() || term.name == workload.name));
+        // An exclusion of only some instances leaves the rest of the workload selected.
         if (matches && !(term.negated && (term.count || term.first)))
             selected = !term.negated;
     }

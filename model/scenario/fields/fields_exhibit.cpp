@@ -263,10 +263,8 @@ constexpr FieldType exhibit_checks_type{
 
 // -- An exhibit
 
-bool defer_bug_field(Decoder&, Node const&, FieldRow const&, void*)
-{
-    return true;
-}  // By read_exhibit_bug().
+// read_exhibit_bug() reads these fields together.
+bool defer_bug_field(Decoder&, Node const&, FieldRow const&, void*) { return true; }
 
 template <Exhibit::Flaw Kind>
 Node write_changed(FieldRow const&, void const* from)

@@ -122,14 +122,15 @@ private:
         ExternalWorkload const& process = process_of(host);
         if (!process.port)
             return;
-        // Redis would execute the body of a call, which needs no permission.
+        // A database cannot be the target of HTTP calls. Redis would execute their body as
+        // commands, although an HTTP workload does not need --allow-programs.
         if (!process.service || process.service->type == ServiceSpec::Type::command)
             callable_.push_back(host.name);
         if (!process.service)
             programs_.push_back(host.name);
         for (std::int32_t port = *process.port; port < *process.port + host.count; ++port) {
             auto const [owner, is_new] = port_owners_.try_emplace(port, host.name);
-            // Like containers, programs have addresses of their own.
+            // Two programs may use the same port: like containers, each has its own address.
             bool const is_shared =
                 !process.service && std::ranges::count(programs_, owner->second) != 0;
             if (port > UINT16_MAX || !(is_new || is_shared))
@@ -141,7 +142,8 @@ private:
         }
     }
 
-    // The brokers and the registry are on the shared host under any name.
+    // `is_built_in` is true for the brokers and the schema registry. All their aliases resolve to
+    // the shared host, so they may have host names in common, but their ports must be unique.
     void check_aliases(std::string const& owner, std::vector<HostAlias> const& aliases,
                        bool is_built_in, Node const& at)
     {

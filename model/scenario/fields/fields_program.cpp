@@ -194,6 +194,7 @@ void check_program_timeout(Decoder& decoder, Fields& fields, std::string_view na
 
 void add_program_defaults(Node& root, bool with_programs)
 {
+    // The part of the file that implies a program workload, or null.
     Node const* reason = with_programs ? &root : value_at(root, "/application");
     if (Node const* const services = value_at(root, "/services");
         reason == nullptr && services != nullptr && !has_only_registry(*services))

@@ -145,10 +145,8 @@ bool read_text(Decoder& decoder, Node const& node, FieldRow const&, void* into)
     return true;
 }
 
-Node defer_field_write(FieldRow const&, void const*)
-{
-    return {};
-}  // write_value_text() writes the field.
+// write_value_text() writes the field.
+Node defer_field_write(FieldRow const&, void const*) { return {}; }
 
 constexpr FieldType text_template{read_text, defer_field_write, R"({"type": "string"})"};
 

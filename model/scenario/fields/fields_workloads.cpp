@@ -23,31 +23,52 @@ constexpr std::array<Shape const*, 8> workload_shapes{
     &producer_shape, &reader_shape,  &group_shape,       &transform_shape,
     &external_shape, &program_shape, &share_group_shape, &http_shape};
 
-bool has_members(std::size_t type) { return type == 2 || type == 3 || type == 6; }
+// Indexes into the two arrays above.
+namespace workload_index {
+constexpr std::size_t producer = 0;
+constexpr std::size_t reader = 1;
+constexpr std::size_t consumer_group = 2;
+constexpr std::size_t transform = 3;
+constexpr std::size_t external = 4;
+constexpr std::size_t program = 5;
+constexpr std::size_t share_group = 6;
+constexpr std::size_t http = 7;
+}  // namespace workload_index
+
+bool has_members(std::size_t type)
+{
+    return type == workload_index::consumer_group || type == workload_index::transform ||
+           type == workload_index::share_group;
+}
 
 std::size_t type_index(Workload const& workload)
 {
     if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is))
-        return reader->share ? 6 : reader->group ? 2 : 1;
+        return reader->share   ? workload_index::share_group
+               : reader->group ? workload_index::consumer_group
+                               : workload_index::reader;
     if (std::holds_alternative<ExternalWorkload>(workload.is))
-        return workload.http() != nullptr ? 7 : workload.is_program() ? 5 : 4;
-    return std::holds_alternative<ProducerWorkload>(workload.is) ? 0 : 3;
+        return workload.http() != nullptr ? workload_index::http
+               : workload.is_program()    ? workload_index::program
+                                          : workload_index::external;
+    return std::holds_alternative<ProducerWorkload>(workload.is) ? workload_index::producer
+                                                                 : workload_index::transform;
 }
 
 void* make_workload(Workload& workload, std::size_t type)
 {
-    if (type == 0)
+    if (type == workload_index::producer)
         return &workload.is.emplace<ProducerWorkload>();
-    if (type == 3)
+    if (type == workload_index::transform)
         return &workload.is.emplace<TransformWorkload>();
-    if (type == 4 || type == 5)
+    if (type == workload_index::external || type == workload_index::program)
         return &workload.is.emplace<ExternalWorkload>();
-    if (type == 7)
+    if (type == workload_index::http)
         return &workload.is.emplace<ExternalWorkload>().http.emplace();
     auto& reader = workload.is.emplace<ReaderWorkload>();
-    if (type == 2)
+    if (type == workload_index::consumer_group)
         reader.group.emplace();
-    if (type == 6)
+    if (type == workload_index::share_group)
         reader.share.emplace();
     return &reader;
 }
@@ -150,7 +171,7 @@ bool read_workload(Decoder& decoder, Node const& node, Workload& workload)
     if (has_members(*type))
         decoder.read(fields, members_shape, &workload);
     decoder.read(fields, shape, make_workload(workload, *type));
-    if (*type == 3)
+    if (*type == workload_index::transform)
         finish_transform(decoder, fields, workload);
     return true;
 }
