@@ -137,7 +137,7 @@ TEST_CASE("metadata versions and feature levels are those of each release")
     for (KafkaVersion const version : simulated_versions()) {
         CAPTURE(to_string(version));
         Lines metadata;
-        // 3.9 knows those of ZooKeeper's time, too.
+        // Kafka 3.9 also lists the metadata versions from before 4.0's minimum.
         MetadataVersion const first =
             version >= KafkaVersion{4, 0} ? oldest_metadata_version(version) : MetadataVersion{1};
         MetadataVersion before{};

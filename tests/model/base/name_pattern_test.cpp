@@ -44,7 +44,7 @@ TEST_CASE("an expression matches whole names")
     }
 }
 
-TEST_CASE("what is no expression is told in the words of RE2/J, whatever release of RE2 says it")
+TEST_CASE("an invalid expression gets RE2/J's error message, with any release of RE2")
 {
     struct Row {
         char const* text;
@@ -78,7 +78,7 @@ TEST_CASE("a group of an expression may have a name, written in either way")
     CHECK_FALSE(NamePattern("[(?<]+").matches("P"));
 }
 
-TEST_CASE("what only java.util.regex can do is refused by its name, where a client reads it")
+TEST_CASE("a client's pattern that needs java.util.regex is rejected, naming the feature")
 {
     struct Row {
         char const* text;
@@ -102,7 +102,7 @@ TEST_CASE("what only java.util.regex can do is refused by its name, where a clie
     CHECK(NamePattern("\\Q*+\\E[*+]\\*+", NamePattern::ReadBy::client).matches("*++**"));
 }
 
-TEST_CASE("a client that chooses by an expression leaves Kafka's own topics out")
+TEST_CASE("a pattern subscription excludes Kafka's internal topics")
 {
     CHECK(topics_matching(".*", {"returns", "__consumer_offsets", "orders"}) ==
           std::vector<std::string>{"orders", "returns"});

@@ -18,7 +18,7 @@ Timer connections_of(Channel channel)
 
 }  // namespace
 
-TEST_CASE("owners: the timer of a connection goes to whoever has the channel")
+TEST_CASE("owners: a connection's timer is routed to the owner of its channel")
 {
     for (Channel const channel : {Channel::quorum, Channel::lifecycle, Channel::alter_partition,
                                   Channel::txn_markers, Channel::producer}) {
@@ -30,7 +30,7 @@ TEST_CASE("owners: the timer of a connection goes to whoever has the channel")
     CHECK_FALSE(is_of_channel(timer(TimerKind::isr_check)));
 }
 
-TEST_CASE("owners: what a role waits for and whom it talks to come to the same role")
+TEST_CASE("owners: a role's timers and channels have the same owner")
 {
     CHECK(owner_of(timer(TimerKind::broker_heartbeat)) == owner_of(Channel::lifecycle));
     CHECK(owner_of(timer(TimerKind::replica_fetch)) == owner_of(Channel::replica_fetcher));

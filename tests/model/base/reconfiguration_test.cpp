@@ -14,7 +14,7 @@ namespace {
 constexpr KafkaVersion v41{4, 1};
 
 // Returns the error message, or an empty string if the change is accepted.
-std::string says(ConfigMap const& now, ConfigMap const& then)
+std::string validation_error(ConfigMap const& now, ConfigMap const& then)
 {
     std::string const text = reconfiguration_error(v41, now, then);
     std::string const before = "Invalid value org.apache.kafka.common.config.ConfigException: ";
@@ -28,38 +28,38 @@ std::string says(ConfigMap const& now, ConfigMap const& then)
 
 }  // namespace
 
-TEST_CASE("a broker takes up to twice as many threads at once, and no less than half")
+TEST_CASE("one update can at most double or halve a thread count")
 {
-    CHECK(says({}, {{"num.io.threads", "16"}}).empty());
-    CHECK(says({}, {{"num.io.threads", "4"}}).empty());
-    CHECK(says({}, {{"num.io.threads", "17"}}) ==
+    CHECK(validation_error({}, {{"num.io.threads", "16"}}).empty());
+    CHECK(validation_error({}, {{"num.io.threads", "4"}}).empty());
+    CHECK(validation_error({}, {{"num.io.threads", "17"}}) ==
           "Dynamic thread count update validation failed for num.io.threads=17, value should not "
           "be greater than double the current value 8");
-    CHECK(says({{"num.io.threads", "32"}}, {{"num.io.threads", "15"}}) ==
+    CHECK(validation_error({{"num.io.threads", "32"}}, {{"num.io.threads", "15"}}) ==
           "Dynamic thread count update validation failed for num.io.threads=15, value should be at "
           "least half the current value 32");
-    CHECK(says({}, {{"num.network.threads", "7"}}) ==
+    CHECK(validation_error({}, {{"num.network.threads", "7"}}) ==
           "Dynamic thread count update validation failed for num.network.threads=7, value should "
           "not be greater than double the current value 3");
-    CHECK(says({}, {{"num.replica.fetchers", "3"}}) != "");
-    CHECK(says({}, {{"background.threads", "21"}}) != "");
-    CHECK(says({}, {{"num.recovery.threads.per.data.dir", "9"}}) != "");
+    CHECK(validation_error({}, {{"num.replica.fetchers", "3"}}) != "");
+    CHECK(validation_error({}, {{"background.threads", "21"}}) != "");
+    CHECK(validation_error({}, {{"num.recovery.threads.per.data.dir", "9"}}) != "");
 }
 
-TEST_CASE("the cleaner has words of its own")
+TEST_CASE("log.cleaner.threads has its own error message")
 {
-    CHECK(says({}, {{"log.cleaner.threads", "2"}}).empty());
-    CHECK(says({}, {{"log.cleaner.threads", "8"}}) ==
+    CHECK(validation_error({}, {{"log.cleaner.threads", "2"}}).empty());
+    CHECK(validation_error({}, {{"log.cleaner.threads", "8"}}) ==
           "Log cleaner threads cannot be increased to more than double the current value 1");
 }
 
-TEST_CASE("a broker's own configuration counts before that of all, and only what is dynamic")
+TEST_CASE("per-broker values override cluster-wide ones, and only dynamic keys apply")
 {
-    ConfigMap const told = with_dynamic(
+    ConfigMap const effective = with_dynamic(
         v41, {{"num.io.threads", "8"}, {"queued.max.requests", "500"}},
         {{"num.io.threads", "64"}, {"queued.max.requests", "5"}}, {{"num.io.threads", "16"}});
-    CHECK(told.at("num.io.threads") == "16");
-    CHECK(told.at("queued.max.requests") == "500");
+    CHECK(effective.at("num.io.threads") == "16");
+    CHECK(effective.at("queued.max.requests") == "500");
 }
 
 }  // namespace odradek::tests::reconfiguration_test

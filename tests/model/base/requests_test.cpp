@@ -44,7 +44,7 @@ std::string answered_by(Message const& message)
 
 }  // namespace
 
-TEST_CASE("requests: each goes to its handler, or to whoever has its list")
+TEST_CASE("requests: each goes to its own handler, or to the handler of its nested list")
 {
     CHECK(answered_by(ProduceRequest{}) == "produce");
     CHECK(answered_by(VoteRequest{}) == "elections: VoteRequest");

@@ -42,7 +42,7 @@ void commit(Court& court, int server, TransactionRef const& is)
                               (*is)->zxid, is});
 }
 
-std::size_t broken(Court const& court, std::string_view law)
+std::size_t violation_count(Court const& court, std::string_view law)
 {
     std::size_t found = 0;
     for (Violation const& violation : court.judges.violations())
@@ -52,19 +52,19 @@ std::size_t broken(Court const& court, std::string_view law)
 
 }  // namespace
 
-TEST_CASE("ensemble's laws: all servers take the same steps")
+TEST_CASE("ensemble's laws: all servers commit the same transactions")
 {
     Court court;
     TransactionRef const first = step(1);
     commit(court, 0, first);
     commit(court, 0, step(2));
     commit(court, 1, first);
-    CHECK(broken(court, "znodes-one-order") == 0);
+    CHECK(violation_count(court, "znodes-one-order") == 0);
     commit(court, 2, step(1));
-    CHECK(broken(court, "znodes-one-order") == 1);
+    CHECK(violation_count(court, "znodes-one-order") == 1);
 }
 
-TEST_CASE("ensemble's laws: a leader has what was committed; what was not may be gone")
+TEST_CASE("ensemble's laws: a new leader has every committed transaction")
 {
     Court court;
     TransactionRef const first = step(1);
@@ -73,14 +73,15 @@ TEST_CASE("ensemble's laws: a leader has what was committed; what was not may be
     commit(court, 0, second);
     court.see(EnsembleLeaderEstablished{sim::NodeId{1}, 2, 0, {first, second, step(3)}});
     court.see(EnsembleLeaderEstablished{sim::NodeId{1}, 2, 1, {second, step(4)}});
-    CHECK(broken(court, "znodes-committed-kept") == 1);  // The previous leader committed step 3.
+    CHECK(violation_count(court, "znodes-committed-kept") ==
+          1);  // The previous leader committed step 3.
     Court other;
     commit(other, 0, first);
     commit(other, 0, second);
     other.see(EnsembleLeaderEstablished{sim::NodeId{1}, 2, 0, {first, second}});
-    CHECK(broken(other, "znodes-committed-kept") == 0);
+    CHECK(violation_count(other, "znodes-committed-kept") == 0);
     other.see(EnsembleLeaderEstablished{sim::NodeId{1}, 3, 0, {first}});
-    CHECK(broken(other, "znodes-committed-kept") == 1);
+    CHECK(violation_count(other, "znodes-committed-kept") == 1);
 }
 
 TEST_CASE("ensemble's laws: a client's session never goes back in time")
@@ -89,9 +90,9 @@ TEST_CASE("ensemble's laws: a client's session never goes back in time")
     court.see(ZnodesRead{sim::NodeId{5}, session, 4});
     court.see(ZnodesRead{sim::NodeId{5}, session, 4});
     court.see(ZnodesRead{sim::NodeId{6}, session + 1, 2});
-    CHECK(broken(court, "znodes-never-older") == 0);
+    CHECK(violation_count(court, "znodes-never-older") == 0);
     court.see(ZnodesRead{sim::NodeId{5}, session, 3});
-    CHECK(broken(court, "znodes-never-older") == 1);
+    CHECK(violation_count(court, "znodes-never-older") == 1);
 }
 
 TEST_CASE("ensemble's laws: ephemeral znodes go with their session")
@@ -101,10 +102,10 @@ TEST_CASE("ensemble's laws: ephemeral znodes go with their session")
     Court court;
     commit(court, 0, step(1, {made}));
     commit(court, 0, step(2, {gone}, Transaction::Kind::close_session));
-    CHECK(broken(court, "session-takes-ephemerals") == 0);
+    CHECK(violation_count(court, "session-takes-ephemerals") == 0);
     commit(court, 0, step(3, {made}));
     commit(court, 0, step(4, {}, Transaction::Kind::close_session));
-    CHECK(broken(court, "session-takes-ephemerals") == 1);
+    CHECK(violation_count(court, "session-takes-ephemerals") == 1);
 }
 
 }  // namespace odradek::tests::ensemble_laws_test

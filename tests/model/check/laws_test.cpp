@@ -14,7 +14,7 @@ using namespace odradek::kafka;
 using check::test::Court;
 using check::test::stored;
 
-TEST_CASE("laws: no two have one name, and each has a sentence of its own")
+TEST_CASE("laws: names and descriptions are unique")
 {
     std::set<std::string_view> names;
     std::set<std::string_view> sentences;
@@ -26,7 +26,7 @@ TEST_CASE("laws: no two have one name, and each has a sentence of its own")
     }
 }
 
-TEST_CASE("laws: a scenario may name each of them, with the sentence that judges report")
+TEST_CASE("laws: a scenario can name each invariant, and gets the same description")
 {
     for (Law const& law : laws) {
         CAPTURE(law.name);
@@ -39,7 +39,7 @@ TEST_CASE("laws: a scenario may name each of them, with the sentence that judges
     }
 }
 
-TEST_CASE("laws: a run reports those that are judged, each with how often it was put to the test")
+TEST_CASE("laws: a run lists the checked invariants and how often each was exercised")
 {
     Court court;
     court.acknowledged(stored(1, 0), 0);
@@ -54,7 +54,7 @@ TEST_CASE("laws: a run reports those that are judged, each with how often it was
     CHECK(court.exercised("poll-skip") == 0);
 }
 
-TEST_CASE("laws: a violation counts what its law counts")
+TEST_CASE("laws: a violation is counted in the unit of its invariant")
 {
     Court court;
     court.acknowledged(stored(1, 0, 0, 5), 0);

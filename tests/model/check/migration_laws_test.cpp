@@ -118,7 +118,7 @@ TEST_CASE("log-before-zookeeper: ZooKeeper does not go back to what the log said
     CHECK(zookeeper.court.said() == "log-before-zookeeper 1");
 }
 
-TEST_CASE("zookeeper-agrees-with-log: at rest both say the same")
+TEST_CASE("zookeeper-agrees-with-log: both have the same state after settling")
 {
     Ensemble same;
     same.court.elected(1, {1, 2}, {1, 2});
@@ -134,7 +134,7 @@ TEST_CASE("zookeeper-agrees-with-log: at rest both say the same")
           "leader 2, leader epoch 0, ISR [1, 2]");
 }
 
-TEST_CASE("deleted-topic-gone: a topic that was to be deleted is there in the end, or is not")
+TEST_CASE("deleted-topic-gone: a topic marked for deletion must be gone at the end")
 {
     for (bool const is_there : {false, true}) {
         Ensemble zookeeper;

@@ -29,7 +29,7 @@ void require_alike(OffsetRanges const& ranges, Offsets const& offsets)
     }
 }
 
-TEST_CASE("ranges know each offset that was met, whether one reads on, skips, or goes back")
+TEST_CASE("offset ranges match a reference set after random insertions")
 {
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
         CAPTURE(seed);

@@ -35,7 +35,7 @@ TEST_CASE("client-quota-held: a burst and then the quota's rate is fine, for how
     CHECK(court.said().empty());
 }
 
-TEST_CASE("client-quota-held: a client that is not held back is found out within the windows")
+TEST_CASE("client-quota-held: an unthrottled client is detected within the quota windows")
 {
     Court court;
     std::int64_t tenths = 0;
@@ -46,7 +46,7 @@ TEST_CASE("client-quota-held: a client that is not held back is found out within
     CHECK(court.first().starts_with("broker-1 allowed a client "));
 }
 
-TEST_CASE("client-quota-held: another life of the broker, or another quota, begins anew")
+TEST_CASE("client-quota-held: a broker restart or a quota change resets the measurement")
 {
     Court court;
     for (std::uint32_t life = 1; life < 10; ++life) {

@@ -10,7 +10,7 @@ namespace odradek::tests::readers_test {
 using kafka::check::ReaderName;
 using kafka::check::Readers;
 
-TEST_CASE("the members of a group read as one, and every other client by itself")
+TEST_CASE("group members share one entry, and every other client has its own")
 {
     Readers<int> polls;
     polls.join(4, "shop");
@@ -31,7 +31,7 @@ TEST_CASE("the members of a group read as one, and every other client by itself"
     CHECK(all == std::vector<std::string>{"0: 1", "7: 2", "billing: 1", "shop: 3"});
 }
 
-TEST_CASE("what a client has read before it joins a group stays its own")
+TEST_CASE("a client's earlier entry stays separate after it joins a group")
 {
     Readers<int> polls;
     ++polls.of_client(1);

@@ -22,7 +22,7 @@ void give(Court& court, BatchRef const& batch)
 
 }  // namespace
 
-TEST_CASE("reset-skips-nothing: who reads already is put behind records that it was never given")
+TEST_CASE("reset-skips-nothing: a reset moves an active consumer past unread records")
 {
     Judges::Options asked;
     asked.only = {"reset-skips-nothing"};
@@ -38,7 +38,7 @@ TEST_CASE("reset-skips-nothing: who reads already is put behind records that it 
                            "of range)");
 }
 
-TEST_CASE("reset-skips-nothing: Kafka does not promise it, so it is told aside unless asked for")
+TEST_CASE("reset-skips-nothing: Kafka does not promise it, so it is a notice by default")
 {
     Court court;
     give(court, stored(1, 0));

@@ -9,7 +9,7 @@ using namespace odradek::kafka;
 using check::test::Court;
 using check::test::orders;
 
-TEST_CASE("fetch-session-agrees: a broker and who fetches from it mean the same by their session")
+TEST_CASE("fetch-session-agrees: the broker and the fetcher have the same session state")
 {
     Court court;
     FetchSessionUsed used{BrokerId{1}, BrokerId{2}, 17, 4, 3, true};
@@ -22,7 +22,7 @@ TEST_CASE("fetch-session-agrees: a broker and who fetches from it mean the same 
     CHECK(court.first().starts_with("broker-1 and broker-2 disagree about fetch session 17"));
 }
 
-TEST_CASE("fetch-session-agrees: in the end nothing is kept back from a consumer")
+TEST_CASE("fetch-session-agrees: no update for a consumer is still unsent at the end")
 {
     Court court;
     court.end.sessions = 1;

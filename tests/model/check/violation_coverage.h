@@ -6,7 +6,7 @@
 
 namespace odradek::tests {
 
-inline std::set<std::string, std::less<>> violated_in_runs;       // Filled by Court.
-inline std::set<std::string, std::less<>> violated_in_histories;  // Filled by found().
+inline std::set<std::string, std::less<>> violated_in_runs;       // Filled in court.h.
+inline std::set<std::string, std::less<>> violated_in_histories;  // Filled in history/told.cpp.
 
 }  // namespace odradek::tests

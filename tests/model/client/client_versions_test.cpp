@@ -117,7 +117,7 @@ TEST_CASE("a member of KIP-848 backs off after a failed heartbeat since 4.2 (KAF
     CHECK(since.front() < 150_ms);
 }
 
-TEST_CASE("since 4.0 a broker is asked again when all that it sent is given out (KAFKA-17182)")
+TEST_CASE("since 4.0 the next fetch waits until all buffered records are polled (KAFKA-17182)")
 {
     CHECK(fetches_while_it_works({4, 0}) == 1);
     CHECK(fetches_while_it_works({3, 9}) == 2);  // It fetches the empty partition again.

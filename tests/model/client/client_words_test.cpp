@@ -27,7 +27,7 @@ bool decides_membership(sim::Note const* note)
 }
 
 // Whether any trace line ends with `end`.
-bool hears(ProducerWorld const& w, std::string_view end)
+bool has_trace_line(ProducerWorld const& w, std::string_view end)
 {
     return std::any_of(w.notes.begin(), w.notes.end(), [&](sim::Note const& note) {
         return note.plain.value_or(note.line).ends_with(end);
@@ -66,7 +66,7 @@ ProducerWorld producer(std::function<Error(ProduceRequest const&)> produce,
 
 }  // namespace
 
-TEST_CASE("a member says what it is given, and that it must join again when its group rebalances")
+TEST_CASE("a member traces its assignment, and the need to rejoin during a rebalance")
 {
     Member member;
     test::MemberWorld w = member.world();
@@ -78,7 +78,7 @@ TEST_CASE("a member says what it is given, and that it must join again when its 
     CHECK(decides_membership(w.told("billing[0] must rejoin billing: the group is rebalancing")));
 }
 
-TEST_CASE("who is fenced says why, and that it gives up all that it has")
+TEST_CASE("a fenced member traces the reason and the loss of its partitions")
 {
     Member member;
     member.config["group.protocol"] = "consumer";
@@ -102,7 +102,7 @@ TEST_CASE("who is fenced says why, and that it gives up all that it has")
     CHECK(w.told("billing[0] joins billing: the coordinator has fenced it"));
 }
 
-TEST_CASE("an offset that nobody has committed is told with who decides it")
+TEST_CASE("the trace names auto.offset.reset when no offset is committed")
 {
     Member member;
     test::MemberWorld w = member.world();
@@ -112,24 +112,24 @@ TEST_CASE("an offset that nobody has committed is told with who decides it")
                  "reading starts at offset "));
 }
 
-TEST_CASE("records that are given up are told with whether they may have been written")
+TEST_CASE("the trace says whether failed records may have been written")
 {
     ProducerWorld refused = producer([](auto const&) { return Error::invalid_record; });
     refused.start();
     refused.run_until({5'000'000'000});
-    CHECK(hears(refused, " records fail with INVALID_RECORD: they were not written"));
+    CHECK(has_trace_line(refused, " records fail with INVALID_RECORD: they were not written"));
 
     ProducerWorld unclear =
         producer([](auto const&) { return Error::request_timed_out; },
                  {{"delivery.timeout.ms", "1000"}, {"request.timeout.ms", "500"}});
     unclear.start();
     unclear.run_until({9'000'000'000});
-    CHECK(hears(
+    CHECK(has_trace_line(
         unclear,
         " fail after delivery.timeout.ms: the producer cannot tell whether they were written"));
 }
 
-TEST_CASE("a new epoch of a producer is told with why it is needed")
+TEST_CASE("the trace gives the reason for a producer epoch bump")
 {
     int requests = 0;
     ProducerWorld w = producer(

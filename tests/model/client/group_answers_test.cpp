@@ -33,13 +33,13 @@ Member member_of(char const* protocol)
 }
 
 template <class Request>
-bool is_meant(Request const&)
+bool is_target(Request const&)
 {
     return true;
 }
 // Selects the requests of a member that already has its ID or epoch.
-bool is_meant(JoinGroupRequest const& request) { return !request.member_id.empty(); }
-bool is_meant(ConsumerGroupHeartbeatRequest const& request) { return request.member_epoch > 0; }
+bool is_target(JoinGroupRequest const& request) { return !request.member_id.empty(); }
+bool is_target(ConsumerGroupHeartbeatRequest const& request) { return request.member_epoch > 0; }
 
 // Whether the second request is a retry of the first.
 template <class Request>
@@ -58,18 +58,18 @@ bool repeats(OffsetCommitRequest const& one, OffsetCommitRequest const& other)
 template <class Request>
 std::string reaction(Member member, Message const& answer)
 {
-    bool told = false;
+    bool injected = false;
     member.coordinator->trouble = [&](Message const& message) -> std::optional<Message> {
         auto const* request = get_if<Request>(&message);
-        if (told || request == nullptr || !is_meant(*request))
+        if (injected || request == nullptr || !is_target(*request))
             return std::nullopt;
-        told = true;
+        injected = true;
         return answer;
     };
     test::MemberWorld w = member.world();
     w.start();
     w.run_until({9'000'000'000});
-    REQUIRE(told);
+    REQUIRE(injected);
     Request const* refused = nullptr;
     bool looks_up = false;
     bool again = false;
@@ -77,7 +77,7 @@ std::string reaction(Member member, Message const& answer)
     for (auto const& [at, message] : w.requests) {
         auto const* request = get_if<Request>(&message);
         if (refused == nullptr) {
-            if (request != nullptr && is_meant(*request))
+            if (request != nullptr && is_target(*request))
                 refused = request;
             continue;
         }
@@ -105,6 +105,8 @@ std::string reaction(Member member, Message const& answer)
     return did.empty() ? "goes on" : did;
 }
 
+// `does` is the expected reaction. "looks up": sends FindCoordinator. "joins again": keeps its
+// member ID. "joins anew": resets its member ID or epoch. "has lost": loses its partitions.
 struct Row {
     std::vector<Error> errors;
     std::string does;
@@ -244,7 +246,7 @@ TEST_CASE("after each error of OffsetFetch a member does what Kafka's does")
     }
 }
 
-TEST_CASE("whatever LeaveGroup is answered, a member that is closed is gone")
+TEST_CASE("a closing member exits regardless of the LeaveGroup error")
 {
     for (Error const error : {Error::unknown_member_id, Error::not_coordinator,
                               Error::coordinator_load_in_progress, Error::unknown_server_error}) {

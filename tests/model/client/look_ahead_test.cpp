@@ -26,9 +26,9 @@ ProducerWorkload keyed(std::int32_t value_bytes)
     return load;
 }
 
-struct Waiting {
-    explicit Waiting(std::uint64_t seed, ProducerWorkload const& load = keyed(300),
-                     std::int64_t memory = 400'000, Instant stop = Instant::never())
+struct BlockedProducer {
+    explicit BlockedProducer(std::uint64_t seed, ProducerWorkload const& load = keyed(300),
+                             std::int64_t memory = 400'000, Instant stop = Instant::never())
         : config(resolve_producer_config({4, 0}, {{"buffer.memory", std::to_string(memory)}})),
           chance(seed),
           arrivals(load, stop),
@@ -48,7 +48,7 @@ struct Waiting {
         return env;
     }
     // Calls send() for all records that are due. Returns false if buffer.memory is exhausted.
-    bool go_on_to(Instant when)
+    bool advance_to(Instant when)
     {
         now = when;
         Arrivals::Record record;
@@ -81,11 +81,11 @@ struct Waiting {
 
 }  // namespace
 
-TEST_CASE("a look that goes on where the last one ended finds what one from the beginning finds")
+TEST_CASE("a resumed look-ahead gives the same result as a fresh one")
 {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         CAPTURE(seed);
-        Waiting producer(seed);
+        BlockedProducer producer(seed);
         sim::Words words(seed);
         LookAhead kept;
         bool has_memory = true;
@@ -98,20 +98,20 @@ TEST_CASE("a look that goes on where the last one ended finds what one from the 
             Instant const expected = producer.next_change(fresh, horizon);
             CHECK(producer.next_change(copy, horizon) == expected);
             CHECK(producer.next_change(kept, horizon) == expected);
-            has_memory = producer.go_on_to(
+            has_memory = producer.advance_to(
                 producer.now + sim::Duration{static_cast<std::int64_t>(words.below(40'000'000))});
         }
         CHECK_FALSE(has_memory);  // So the look-ahead also predicted the full buffer.
     }
 }
 
-TEST_CASE("as long as nothing can be sent, each record to come is looked at once")
+TEST_CASE("while nothing can be sent, the look-ahead scans each future record once")
 {
-    Waiting producer(1, keyed(10), 100'000);
+    BlockedProducer producer(1, keyed(10), 100'000);
     LookAhead look;
     for (int step = 1; step <= 100; ++step) {
         producer.next_change(look, producer.now + 1_s);
-        REQUIRE(producer.go_on_to(producer.now + 5_ms));
+        REQUIRE(producer.advance_to(producer.now + 5_ms));
     }
     CHECK(look.begun() == 1);
 
@@ -120,8 +120,7 @@ TEST_CASE("as long as nothing can be sent, each record to come is looked at once
     CHECK(look.begun() == 2);
 }
 
-TEST_CASE(
-    "where all records to come find room none is looked at, and the producer wakes as if each were")
+TEST_CASE("skipping the scan when all records fit in the buffer keeps the wake-up time")
 {
     for (std::uint64_t seed = 1; seed <= 24; ++seed) {
         CAPTURE(seed);
@@ -130,7 +129,7 @@ TEST_CASE(
         if (seed % 3 == 0)
             load.records = 1 + words.below(4000);
         Instant const stop = seed % 4 == 0 ? Instant{} + 2500_ms : Instant::never();
-        Waiting producer(seed, load, 1'400'000, stop);
+        BlockedProducer producer(seed, load, 1'400'000, stop);
         LookAhead reckoned;
         for (int step = 0; step < 25; ++step) {
             CAPTURE(step);
@@ -143,7 +142,7 @@ TEST_CASE(
             REQUIRE(wakes == producer.next_change(each, horizon));
             if (step == 0)
                 CHECK(reckoned.begun() == 0);
-            REQUIRE(producer.go_on_to(producer.now + 140_ms));
+            REQUIRE(producer.advance_to(producer.now + 140_ms));
         }
     }
 }

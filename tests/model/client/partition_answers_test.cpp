@@ -39,7 +39,7 @@ struct Row {
 
 // -- Producers -----------------------------------------------------------------------------------
 // A leader and coordinator that rejects the first batch and accepts the rest.
-struct Refusing {
+struct RejectingLeader {
     Error error;
     std::int16_t epoch{0};
     int batches{0};
@@ -71,7 +71,7 @@ struct Refusing {
 
 std::string producer_reaction(Error error, ConfigMap const& config)
 {
-    auto const leader = std::make_shared<Refusing>(Refusing{error});
+    auto const leader = std::make_shared<RejectingLeader>(RejectingLeader{error});
     ProducerWorkload load;
     load.topics = {"orders"};
     load.rate = Rate{1, 1_s};
@@ -115,23 +115,23 @@ std::string producer_reaction(Error error, ConfigMap const& config)
 
 // -- Consumers -----------------------------------------------------------------------------------
 // The leader of an infinite log. It fails the requests of one kind between 2 s and 4 s.
-struct Troubled {
+struct FailingLeader {
     enum class Kind { fetch, offsets, epochs, topic, partition } kind;
     Error error;
     Epoch epoch{0};
 
     test::Answer operator()(Instant now, Message const& message)
     {
-        bool const troubled = now.ns >= 2'000'000'000 && now.ns < 4'000'000'000;
+        bool const is_failing = now.ns >= 2'000'000'000 && now.ns < 4'000'000'000;
         if (now.ns >= 2'000'000'000 && kind == Kind::epochs)
             epoch = Epoch{1};  // Another election, which the same broker has won.
         if (holds_alternative<MetadataRequest>(message)) {
             MetadataResponse response = test::metadata_of(1, 1, epoch);
             MetadataTopic& topic = response.topics[0];
-            if (troubled && kind == Kind::topic) {
+            if (is_failing && kind == Kind::topic) {
                 topic.error = error;
                 topic.partitions.clear();
-            } else if (troubled && kind == Kind::partition) {
+            } else if (is_failing && kind == Kind::partition) {
                 topic.partitions[0].error = error;
                 topic.partitions[0].leader = no_broker;
             }
@@ -140,14 +140,14 @@ struct Troubled {
         if (holds_alternative<ListOffsetsRequest>(message)) {
             ListOffsetsResponse response;
             response.partitions.push_back({orders_0, Error::none, Offset{0}, epoch});
-            if (troubled && kind == Kind::offsets)
+            if (is_failing && kind == Kind::offsets)
                 response.partitions[0] = {orders_0, error, no_offset, no_epoch};
             return {response};
         }
         if (holds_alternative<OffsetsForLeaderEpochRequest>(message)) {
             OffsetsForLeaderEpochResponse response;
             response.partitions.push_back({orders_0, Error::none, Epoch{0}, Offset{1'000'000}});
-            if (troubled && kind == Kind::epochs)
+            if (is_failing && kind == Kind::epochs)
                 response.partitions[0] = {orders_0, error, no_epoch, no_offset};
             return {response};
         }
@@ -155,7 +155,7 @@ struct Troubled {
         for (FetchPartition const& asked : get<FetchRequest>(message).partitions) {
             FetchPartitionResponse answer;
             answer.partition = asked.partition;
-            if (troubled && kind == Kind::fetch) {
+            if (is_failing && kind == Kind::fetch) {
                 answer.error = error;
             } else {
                 RecordBatch batch;
@@ -172,13 +172,13 @@ struct Troubled {
     }
 };
 
-test::ClientWorld<Reader> reading(Troubled trouble, Instant start = {})
+test::ClientWorld<Reader> reading(FailingLeader trouble, Instant start = {})
 {
     ReaderWorkload load;
     load.topics = {"orders"};
     load.processing = DurationSpec::constant(10_ms);
     ConfigMap const config{{"auto.offset.reset", "earliest"}, {"metadata.max.age.ms", "2000"}};
-    auto const leader = std::make_shared<Troubled>(trouble);
+    auto const leader = std::make_shared<FailingLeader>(trouble);
     test::ClientWorld<Reader> w(Reader(5, "audit[0]", resolve_consumer_config({4, 0}, config), load,
                                        start, {60'000'000'000}, test::nodes(1)),
                                 1, {});
@@ -278,7 +278,7 @@ TEST_CASE("after each error of Fetch a consumer does what Kafka's does")
     for (Row const& row : rows)
         for (Error const error : row.errors) {
             CAPTURE(to_string(error));
-            auto const w = reading({Troubled::Kind::fetch, error});
+            auto const w = reading({FailingLeader::Kind::fetch, error});
             // One metadata request is the periodic refresh.
             std::string const did = w.client.statistics().resets > 1       ? "resets its position"
                                     : times<MetadataRequest>(w).size() > 2 ? "asks for metadata"
@@ -294,7 +294,7 @@ TEST_CASE("after each error of ListOffsets a consumer asks again after retry.bac
     for (Error const error : position_errors) {
         CAPTURE(to_string(error));
         check_backoff<ListOffsetsRequest>(
-            reading({Troubled::Kind::offsets, error}, {2'000'000'000}));
+            reading({FailingLeader::Kind::offsets, error}, {2'000'000'000}));
     }
 }
 
@@ -302,16 +302,16 @@ TEST_CASE("after each error of OffsetsForLeaderEpoch a consumer asks again after
 {
     for (Error const error : position_errors) {
         CAPTURE(to_string(error));
-        check_backoff<OffsetsForLeaderEpochRequest>(reading({Troubled::Kind::epochs, error}));
+        check_backoff<OffsetsForLeaderEpochRequest>(reading({FailingLeader::Kind::epochs, error}));
     }
 }
 
 TEST_CASE("after each error of Metadata a consumer asks again, and reads on when all is well")
 {
-    std::vector<std::pair<Troubled::Kind, Error>> const rows{
-        {Troubled::Kind::topic, Error::unknown_topic_or_partition},
-        {Troubled::Kind::topic, Error::leader_not_available},
-        {Troubled::Kind::partition, Error::leader_not_available}};
+    std::vector<std::pair<FailingLeader::Kind, Error>> const rows{
+        {FailingLeader::Kind::topic, Error::unknown_topic_or_partition},
+        {FailingLeader::Kind::topic, Error::leader_not_available},
+        {FailingLeader::Kind::partition, Error::leader_not_available}};
     for (auto const& row : rows) {
         CAPTURE(to_string(row.second));
         auto const w = reading({row.first, row.second});

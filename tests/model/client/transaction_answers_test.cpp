@@ -22,9 +22,9 @@ namespace {
 
 constexpr TopicPartition bills{TopicId{1}, 0};
 
-enum class Asked { lookup, init, partitions, offsets, commit, end, abort };
+enum class RequestKind { lookup, init, partitions, offsets, commit, end, abort };
 
-char const* to_string(Asked asked)
+char const* to_string(RequestKind asked)
 {
     constexpr char const* names[] = {"FindCoordinator",   "InitProducerId",  "AddPartitionsToTxn",
                                      "AddOffsetsToTxn",   "TxnOffsetCommit", "EndTxn",
@@ -32,33 +32,33 @@ char const* to_string(Asked asked)
     return names[static_cast<int>(asked)];
 }
 
-Message answer_of(Asked asked, Error error)
+Message answer_of(RequestKind asked, Error error)
 {
     switch (asked) {
-    case Asked::lookup:
+    case RequestKind::lookup:
         return FindCoordinatorResponse{error, BrokerId{1}, NodeId{1}};
-    case Asked::init:
+    case RequestKind::init:
         return InitProducerIdResponse{error, ProducerId{7}, 3};
-    case Asked::partitions:
+    case RequestKind::partitions:
         return AddPartitionsToTxnResponse{{{"clerk", {{bills, error}}}}};
-    case Asked::offsets:
+    case RequestKind::offsets:
         return AddOffsetsToTxnResponse{error};
-    case Asked::commit:
+    case RequestKind::commit:
         return TxnOffsetCommitResponse{{{bills, error}}};
-    case Asked::end:
-    case Asked::abort:
+    case RequestKind::end:
+    case RequestKind::abort:
         break;
     }
     return EndTxnResponse{error, no_producer, -1};
 }
 
 // A producer with transaction.version 1, which adds partitions and offsets explicitly.
-struct Clerk {
+struct TxnProducer {
     TransactionManager manager{{.transactional_id = "clerk"}};
     Env env;
     Out out;
 
-    Message asks()
+    Message next_request()
     {
         REQUIRE_FALSE(manager.idle(false));
         auto turn = manager.next(env, ProducerId{7}, 3);
@@ -70,54 +70,54 @@ struct Clerk {
         manager.sent();
         return std::move(turn->request);
     }
-    void is_told(Asked asked, Error error = Error::none)
+    void respond(RequestKind asked, Error error = Error::none)
     {
         manager.on_response(answer_of(asked, error), out);
     }
-    void asks_and_is_told(Asked asked)
+    void round_trip(RequestKind asked)
     {
-        asks();
-        is_told(asked);
+        next_request();
+        respond(asked);
     }
     // Advances the producer until it has sent that request.
-    void go_to(Asked asked)
+    void go_to(RequestKind asked)
     {
         manager.init(TransactionVersion::tv1);
-        if (asked != Asked::lookup) {
-            asks_and_is_told(Asked::lookup);
-            if (asked != Asked::init) {
-                asks_and_is_told(Asked::init);
+        if (asked != RequestKind::lookup) {
+            round_trip(RequestKind::lookup);
+            if (asked != RequestKind::init) {
+                round_trip(RequestKind::init);
                 manager.begin();
             }
         }
-        if (asked == Asked::offsets || asked == Asked::commit) {
+        if (asked == RequestKind::offsets || asked == RequestKind::commit) {
             manager.send_offsets({"billing", 5, "member-1", ""}, {{bills, Offset{40}, {}, ""}});
-            if (asked == Asked::commit) {
-                asks_and_is_told(Asked::offsets);
-                asks_and_is_told(Asked::lookup);
+            if (asked == RequestKind::commit) {
+                round_trip(RequestKind::offsets);
+                round_trip(RequestKind::lookup);
             }
-        } else if (asked >= Asked::partitions) {
+        } else if (asked >= RequestKind::partitions) {
             manager.maybe_add_partition(bills);
-            if (asked != Asked::partitions) {
-                asks_and_is_told(Asked::partitions);
-                manager.end(asked == Asked::end, TransactionVersion::tv1);
+            if (asked != RequestKind::partitions) {
+                round_trip(RequestKind::partitions);
+                manager.end(asked == RequestKind::end, TransactionVersion::tv1);
             }
         }
-        asks();
+        next_request();
     }
 };
 
-std::string reaction(Asked asked, Error error)
+std::string reaction(RequestKind asked, Error error)
 {
-    Clerk clerk;
-    clerk.go_to(asked);
-    clerk.is_told(asked, error);
-    if (clerk.manager.state() == TransactionManager::State::fatal_error)
-        return clerk.manager.last_error() == Error::producer_fenced ? "is fenced" : "has failed";
-    if (clerk.manager.state() == TransactionManager::State::abortable_error)
+    TxnProducer producer;
+    producer.go_to(asked);
+    producer.respond(asked, error);
+    if (producer.manager.state() == TransactionManager::State::fatal_error)
+        return producer.manager.last_error() == Error::producer_fenced ? "is fenced" : "has failed";
+    if (producer.manager.state() == TransactionManager::State::abortable_error)
         return "aborts";
-    bool const looks_up = holds_alternative<FindCoordinatorRequest>(clerk.asks());
-    return looks_up && asked != Asked::lookup ? "looks up" : "asks again";
+    bool const looks_up = holds_alternative<FindCoordinatorRequest>(producer.next_request());
+    return looks_up && asked != RequestKind::lookup ? "looks up" : "asks again";
 }
 
 std::vector<Error> all_errors()
@@ -139,7 +139,7 @@ bool may_be_tried_again(Error error)
 }
 
 struct Row {
-    Asked asked;
+    RequestKind asked;
     std::vector<Error> looks_up;
     std::vector<Error> aborts;
     std::vector<Error> is_fenced;
@@ -149,37 +149,37 @@ struct Row {
 
 TEST_CASE("on 3.9, an abort after an unmapped producer ID resets only an unstarted transaction")
 {
-    Clerk clerk;
-    clerk.manager =
+    TxnProducer producer;
+    producer.manager =
         TransactionManager{{.transactional_id = "clerk", .unmapped_id_is_fatal = false}};
     auto const begin_next = [&] {
-        CHECK(holds_alternative<InitProducerIdRequest>(clerk.asks()));
-        clerk.is_told(Asked::init);
-        clerk.manager.begin();
-        clerk.manager.maybe_add_partition(bills);
-        clerk.manager.end(true, TransactionVersion::tv1);
+        CHECK(holds_alternative<InitProducerIdRequest>(producer.next_request()));
+        producer.respond(RequestKind::init);
+        producer.manager.begin();
+        producer.manager.maybe_add_partition(bills);
+        producer.manager.end(true, TransactionVersion::tv1);
     };
-    clerk.go_to(Asked::partitions);
+    producer.go_to(RequestKind::partitions);
     SUBCASE("the next transaction does not add a partition that was added")
     {
-        clerk.is_told(Asked::partitions);
-        clerk.manager.on_batch_failed(Error::invalid_producer_id_mapping, false);
-        clerk.manager.end(false, TransactionVersion::tv1);
-        CHECK(holds_alternative<EndTxnRequest>(clerk.asks()));
-        clerk.is_told(Asked::abort, Error::invalid_producer_id_mapping);
+        producer.respond(RequestKind::partitions);
+        producer.manager.on_batch_failed(Error::invalid_producer_id_mapping, false);
+        producer.manager.end(false, TransactionVersion::tv1);
+        CHECK(holds_alternative<EndTxnRequest>(producer.next_request()));
+        producer.respond(RequestKind::abort, Error::invalid_producer_id_mapping);
         begin_next();
-        CHECK(holds_alternative<EndTxnRequest>(clerk.asks()));
+        CHECK(holds_alternative<EndTxnRequest>(producer.next_request()));
     }
     SUBCASE("it adds a partition that was rejected, and commits without another epoch")
     {
-        clerk.is_told(Asked::partitions, Error::invalid_producer_id_mapping);
-        clerk.manager.end(false, TransactionVersion::tv1);
+        producer.respond(RequestKind::partitions, Error::invalid_producer_id_mapping);
+        producer.manager.end(false, TransactionVersion::tv1);
         begin_next();
-        CHECK(holds_alternative<AddPartitionsToTxnRequest>(clerk.asks()));
-        clerk.is_told(Asked::partitions);
-        CHECK(holds_alternative<EndTxnRequest>(clerk.asks()));
-        clerk.is_told(Asked::end);
-        CHECK(clerk.manager.state() == TransactionManager::State::ready);
+        CHECK(holds_alternative<AddPartitionsToTxnRequest>(producer.next_request()));
+        producer.respond(RequestKind::partitions);
+        CHECK(holds_alternative<EndTxnRequest>(producer.next_request()));
+        producer.respond(RequestKind::end);
+        CHECK(producer.manager.state() == TransactionManager::State::ready);
     }
 }
 
@@ -194,17 +194,23 @@ TEST_CASE("after each error of a coordinator a producer does what Kafka's does")
             error != Error::invalid_producer_id_mapping && error != fenced[0] && error != fenced[1])
             partitions.push_back(error);
     std::vector<Row> const rows{
-        {Asked::lookup, {}, {Error::transaction_abortable}, {Error::producer_fenced}},
-        {Asked::init, other, {Error::transaction_abortable}, fenced},
-        {Asked::partitions, other, partitions, fenced},
-        {Asked::offsets, other, {Error::unknown_producer_id, Error::transaction_abortable}, fenced},
-        {Asked::commit,
+        {RequestKind::lookup, {}, {Error::transaction_abortable}, {Error::producer_fenced}},
+        {RequestKind::init, other, {Error::transaction_abortable}, fenced},
+        {RequestKind::partitions, other, partitions, fenced},
+        {RequestKind::offsets,
+         other,
+         {Error::unknown_producer_id, Error::transaction_abortable},
+         fenced},
+        {RequestKind::commit,
          {other[0], other[1], Error::request_timed_out},
          {Error::fenced_instance_id, Error::transaction_abortable, Error::unknown_member_id,
           Error::illegal_generation},
          fenced},
-        {Asked::end, other, {Error::unknown_producer_id, Error::transaction_abortable}, fenced},
-        {Asked::abort, other, {}, fenced},
+        {RequestKind::end,
+         other,
+         {Error::unknown_producer_id, Error::transaction_abortable},
+         fenced},
+        {RequestKind::abort, other, {}, fenced},
     };
     auto const has = [](std::vector<Error> const& errors, Error error) {
         return std::find(errors.begin(), errors.end(), error) != errors.end();
@@ -227,16 +233,16 @@ TEST_CASE("since 4.4 a transaction whose group is gone or has a newer epoch is a
     for (Error const error : {Error::group_id_not_found, Error::stale_member_epoch})
         for (bool const exact : {false, true}) {
             CAPTURE(to_string(error));
-            Clerk clerk{
+            TxnProducer producer{
                 TransactionManager{{.transactional_id = "clerk", .exact_offset_errors = exact}}};
-            clerk.go_to(Asked::commit);
-            clerk.is_told(Asked::commit, error);
-            CHECK(clerk.manager.state() == (exact ? TransactionManager::State::abortable_error
-                                                  : TransactionManager::State::fatal_error));
+            producer.go_to(RequestKind::commit);
+            producer.respond(RequestKind::commit, error);
+            CHECK(producer.manager.state() == (exact ? TransactionManager::State::abortable_error
+                                                     : TransactionManager::State::fatal_error));
         }
 }
 
-TEST_CASE("errors that may be tried again, and that say that metadata are old, are Kafka's")
+TEST_CASE("the retriable errors and the invalid-metadata errors match Kafka's")
 {
     constexpr int old[] = {3, 5, 6, 9, 13, 56, 72, 74, 80, 83, 84, 100, 103};
     for (Error const error : all_errors()) {

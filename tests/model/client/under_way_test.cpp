@@ -82,7 +82,7 @@ struct Client {
 
 }  // namespace
 
-TEST_CASE("whoever is told of an answer is told what was asked, in whatever order answers come")
+TEST_CASE("a response handler gets its request's context, in any order of responses")
 {
     Client client;
     std::int32_t const lookup = client.ask(Lookup{"billing"});
@@ -92,7 +92,7 @@ TEST_CASE("whoever is told of an answer is told what was asked, in whatever orde
     CHECK(client.told == std::vector<std::string>{"heard 7", "found billing at 3"});
 }
 
-TEST_CASE("an answer that came already does not count again")
+TEST_CASE("a duplicate response is ignored")
 {
     Client client;
     std::int32_t const beat = client.ask(Beat{1});
@@ -101,7 +101,7 @@ TEST_CASE("an answer that came already does not count again")
     CHECK(client.told.size() == 1);
 }
 
-TEST_CASE("what is under way is lost with its connection, and told once")
+TEST_CASE("a disconnect fails each in-flight request once")
 {
     Client client;
     std::int32_t const first = client.ask(Beat{1});

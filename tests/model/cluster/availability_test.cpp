@@ -38,7 +38,7 @@ TEST_CASE("availability: with ZooKeeper a deletion is over when the topic is gon
     CHECK(kraft.requests[1].took < second);
 }
 
-TEST_CASE("availability: a controller that stands still, or cannot reach ZooKeeper, is none")
+TEST_CASE("availability: a controller that is paused or without ZooKeeper counts as absent")
 {
     AvailabilityResult const paused =
         availability(with_zookeeper, R"({ "at": "30s", "do": "pause", "target": "controller:active",

@@ -25,7 +25,7 @@ std::string chaos(std::string const& verb, std::string const& target, std::strin
 }
 
 // The minimum number of running nodes before the faults are healed.
-std::size_t fewest_at_work(ModelCluster& cluster, std::vector<NodeId> const& of)
+std::size_t fewest_running(ModelCluster& cluster, std::vector<NodeId> const& of)
 {
     std::size_t fewest = of.size();
     cluster.run_until(59, [&] {
@@ -47,7 +47,7 @@ TEST_CASE("chaos can keep its distance from a power loss in the timeline")
         ModelCluster cluster(
             {chaos("crash", "broker:2", budget),
              R"(/timeline=[{"at":"40s","do":"power-loss","target":"broker:1","for":"5s"}])"});
-        return fewest_at_work(cluster, cluster.is.situation().roster.brokers());
+        return fewest_running(cluster, cluster.is.situation().roster.brokers());
     };
     CHECK(fewest_brokers(R"("brokersDown":1)") == 1);
     CHECK(fewest_brokers(R"("brokersDown":1,"avoidTimelineDataLoss":true)") == 2);
@@ -59,31 +59,31 @@ TEST_CASE("chaos that keeps the quorum leaves the majority of the controllers at
         return ModelCluster({controllers(3), chaos("crash", "controllers(1)", budget)});
     };
     ModelCluster kept = crashes(R"("keepQuorum":true)");
-    CHECK(fewest_at_work(kept, kept.is.controllers()) == 2);
+    CHECK(fewest_running(kept, kept.is.controllers()) == 2);
     CHECK(kept.finish().faults_skipped > 0);
     ModelCluster open = crashes(R"("keepQuorum":false)");
-    CHECK(fewest_at_work(open, open.is.controllers()) < 2);
+    CHECK(fewest_running(open, open.is.controllers()) < 2);
 
     ModelCluster five({controllers(5), chaos("pause", "controllers(1)", R"("keepQuorum":true)")});
-    CHECK(fewest_at_work(five, five.is.controllers()) == 3);
+    CHECK(fewest_running(five, five.is.controllers()) == 3);
 }
 
 TEST_CASE("chaos stops no more brokers or controllers at a time than its budget says")
 {
     ModelCluster brokers({chaos("crash", "broker:*(1)", R"("brokersDown":1)")});
-    CHECK(fewest_at_work(brokers, brokers.is.brokers()) == 2);
+    CHECK(fewest_running(brokers, brokers.is.brokers()) == 2);
     CHECK(brokers.finish().faults_skipped > 0);
 
     ModelCluster quorum(
         {controllers(5), chaos("pause", "controllers(1)", R"("controllersDown":1)")});
-    CHECK(fewest_at_work(quorum, quorum.is.controllers()) == 4);
+    CHECK(fewest_running(quorum, quorum.is.controllers()) == 4);
 
     ModelCluster none({chaos("crash", "broker:*(1)", R"("brokersDown":0)")});
-    CHECK(fewest_at_work(none, none.is.brokers()) == 3);
+    CHECK(fewest_running(none, none.is.brokers()) == 3);
     CHECK(none.finish().faults == 0);
 }
 
-TEST_CASE("what somebody else has stopped counts against the budget of brokers")
+TEST_CASE("a broker that the timeline stopped counts against brokersDown")
 {
     ModelCluster cluster({R"(/timeline=[{"at":"5s","do":"crash","target":"broker:3"}])",
                           chaos("crash", "broker:1", R"("brokersDown":1)")});
@@ -113,7 +113,7 @@ TEST_CASE("a budget for each partition lets brokers fail together that share non
     CHECK_FALSE(too_many);
 }
 
-TEST_CASE("power is taken only while somebody in sync remembers everything, if chaos keeps one")
+TEST_CASE("keepInSync allows a power loss only if an in-sync replica keeps all its data")
 {
     std::string const all_at_once = "brokers";
     ModelCluster kept({chaos("power-loss", all_at_once, R"("keepInSync":1)")});

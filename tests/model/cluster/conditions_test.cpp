@@ -47,7 +47,7 @@ bool counts(Condition const& condition, Observation const& fact)
 
 }  // namespace
 
-TEST_CASE("whatever a scenario may name as an event or its field can be waited for")
+TEST_CASE("every simulated event and every event field is valid in a condition")
 {
     Labels where;
     for (Word const& field : known_event_fields())
@@ -57,7 +57,7 @@ TEST_CASE("whatever a scenario may name as an event or its field can be waited f
             CHECK_NOTHROW(Occurrence(EventCondition{std::string{word.name}, where}));
 }
 
-TEST_CASE("an event is what its name says, and where it says")
+TEST_CASE("an event condition matches by name and by its `where` fields")
 {
     CHECK(counts(event("LeaderElected"), election(2)));
     CHECK(counts(event("LeaderElected"), election(2, true)));
@@ -81,7 +81,7 @@ TEST_CASE("an event is what its name says, and where it says")
     CHECK(counts(event("GroupStable"), GroupStateChanged{.to = GroupState::stable}));
 }
 
-TEST_CASE("what is fenced has an unknown outcome, whatever the producer believed")
+TEST_CASE("a fenced transaction has an unknown outcome, even if the producer reports an abort")
 {
     TransactionEnded fenced;
     fenced.outcome = TransactionOutcome::aborted;
@@ -91,7 +91,7 @@ TEST_CASE("what is fenced has an unknown outcome, whatever the producer believed
     CHECK_FALSE(counts(event("TransactionAborted"), fenced));
 }
 
-TEST_CASE("an event that has to come twice makes its condition true each second time")
+TEST_CASE("a condition with a count of 2 becomes true at every second event")
 {
     Condition const twice = event("LeaderElected", {}, 2);
     ConditionState state(twice);
@@ -104,7 +104,7 @@ TEST_CASE("an event that has to come twice makes its condition true each second 
     CHECK(came_true == ". ! . ! . ");
 }
 
-TEST_CASE("what the cluster itself does to a process is an event, too")
+TEST_CASE("a condition can match a process crash")
 {
     Condition const condition = event("ProcessCrashed", {{"broker", "2"}});
     ConditionState state(condition);
@@ -115,7 +115,7 @@ TEST_CASE("what the cluster itself does to a process is an event, too")
     CHECK(state.became_true({}, no_metric));
 }
 
-TEST_CASE("a copy of a condition counts on by itself")
+TEST_CASE("a copy of a condition counts events independently")
 {
     Condition const twice = event("LeaderElected", {}, 2);
     ConditionState one(twice);
@@ -151,7 +151,7 @@ TEST_CASE("a metric makes its condition true when it has been so for long enough
     CHECK_FALSE(became_true_at(123));
 }
 
-TEST_CASE("a metric of the metadata is asked for again only when they may have changed")
+TEST_CASE("a metadata metric is evaluated again only after a metadata change")
 {
     auto const times_asked = [](std::string const& metric) {
         MetricCondition is;
@@ -170,7 +170,7 @@ TEST_CASE("a metric of the metadata is asked for again only when they may have c
     CHECK(times_asked("partition.log-end") == 4);
 }
 
-TEST_CASE("not to have happened is the case without anything happening")
+TEST_CASE("a negated event condition is true until the event occurs")
 {
     Condition const condition{NoneOf{{event("LeaderElected")}}};
     ConditionState state(condition);

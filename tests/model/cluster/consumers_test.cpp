@@ -131,8 +131,7 @@ TEST_CASE("one rebalance is enough for a new topic that matches the pattern of t
     CHECK(assigned == 4);
 }
 
-TEST_CASE(
-    "replicas in another rack have a group of KIP-848 assigned anew, but not in 4.0 (KIP-1101)")
+TEST_CASE("moving a replica to another rack rebalances a KIP-848 group since 4.1 (KIP-1101)")
 {
     for (std::string const version : {"4.0", "4.1"}) {
         CAPTURE(version);
@@ -168,7 +167,7 @@ TEST_CASE("a member that is killed at its work repeats what it has done since it
     }
 }
 
-TEST_CASE("a topic that nobody describes is created when a client asks for it")
+TEST_CASE("an undeclared topic is auto-created when a client requests it")
 {
     ModelCluster cluster({"/cluster/config/auto.create.topics.enable=true",
                           R"(/workloads/stray={ "type": "producer", "topic": "refunds" })",
@@ -180,7 +179,7 @@ TEST_CASE("a topic that nobody describes is created when a client asks for it")
     CHECK(read_by(cluster, "finder[0]") > 5'000);
 }
 
-TEST_CASE("since 4.3 a topic that nobody describes has the controller's replication factor")
+TEST_CASE("since 4.3 an auto-created topic has the controller's replication factor")
 {
     for (std::string const version : {"4.2", "4.3"}) {
         CAPTURE(version);

@@ -13,7 +13,7 @@ using kafka::check::Violation;
 using kafka::test::ModelCluster;
 
 // A leader acknowledges unreplicated records, and its successor serves different ones.
-std::vector<std::string> losing()
+std::vector<std::string> data_loss_settings()
 {
     return {R"(/timeline=[{"at":"8s","do":"partition","between":["broker:1","broker:[2-3]"],
                            "for":"12s"},
@@ -31,21 +31,21 @@ std::vector<std::string> texts_of(std::vector<Violation> const& violations)
     return texts;
 }
 
-TEST_CASE("a violation is known as soon as the event is over that has brought it about")
+TEST_CASE("a violation is visible right after the event that caused it")
 {
-    ModelCluster cluster(losing());
+    ModelCluster cluster(data_loss_settings());
     while (cluster.is.violations().empty() && cluster.is.step()) {
     }
     REQUIRE_FALSE(cluster.is.over());
     CHECK(cluster.is.violations().front().time == cluster.is.now());
 }
 
-TEST_CASE("judges say the same whether they are asked all the time, in the end, or of a copy")
+TEST_CASE("checker results are the same if queried after each event, at the end, or on a copy")
 {
-    ModelCluster asked(losing());
+    ModelCluster asked(data_loss_settings());
     while (asked.is.step())
         static_cast<void>(asked.is.violations());
-    ModelCluster left_alone(losing());
+    ModelCluster left_alone(data_loss_settings());
     left_alone.run_until(8.5);
     ModelCluster copy = left_alone;
 

@@ -56,7 +56,7 @@ TEST_CASE("a process resumes when the last of its pauses has ended")
     CHECK(cluster.is.engine().state(cluster.broker(1)) == sim::ProcessState::running);
 }
 
-TEST_CASE("a link that two steps have cut is whole when both are over, or somebody heals it")
+TEST_CASE("a link that two steps cut is restored when both end, or by a heal")
 {
     ModelCluster cluster;
     Engine& engine = cluster.is.engine();
@@ -84,7 +84,7 @@ TEST_CASE("a link that two steps have cut is whole when both are over, or somebo
     CHECK(engine.network().is_blocked(a, b));
 }
 
-TEST_CASE("who is isolated loses every link, and one way only what it sends")
+TEST_CASE("isolation cuts all links of a node, or only the outgoing ones if asymmetric")
 {
     ModelCluster cluster;
     Engine const& engine = cluster.is.engine();
@@ -98,7 +98,7 @@ TEST_CASE("who is isolated loses every link, and one way only what it sends")
         CHECK(from == engine.host_of(alone.front()));
 }
 
-TEST_CASE("of the sides of a cut all but the largest count as impaired")
+TEST_CASE("all sides of a network partition except the largest count as impaired")
 {
     ModelCluster cluster;
     Roster const& roster = cluster.is.situation().roster;

@@ -14,12 +14,12 @@ namespace odradek::tests::long_logs_test {
 using kafka::test::ModelCluster;
 
 // The run's digest, trace, violations and invariant counts.
-std::string told(std::vector<std::string> const& set, bool is_put_away)
+std::string run_summary(std::vector<std::string> const& set, bool expects_spill)
 {
     ModelCluster cluster(set);
     cluster.listen();
     kafka::RunResult const result = cluster.finish();
-    REQUIRE((cluster.is.state().replicas.back().batches.put_away() != 0) == is_put_away);
+    REQUIRE((cluster.is.state().replicas.back().batches.put_away() != 0) == expects_spill);
     std::string text = result.digest + cluster.story();
     for (kafka::check::Violation const& violation : result.violations)
         text += fmt::format("{} {} {}\n", violation.what, violation.count,
@@ -29,7 +29,7 @@ std::string told(std::vector<std::string> const& set, bool is_put_away)
     return text;
 }
 
-TEST_CASE("a run, its story and its verdicts are the same when nearly all of its logs is put away")
+TEST_CASE("spilling nearly all log entries does not change the digest, trace or violations")
 {
     std::string const late_reader = "/workloads/audit/start=20s";
     for (std::vector<std::string> set : std::vector<std::vector<std::string>>{
@@ -44,24 +44,24 @@ TEST_CASE("a run, its story and its verdicts are the same when nearly all of its
          }) {
         CAPTURE(set.back());
         set.emplace_back("/run/duration=25s");
-        std::string const at_hand = told(set, false);
+        std::string const unspilled = run_summary(set, false);
         test::ShortPacks const short_packs;
-        CHECK(told(set, true) == at_hand);
+        CHECK(run_summary(set, true) == unspilled);
     }
 }
 
-TEST_CASE("a bit that has rotted in a batch that is put away is found in the end")
+TEST_CASE("the final check finds a flipped bit in a spilled batch")
 {
     std::vector<std::string> const set{
         "/run/duration=50s", "/workloads/payments/rate=20/s",
         R"(/timeline=[{"at":"45s","do":"disk-corrupt","target":"broker:2","with":{"bits":5}}])"};
-    std::string const at_hand = told(set, false);
-    CHECK(at_hand.find("is corrupt on broker-2") != std::string::npos);
+    std::string const unspilled = run_summary(set, false);
+    CHECK(unspilled.find("is corrupt on broker-2") != std::string::npos);
     test::ShortPacks const short_packs;
-    CHECK(told(set, true) == at_hand);
+    CHECK(run_summary(set, true) == unspilled);
 }
 
-TEST_CASE("of a log of thousands of batches only the last are at hand")
+TEST_CASE("a log with thousands of batches spills all but the newest")
 {
     ModelCluster cluster({"/workloads/payments/rate=300/s",
                           "/workloads/payments/config/linger.ms=0", "/run/duration=20s"});

@@ -86,7 +86,7 @@ TEST_CASE("controllers wait until every broker is registered with them")
     CHECK(cluster.finish().verdict == RunResult::Verdict::held);
 }
 
-TEST_CASE("a controller that dies in dual write is followed by one that goes on")
+TEST_CASE("dual write continues after a controller failover")
 {
     ModelCluster cluster = migrating(R"(
         { "at": "20s", "do": "migrate", "with": { "step": "controllers" } },
@@ -101,7 +101,7 @@ TEST_CASE("a controller that dies in dual write is followed by one that goes on"
     CHECK(cluster.is.image().topic("later"));
 }
 
-TEST_CASE("a controller that dies in the middle of the copy is followed by one that copies anew")
+TEST_CASE("a controller failover during the metadata copy restarts the copy")
 {
     ModelCluster cluster = migrating(R"({ "at": "20s", "do": "migrate" })");
     cluster.listen();
@@ -124,7 +124,7 @@ TEST_CASE("the ensemble's leader dies while metadata are copied, and its success
     CHECK(cluster.finish().verdict == RunResult::Verdict::held);
 }
 
-TEST_CASE("what is decided while ZooKeeper is away gets there when it is back")
+TEST_CASE("changes made during a ZooKeeper outage are written to it afterwards")
 {
     ModelCluster cluster = migrating(R"(
         { "at": "20s", "do": "migrate", "with": { "step": "controllers", "controllers": 1 } },
@@ -139,7 +139,7 @@ TEST_CASE("what is decided while ZooKeeper is away gets there when it is back")
     CHECK(find_law(result, "log-before-zookeeper").exercised > 0);
 }
 
-TEST_CASE("from dual write a cluster goes back to ZooKeeper with all it was told meanwhile")
+TEST_CASE("a rollback from dual write keeps the changes made during the migration")
 {
     ModelCluster cluster = migrating(R"(
         { "at": "20s", "do": "migrate", "with": { "step": "controllers", "controllers": 1 } },
@@ -154,7 +154,7 @@ TEST_CASE("from dual write a cluster goes back to ZooKeeper with all it was told
     CHECK(cluster.is.image().topic("later"));
 }
 
-TEST_CASE("before anything is copied a cluster goes back, and nobody has to be told")
+TEST_CASE("a rollback before the metadata copy needs no cleanup in ZooKeeper")
 {
     ModelCluster cluster = migrating(R"(
         { "at": "20s", "do": "migrate", "with": { "step": "controllers", "controllers": 1 } },
@@ -165,7 +165,7 @@ TEST_CASE("before anything is copied a cluster goes back, and nobody has to be t
     CHECK(times(cluster.story(), "zookeeper-shell") == 0);
 }
 
-TEST_CASE("once the migration is finalized there is no way back, and whoever asks is told so")
+TEST_CASE("a rollback of a finalized migration is rejected with a notice")
 {
     ModelCluster cluster = migrating(R"(
         { "at": "20s", "do": "migrate" },

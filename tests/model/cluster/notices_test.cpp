@@ -46,7 +46,7 @@ GroupResult group(RunResult const& result, std::string_view name)
     return {};
 }
 
-bool says(std::string const& text, std::string_view part)
+bool check_contains(std::string const& text, std::string_view part)
 {
     CAPTURE(text);
     CAPTURE(std::string{part});
@@ -59,7 +59,7 @@ std::string const billing = R"("type": "consumer-group", "group": "billing", "to
 
 }  // namespace
 
-TEST_CASE("a topic that Kafka does not create leaves the run inconclusive, in Kafka's words")
+TEST_CASE("a failed topic creation makes the run inconclusive and reports Kafka's error")
 {
     std::string const no_third =
         R"(/timeline=[{ "at": "10ms", "do": "crash", "target": "broker:3" }])";
@@ -68,7 +68,7 @@ TEST_CASE("a topic that Kafka does not create leaves the run inconclusive, in Ka
     CHECK(result.verdict == Verdict::inconclusive);
     Notice const notice = find_notice(result, "topic-not-created");
     CHECK(notice.about == "orders");
-    says(notice.what, "topic orders was never created: INVALID_REPLICATION_FACTOR (");
+    check_contains(notice.what, "topic orders was never created: INVALID_REPLICATION_FACTOR (");
 
     RunResult const meant = run_with({no_third, three, R"(/expect={ "allow": [
         { "violation": "topic-not-created", "because": "that is what is looked at" }] })"});
@@ -76,8 +76,7 @@ TEST_CASE("a topic that Kafka does not create leaves the run inconclusive, in Ka
     CHECK(find_notice(meant, "topic-not-created").expected);
 }
 
-TEST_CASE(
-    "a step that Kafka refuses is refused: in the story it is asked for, in the result it says why")
+TEST_CASE("a rejected step is traced as requested, and its notice has Kafka's error")
 {
     ModelCluster cluster({R"(/timeline=[
         { "at": "30s", "do": "add-partitions", "with": { "topic": "orders", "partitions": 1 } },
@@ -91,12 +90,14 @@ TEST_CASE(
         if (notice.name == "step-refused")
             refused.push_back(notice.what);
     REQUIRE(refused.size() == 2);
-    says(refused[0], "the add-partitions step at 30.000000 s was rejected: INVALID_PARTITIONS (");
-    says(refused[1], "the delete-group step at 35.000000 s was rejected: GROUP_ID_NOT_FOUND");
-    says(cluster.story(), "requested");
+    check_contains(refused[0],
+                   "the add-partitions step at 30.000000 s was rejected: INVALID_PARTITIONS (");
+    check_contains(refused[1],
+                   "the delete-group step at 35.000000 s was rejected: GROUP_ID_NOT_FOUND");
+    check_contains(cluster.story(), "requested");
 }
 
-TEST_CASE("a step about somebody who is not there has not happened")
+TEST_CASE("a step without a matching target makes the run inconclusive")
 {
     // The only replica's broker is down, so the partition has no leader.
     RunResult const result = run_with({R"(/topics/orders={ "assignment": { "0": [2] } })",
@@ -106,11 +107,11 @@ TEST_CASE("a step about somebody who is not there has not happened")
     CHECK(result.verdict == Verdict::inconclusive);
     Notice const notice = find_notice(result, "step-met-nobody");
     CHECK(notice.about == "again");
-    says(notice.what,
-         "\"again\" at 25.000000 s found no target: no process matched leader:orders-0");
+    check_contains(notice.what,
+                   "\"again\" at 25.000000 s found no target: no process matched leader:orders-0");
 }
 
-TEST_CASE("a group that cannot have a coordinator has received nothing, and nobody calls that ok")
+TEST_CASE("a group without a coordinator is reported as having received nothing")
 {
     std::string const no_coordinator = R"(/cluster/config/offsets.topic.replication.factor=3)";
     std::string const two = R"(/cluster/brokers={ "count": 2 })";
@@ -122,15 +123,15 @@ TEST_CASE("a group that cannot have a coordinator has received nothing, and nobo
                           "final": ["lag-zero"] })"});
     Notice const notice = find_notice(result, "nothing-received");
     CHECK(notice.about == "billing");
-    says(notice.what, "group billing received none of ");
-    says(notice.what, "no coordinator because topic __consumer_offsets does not exist");
+    check_contains(notice.what, "group billing received none of ");
+    check_contains(notice.what, "no coordinator because topic __consumer_offsets does not exist");
     CHECK(receipt(result, "billing").received == 0);
     CHECK_FALSE(find_expectation(result, "lag-zero")->held);
     for (ExpectationResult const& one : result.expectations)
         CHECK(one.held == (one.name != "lag-zero"));  // It was required.
 }
 
-TEST_CASE("what a reader never got is counted by its reason: what was there before it began")
+TEST_CASE("records written before a reader starts count as missed by its offset reset")
 {
     RunResult const result = run_with({R"(/workloads/late={ "type": "reader", "topics": ["orders"],
                                      "start": "25s" })"});
@@ -140,11 +141,11 @@ TEST_CASE("what a reader never got is counted by its reason: what was there befo
     CHECK(late.missed.at(Why::reset) > 1900);
     CHECK(late.missed.at(Why::reset) < 2100);
     CHECK(late.received + late.missed.at(Why::reset) == late.acknowledged);
-    says(find_notice(result, "not-received").what, "auto.offset.reset=latest");
+    check_contains(find_notice(result, "not-received").what, "auto.offset.reset=latest");
     CHECK(result.verdict == Verdict::held);
 }
 
-TEST_CASE("lag is against what a group has committed, as Kafka's tool counts it")
+TEST_CASE("lag is measured from the committed offset, as in Kafka's tool")
 {
     // The consumer processes records immediately, but commits only every 20 s.
     RunResult const result = run_with({"/workloads/billing={ " + billing +
@@ -160,7 +161,7 @@ TEST_CASE("lag is against what a group has committed, as Kafka's tool counts it"
     CHECK(billed.repeated == 0);
 }
 
-TEST_CASE("records are counted, not offsets: what compaction has taken nobody has worked on")
+TEST_CASE("compacted records do not count as processed")
 {
     RunResult const result =
         run_with({R"(/run/duration=90s)", R"(/cluster/config={ "log.cleaner.backoff.ms": 1000 })",
@@ -177,7 +178,7 @@ TEST_CASE("records are counted, not offsets: what compaction has taken nobody ha
     CHECK(receipt_of_group.missed.at(Why::compacted) > 2000);
 }
 
-TEST_CASE("each delivery guarantee by what it did: lost at most once, repeated at least once")
+TEST_CASE("after a kill, at-most-once loses records and at-least-once repeats them")
 {
     auto const with_pattern = [](std::string const& pattern) {
         return group(run_with({R"(/run={ "duration": "30s", "settle": "20s" })",
@@ -199,7 +200,7 @@ TEST_CASE("each delivery guarantee by what it did: lost at most once, repeated a
     CHECK(at_least.delivery.repeated == at_least.repeated);
 }
 
-TEST_CASE("what was sent and has no outcome when the run ends is a sum of its own")
+TEST_CASE("records that are still pending at the end are counted separately")
 {
     RunResult const result =
         run_with({R"(/workloads/payments={ "type": "producer", "topic": "orders", "rate": "2000/s",
@@ -215,29 +216,29 @@ TEST_CASE("what was sent and has no outcome when the run ends is a sum of its ow
         CHECK(client.records_sent == client.records_acknowledged + client.records_failed +
                                          client.records_unknown + client.records_unsettled);
     }
-    says(find_notice(result, "no-outcome").what,
-         "had neither succeeded nor failed when the run ended");
+    check_contains(find_notice(result, "no-outcome").what,
+                   "had neither succeeded nor failed when the run ended");
 }
 
-TEST_CASE("a producer without a single acknowledged record has tried nothing, and says why")
+TEST_CASE("a producer without any acknowledgement gets a notice with the error")
 {
     RunResult const result = run_with({R"(/topics/orders/config={ "cleanup.policy": "compact" })",
                                        R"(/expect={ "allow": [{ "violation": "nothing-acknowledged",
                                                            "because": "that is looked at" }] })"});
-    says(find_notice(result, "nothing-acknowledged").what, "INVALID_RECORD");
+    check_contains(find_notice(result, "nothing-acknowledged").what, "INVALID_RECORD");
 }
 
-TEST_CASE("servers that give up because of their disks are counted, and say what the disk said")
+TEST_CASE("a halt after a disk error is counted, and its notice has the error")
 {
     RunResult const result = run_with(
         {R"(/timeline=[{ "at": "20s", "do": "disk-full", "target": "broker:2", "for": "10s" }])"});
     CHECK(result.process_halts > 0);
     Notice const notice = find_notice(result, "server-halted");
     CHECK(notice.about == "broker-2");
-    says(notice.what, "no space left");
+    check_contains(notice.what, "no space left");
 }
 
-TEST_CASE("each key in order: more partitions break it, and a scenario that asks for it is told")
+TEST_CASE("each key in order: adding partitions breaks it, which is a violation only on request")
 {
     // One member is behind in the old partition when the other one begins in the new ones.
     std::vector<std::string> set{
@@ -253,7 +254,7 @@ TEST_CASE("each key in order: more partitions break it, and a scenario that asks
                         "with": { "topic": "orders", "partitions": 4 } }])"};
     RunResult const told = run_with(set);
     CHECK(told.verdict == Verdict::held);
-    says(find_notice(told, "key-order").what, "which was sent earlier with the same key");
+    check_contains(find_notice(told, "key-order").what, "which was sent earlier with the same key");
     set.emplace_back(R"(/expect={ "invariants": ["all", "key-order"] })");
     RunResult const judged = run_with(set);
     CHECK(judged.verdict == Verdict::violated);
@@ -271,10 +272,10 @@ TEST_CASE("a key that its producer sends to several partitions is seen to lose i
                "config": { "partitioner.ignore.keys": true, "batch.size": 1000 } })",
                   "/workloads/billing={ " + billing + R"(, "members": 2, "processing": "100ms",
                "config": { "auto.offset.reset": "earliest", "max.poll.records": 5 } })"});
-    says(find_notice(told, "key-order").what, "which was sent earlier with the same key");
+    check_contains(find_notice(told, "key-order").what, "which was sent earlier with the same key");
 }
 
-TEST_CASE("a reset that puts a group behind records of a new partition is seen")
+TEST_CASE("an offset reset that skips records of a new partition is detected")
 {
     auto const with_reset = [](std::string const& reset) {
         return run_with(

@@ -45,8 +45,7 @@ TEST_CASE("outages: a partition whose leader dies has none until its session is 
     CHECK(found.faults.front().first.ns == 20'000'000'000);
 }
 
-TEST_CASE(
-    "outages: a follower that dies is waited for, and the partition has a leader all the time")
+TEST_CASE("outages: a follower crash blocks writes, but the partition keeps its leader")
 {
     OutageResult const orders =
         of_orders(after(R"({ "at": "20s", "do": "crash", "target": "broker:3", "for": "15s" })"));
@@ -56,7 +55,7 @@ TEST_CASE(
     CHECK(orders.under_min_isr.count == 0);  // Two of three are enough.
 }
 
-TEST_CASE("outages: with fewer in sync than min.insync.replicas nobody writes, and it is led")
+TEST_CASE("outages: below min.insync.replicas a partition has a leader but is unwritable")
 {
     OutageResult const orders = of_orders(after(
         R"({ "at": "20s", "do": "crash", "target": ["broker:2", "broker:3"], "for": "30s" })"));
@@ -65,7 +64,7 @@ TEST_CASE("outages: with fewer in sync than min.insync.replicas nobody writes, a
     CHECK(longest(orders.unwritable) > 29.0);
 }
 
-TEST_CASE("outages: a leader that nobody reaches is none for who writes")
+TEST_CASE("outages: an isolated leader makes its partition unwritable")
 {
     OutageResult const orders =
         of_orders(after(R"({ "at": "20s", "do": "isolate", "target": "broker:1", "for": "20s" })"));
@@ -73,7 +72,7 @@ TEST_CASE("outages: a leader that nobody reaches is none for who writes")
     CHECK(longest(orders.unwritable) < 12.0);
 }
 
-TEST_CASE("outages: a rolling restart in good order costs next to nothing, each time")
+TEST_CASE("outages: a clean rolling restart causes only brief outages")
 {
     AvailabilityResult const found =
         after(R"({ "at": "10s", "do": "rolling-restart", "target": "brokers" })");
@@ -91,7 +90,7 @@ TEST_CASE("outages: a quiet cluster has none, and neither have its start and its
     CHECK(found.without_leader == sim::Duration{});
 }
 
-TEST_CASE("outages: bounds of their metrics hold where nothing happened, and see what did")
+TEST_CASE("outages: a bound on an outage metric fails only for an outage in its window")
 {
     auto const held = [](std::string const& timeline, std::string const& bound) {
         ModelCluster cluster({"/timeline=[" + timeline + "]", "/expect/metrics=[" + bound + "]"});

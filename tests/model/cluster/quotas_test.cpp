@@ -95,7 +95,7 @@ TEST_CASE("a quota lets through what a real broker was measured to let through")
 }
 
 // Within two minutes, Kafka 4.1.2 accepted 6,184 records from one producer, and 7,327 from eight.
-TEST_CASE("producers that share a quota get as much more than it as from a real broker")
+TEST_CASE("producers that share a quota exceed it by as much as on a real broker")
 {
     auto const taken_from = [](int producers) {
         ModelCluster cluster(
@@ -139,7 +139,7 @@ TEST_CASE("clients with the same client.id share its quota, those with a default
     CHECK(sent(by_default, "other[0]") < 75 * megabyte);
 }
 
-TEST_CASE("of several quotas the one that says most about the client counts")
+TEST_CASE("the quota with the highest precedence applies")
 {
     // The quota with precedence allows 1 MB/s, and the others a tenth of that.
     for (std::string const quotas :
@@ -162,7 +162,7 @@ TEST_CASE("of several quotas the one that says most about the client counts")
     }
 }
 
-TEST_CASE("a quota counts from when brokers hear of it, and until it is taken away")
+TEST_CASE("a dynamic quota applies from its creation until its deletion")
 {
     ModelCluster cluster(with_greedy({R"(/timeline=[
         {"at": "20s", "do": "config",
@@ -201,7 +201,7 @@ TEST_CASE("a consumer is given no more than its quota, and all of it in the end"
 }
 
 // Closing a connection discards its remaining throttle time.
-TEST_CASE("a client that always connects anew gets beyond its quota, and the judges tell")
+TEST_CASE("a client that keeps reconnecting exceeds its quota, which the checker reports")
 {
     RunResult const result =
         ModelCluster(
@@ -227,7 +227,7 @@ TEST_CASE("with ZooKeeper brokers hold clients to their quotas, too")
           "producer_byte_rate of user ANONYMOUS client-id greedy");
 }
 
-TEST_CASE("a client has no more of a broker's threads than its share, where threads take time")
+TEST_CASE("request_percentage throttles a client if the broker has a machine model")
 {
     auto const run = [](std::string const& quotas) {
         return ModelCluster({"/run/duration=30s", "/cluster/brokers/machine={}",

@@ -20,32 +20,31 @@ struct Outcome {
     std::uint64_t events{0};
 };
 
-Outcome outcome_of(std::vector<std::string> const& set, bool reckons, std::uint64_t seed = 7)
+Outcome outcome_of(std::vector<std::string> const& set, bool fast_forwards, std::uint64_t seed = 7)
 {
     Outcome outcome;
     ModelCluster cluster(set, seed);
-    cluster.is.allow_reckoning(reckons);
+    cluster.is.allow_reckoning(fast_forwards);
     cluster.is.listen_to_facts([&](kafka::check::Fact const& fact) { outcome.digest.see(fact); });
     outcome.events = cluster.finish().events;
     outcome.latencies = cluster.producer().statistics().latency;
     return outcome;
 }
 
-TEST_CASE(
-    "under chaos a cluster whose idle fetches are reckoned comes to the same, in fewer events")
+TEST_CASE("under chaos, fast-forwarding idle fetches gives the same outcome in fewer events")
 {
     std::vector<std::string> const set{"/workloads/payments/rate=20/m", "/run/duration=40s",
                                        R"(/chaos={"profile":"moderate","until":"35s"})"};
     for (std::uint64_t seed = 1; seed <= 8; ++seed) {
         CAPTURE(seed);
-        Outcome const reckoned = outcome_of(set, true, seed);
-        Outcome const made = outcome_of(set, false, seed);
-        CHECK(reckoned.digest == made.digest);
-        CHECK(reckoned.events < made.events);
+        Outcome const fast = outcome_of(set, true, seed);
+        Outcome const stepwise = outcome_of(set, false, seed);
+        CHECK(fast.digest == stepwise.digest);
+        CHECK(fast.events < stepwise.events);
     }
 }
 
-TEST_CASE("a follower that is paused past its socket timeout goes on alike, whatever was parked")
+TEST_CASE("fast-forwarding is exact for a follower that is paused past its socket timeout")
 {
     for (int at_ms = 20'000; at_ms <= 22'500; at_ms += 500) {
         CAPTURE(at_ms);
@@ -101,8 +100,7 @@ TEST_CASE("runs of equal records make the same batches and latencies as single r
     }
 }
 
-TEST_CASE(
-    "a consumer that remembers whom it reads from fetches as one that looks at every partition")
+TEST_CASE("caching a consumer's fetch targets does not change the outcome")
 {
     std::string const of = "/workloads/audit/";
     for (std::vector<std::string> set : std::vector<std::vector<std::string>>{
@@ -133,7 +131,7 @@ std::vector<std::string> lingering(std::string const& timeline)
             "/timeline=" + timeline};
 }
 
-TEST_CASE("a producer that is killed has sent all that was due before, woken for it or not")
+TEST_CASE("a killed producer counts all records that were due, even without a wake-up")
 {
     for (char const* const timeline : {
              R"([{"at":"10s","do":"kill-client","target":"clients","for":"1m"}])",
@@ -167,7 +165,7 @@ TEST_CASE("a record bears the time that its producer's clock showed when it was 
     CHECK(wrong == 0);
 }
 
-TEST_CASE("the outcome digest is another one when an acknowledgement comes a moment later")
+TEST_CASE("the outcome digest changes if an acknowledgement is slightly later")
 {
     std::vector<std::string> set{"/workloads/payments/records=1", "/run/duration=10s"};
     Outcome const one = outcome_of(set, true);
@@ -177,7 +175,7 @@ TEST_CASE("the outcome digest is another one when an acknowledgement comes a mom
     CHECK(one.digest.text() != later.digest.text());
 }
 
-TEST_CASE("where nothing is to be healed, what is parked stays so when the run begins to settle")
+TEST_CASE("parked fetches stay parked in the settle phase if there is no fault to heal")
 {
     ModelCluster cluster({"/workloads/payments/records=5", "/run/duration=20s"});
     REQUIRE_FALSE(cluster.run_until(19, [] { return false; }));

@@ -36,35 +36,35 @@ struct Outcome {
     std::uint64_t events{0};
 };
 
-Outcome outcome_of(Settings const& settings, bool reckons, std::uint64_t seed = 7)
+Outcome outcome_of(Settings const& settings, bool fast_forwards, std::uint64_t seed = 7)
 {
     Outcome outcome;
     ModelCluster cluster(with(settings), seed);
-    cluster.is.allow_reckoning(reckons);
+    cluster.is.allow_reckoning(fast_forwards);
     cluster.is.allow_parking(false);
     cluster.is.listen_to_facts([&](kafka::check::Fact const& fact) { outcome.digest.see(fact); });
     outcome.events = cluster.finish().events;
     return outcome;
 }
 
-bool misses_nothing(Settings const& settings, std::uint64_t seed = 7)
+bool fast_forward_is_exact(Settings const& settings, std::uint64_t seed = 7)
 {
     return outcome_of(settings, true, seed).digest == outcome_of(settings, false, seed).digest;
 }
 
-TEST_CASE("where nothing is reckoned, each record that only joins a batch has an event")
+TEST_CASE("without fast-forwarding, even a record that only joins a batch has an event")
 {
     Settings const lingering{"records=1000", "config/batch.size=1000000", "config/linger.ms=9000"};
-    Outcome const reckoned = outcome_of(lingering, true);
-    Outcome const made = outcome_of(lingering, false);
-    CHECK(made.events > reckoned.events + 990);
-    CHECK(made.digest == reckoned.digest);
+    Outcome const fast = outcome_of(lingering, true);
+    Outcome const stepwise = outcome_of(lingering, false);
+    CHECK(stepwise.events > fast.events + 990);
+    CHECK(stepwise.digest == fast.digest);
 }
 
-TEST_CASE("producers that wake at one moment keep their turns when each record has an event")
+TEST_CASE("simultaneous producers keep their order with and without fast-forwarding")
 {
-    CHECK(misses_nothing({"count=4", "records=500", "config/linger.ms=25",
-                          R"(/network={"default":{"latency":"100us"}})"}));
+    CHECK(fast_forward_is_exact({"count=4", "records=500", "config/linger.ms=25",
+                                 R"(/network={"default":{"latency":"100us"}})"}));
 }
 
 TEST_CASE("a record that cannot be sent fails at its delivery timeout, though nothing else happens")
@@ -73,7 +73,7 @@ TEST_CASE("a record that cannot be sent fails at its delivery timeout, though no
     Settings const cut_off{
         "rate=1/s", "config/request.timeout.ms=1000", "config/delivery.timeout.ms=2000",
         R"(/timeline=[{"at":"6500ms","do":"isolate","target":"clients","for":"12s"}])"};
-    CHECK(misses_nothing(cut_off));
+    CHECK(fast_forward_is_exact(cut_off));
     Settings seldom = cut_off;
     seldom.front() = "rate=12/m";  // At 5 s, 10 s and 15 s.
     ModelCluster cluster(with(seldom));
@@ -85,28 +85,29 @@ TEST_CASE("a record that cannot be sent fails at its delivery timeout, though no
 
 TEST_CASE("a transaction ends with its last record, though nothing of it can be sent yet")
 {
-    CHECK(misses_nothing({"rate=unlimited", "records=600", R"(transactions={"records":200})",
-                          "config/transactional.id=t", "config/batch.size=300"}));
+    CHECK(fast_forward_is_exact({"rate=unlimited", "records=600", R"(transactions={"records":200})",
+                                 "config/transactional.id=t", "config/batch.size=300"}));
 }
 
 TEST_CASE("a batch is sent when it is full, also where a step of the clock has made records larger")
 {
-    CHECK(misses_nothing({"rate=3000/s", "value/size=30", "records=3000", "config/linger.ms=700",
-                          R"(/timeline=[{"at":"5500ms","do":"clock","target":"clients",
+    CHECK(fast_forward_is_exact({"rate=3000/s", "value/size=30", "records=3000",
+                                 "config/linger.ms=700",
+                                 R"(/timeline=[{"at":"5500ms","do":"clock","target":"clients",
                                          "with":{"skew":"1m"},"for":"1s"}])"}));
 }
 
-TEST_CASE("the partitioner learns that a broker takes nothing when the first batch waits for it")
+TEST_CASE("a broker's partitioner availability timeout starts with its first waiting batch")
 {
-    CHECK(misses_nothing(
+    CHECK(fast_forward_is_exact(
         {std::string(six_partitions), "rate=20/s", "value/size=1500", "config/batch.size=0",
          "config/partitioner.availability.timeout.ms=100",
          R"(/timeline=[{"at":"6s","do":"isolate","target":"broker:1","for":"12s"}])"}));
 }
 
-TEST_CASE("send() throws at once for a record that is too large, though nobody is reached")
+TEST_CASE("send() throws at once for an oversized record, even if no broker is reachable")
 {
-    CHECK(misses_nothing(
+    CHECK(fast_forward_is_exact(
         {R"(value/size={"dist":"uniform","min":10,"max":1500})", "config/max.request.size=1000",
          "config/batch.size=2000", "config/request.timeout.ms=1000",
          R"(/timeline=[{"at":"6s","do":"isolate","target":"clients","for":"12s"}])"}));
@@ -165,15 +166,14 @@ Settings drawn_producer(sim::Words& words)
     return settings;
 }
 
-TEST_CASE("whatever a producer is like, and whatever goes wrong, an event for each record adds "
-          "nothing")
+TEST_CASE("fast-forwarding keeps the outcome for random producer settings and faults")
 {
     for (std::uint64_t seed = 1; seed <= 60; ++seed) {
         sim::Words words(seed);
         Settings const settings = drawn_producer(words);
         CAPTURE(seed);
         CAPTURE(sim::print(settings));
-        CHECK(misses_nothing(settings, seed));
+        CHECK(fast_forward_is_exact(settings, seed));
     }
 }
 

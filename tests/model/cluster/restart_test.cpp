@@ -106,7 +106,7 @@ TEST_CASE("rolling-restart: all brokers, each when the one before it is back in 
     CHECK(cluster.finish().verdict == RunResult::Verdict::held);
 }
 
-TEST_CASE("what comes after a rolling restart comes when the last server is back")
+TEST_CASE("a step after a rolling restart waits until the last server is back")
 {
     ModelCluster cluster = with_steps(
         R"({ "at": "20s", "do": "rolling-restart", "id": "round", "target": ["broker:2", "broker:3"] },
@@ -117,7 +117,7 @@ TEST_CASE("what comes after a rolling restart comes when the last server is back
     CHECK(servers_down(cluster) == 0);
 }
 
-TEST_CASE("a rolling restart that is not over in time says who was left")
+TEST_CASE("an unfinished rolling restart reports the server that it is waiting for")
 {
     ModelCluster cluster(
         {R"(/run/duration=25s)", R"(/timeline=[{ "at": "20s", "do": "rolling-restart" }])"});
@@ -129,7 +129,7 @@ TEST_CASE("a rolling restart that is not over in time says who was left")
           std::string::npos);
 }
 
-TEST_CASE("controllers are restarted in order, too: the next one waits until it knows everything")
+TEST_CASE("a rolling restart of controllers stops only one at a time")
 {
     ModelCluster cluster(
         {R"(/cluster/controllers={"mode":"kraft","count":3})",

@@ -44,7 +44,7 @@ TEST_CASE("a minority and the majority of one step complement each other")
     }
 }
 
-TEST_CASE("some of many are drawn for each step, and never one of them twice")
+TEST_CASE("a random selector draws distinct nodes, independently for each step")
 {
     ModelCluster cluster({R"(/cluster/brokers={ "count": 9 })"});
     std::vector<Nodes> drawn;
@@ -59,7 +59,7 @@ TEST_CASE("some of many are drawn for each step, and never one of them twice")
     CHECK(drawn.size() > 5);
 }
 
-TEST_CASE("who was meant is written down by name, and all of a kind by the word for them")
+TEST_CASE("nodes convert back to a selector, with a collective name for all of one role")
 {
     ModelCluster cluster({R"(/cluster/controllers={ "mode": "kraft", "count": 3 })"});
     Situation const now = cluster.is.situation();
@@ -74,7 +74,7 @@ TEST_CASE("who was meant is written down by name, and all of a kind by the word 
     CHECK(written(all) == "controllers, brokers");
 }
 
-TEST_CASE("servers of another kind are meant and written down like controllers")
+TEST_CASE("ZooKeeper servers convert to and from selectors")
 {
     ModelCluster cluster;
     Roster roster;

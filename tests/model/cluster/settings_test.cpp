@@ -5,7 +5,7 @@
 
 namespace odradek::kafka::test {
 
-TEST_CASE("the last rate that was set counts, and when its time is over the one before does")
+TEST_CASE("the latest rate override applies, and removing it restores the previous one")
 {
     ProducerWorkload producer;
     producer.rate = Rate{100, sim::Duration{1}};

@@ -8,7 +8,7 @@
 
 namespace odradek::kafka::test {
 
-TEST_CASE("the end of a fault says who is back, and after what")
+TEST_CASE("the trace of a fault's end names the recovered nodes")
 {
     ModelCluster cluster({R"(/timeline=[
         {"at":"10s","do":"crash","target":"broker:2","for":"2s"},
@@ -22,24 +22,26 @@ TEST_CASE("the end of a fault says who is back, and after what")
     CHECK(cluster.story().find("the network of broker-1 is restored") != std::string::npos);
 }
 
-TEST_CASE("what came of a deed is known, and marked where only the story needs it")
+TEST_CASE("an action's effects are traced, and minor ones are hidden from explanations")
 {
     ModelCluster cluster({R"(/timeline=[{"at":"20s","do":"power-loss","target":"broker:1"},
                                         {"at":"21s","do":"crash","target":"broker:2"}])"});
-    auto const is_told = [](sim::Note const& note) { return !note.plain || !note.plain->empty(); };
+    auto const is_explained = [](sim::Note const& note) {
+        return !note.plain || !note.plain->empty();
+    };
 
     REQUIRE(cluster.run_until(30, [&] { return cluster.is.deeds().size() == 1; }));
-    std::string told;
-    std::string untold;
+    std::string explained;
+    std::string trace_only;
     for (sim::Note const& note : cluster.is.deed_notes())
-        (is_told(note) ? told : untold) += note.line + "\n";
-    CHECK(told.find(".log: ") != std::string::npos);
-    CHECK(told.find("index: ") == std::string::npos);
-    CHECK(untold.find("index: ") != std::string::npos);
+        (is_explained(note) ? explained : trace_only) += note.line + "\n";
+    CHECK(explained.find(".log: ") != std::string::npos);
+    CHECK(explained.find("index: ") == std::string::npos);
+    CHECK(trace_only.find("index: ") != std::string::npos);
 
     REQUIRE(cluster.run_until(30, [&] { return cluster.is.deeds().size() == 2; }));
     REQUIRE(cluster.is.deed_notes().size() == 1);
-    CHECK_FALSE(is_told(cluster.is.deed_notes().front()));
+    CHECK_FALSE(is_explained(cluster.is.deed_notes().front()));
 }
 
 }  // namespace odradek::kafka::test

@@ -31,7 +31,7 @@ std::string patched(std::string bytes, std::size_t at, std::int64_t value, int s
     return bytes.replace(at, number.size(), number);
 }
 
-std::string sealed(std::string const& bytes)
+std::string with_valid_crc(std::string const& bytes)
 {
     return patched(bytes, crc_at, crc32c(bytes.substr(attributes_at)), 4);
 }
@@ -50,7 +50,7 @@ std::string framed(Codec codec, std::string const& body, int count, std::int64_t
     put_i16(bytes, 1);
     put_i32(bytes, INT32_MAX - 1);
     put_i32(bytes, count);
-    return sealed(bytes + body);
+    return with_valid_crc(bytes + body);
 }
 
 std::string four_records(int step = 1)
@@ -135,7 +135,7 @@ TEST_CASE("client batch: only the offset and the leader epoch change")
 TEST_CASE("client batch: invalid batches get Kafka's error codes")
 {
     auto const with = [](std::size_t at, std::int64_t value, int size) {
-        return parse(sealed(patched(sample(), at, value, size))).error;
+        return parse(with_valid_crc(patched(sample(), at, value, size))).error;
     };
     CHECK(parse("").error == Error::invalid_record);
     CHECK(parse(sample().substr(0, 70)).error == Error::invalid_record);
@@ -158,7 +158,7 @@ TEST_CASE("client batch: invalid batches get Kafka's error codes")
 
 TEST_CASE("client batch: the maximum timestamp, offset deltas and trailing bytes are corrected")
 {
-    for (std::string const& bytes : {sealed(patched(sample(), max_timestamp_at, -1, 8)),
+    for (std::string const& bytes : {with_valid_crc(patched(sample(), max_timestamp_at, -1, 8)),
                                      framed(Codec::none, four_records(0), 4), sample() + "rest"})
         CHECK(bytes_of(logged(bytes)) == bytes_of(logged(sample())));
 }
@@ -302,7 +302,8 @@ TEST_CASE("client batch: a mutated batch is either rejected or fully usable")
         bool const legacy = bytes[magic_at] < 2;
         for (auto changes = 1 + random() % 3; changes != 0; --changes)
             bytes[random() % bytes.size()] = static_cast<char>(random());
-        bytes = legacy ? patched(bytes, 12, crc32_ieee(bytes.substr(magic_at)), 4) : sealed(bytes);
+        bytes = legacy ? patched(bytes, 12, crc32_ieee(bytes.substr(magic_at)), 4)
+                       : with_valid_crc(bytes);
         if (round % 16 == 0)
             bytes.resize(random() % bytes.size());
         ClientBatch const parsed = parse(bytes, legacy ? 2 : 13);

@@ -4,8 +4,7 @@
 
 namespace odradek::kafka::explain {
 
-TEST_CASE(
-    "a piece of state comes from who changed it last, and from the last who spoke of it since")
+TEST_CASE("state is attributed to its last change and to the last step that noticed it since")
 {
     Matter const orders{Matter::Kind::partition, "orders-0", {}};
     Provenance provenance;
@@ -18,7 +17,7 @@ TEST_CASE(
     CHECK(provenance.of(orders) == std::vector<Provenance::Step>{9});
 }
 
-TEST_CASE("a fact comes from the first decision of its process that is not committed yet")
+TEST_CASE("a committed change is attributed to the oldest uncommitted decision of its process")
 {
     Matter const orders{Matter::Kind::partition, "orders-0", {}};
     sim::Subject const decided = subject(Matter::Kind::partition, "orders-0");

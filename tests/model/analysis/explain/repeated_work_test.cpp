@@ -8,7 +8,7 @@
 
 namespace odradek::kafka::explain {
 
-TEST_CASE("work done twice: the last commit, the kill and who began again where are named")
+TEST_CASE("work done twice: the explanation names the last commit, the kill and the resumption")
 {
     test::ModelCluster cluster(
         {R"(/run={"duration":"30s","settle":"20s"})",

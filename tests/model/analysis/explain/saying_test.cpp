@@ -6,7 +6,7 @@ namespace odradek::kafka::explain {
 
 using Kind = Matter::Kind;
 
-TEST_CASE("a learner is told the plain sentence, or the line where there is no other")
+TEST_CASE("an explanation uses the beginner's text, or the trace line if there is none")
 {
     sim::Note note = note_on(Kind::partition, "orders-0", "lead from epoch 3 on");
     CHECK(saying_of(note).words == "orders-0: lead from epoch 3 on");
@@ -16,7 +16,7 @@ TEST_CASE("a learner is told the plain sentence, or the line where there is no o
     CHECK(saying_of(note).words.empty());
 }
 
-TEST_CASE("where the headline names a partition, a saying goes on behind its name")
+TEST_CASE("the heading of an explanation covers only a leading partition or group name")
 {
     Saying const line = saying_of(note_on(Kind::partition, "orders-0", "high watermark 3 -> 5"));
     CHECK(line.words.substr(line.heading) == "high watermark 3 -> 5");
@@ -29,7 +29,7 @@ TEST_CASE("where the headline names a partition, a saying goes on behind its nam
     CHECK(saying_of(whole).heading == 0);
 }
 
-TEST_CASE("what a decision is about is asked for by its partition, group, id or process")
+TEST_CASE("an explanation lists its subjects, so that it can be filtered by them")
 {
     sim::Note note = note_on(Kind::group, "billing", "epoch 3");
     note.decides = decided(Kind::registration, "broker-1");

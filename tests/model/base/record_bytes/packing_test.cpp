@@ -19,7 +19,7 @@ std::string bytes_of(BatchRef const& batch)
     return bytes + sim::print(batch);
 }
 
-TEST_CASE("a batch that was put away is the same to the byte, whichever came before it")
+TEST_CASE("packing and unpacking preserves a batch's bytes, whichever batch precedes it")
 {
     std::vector<BatchRef> kinds;
     for (kafka::test::MadeBatch const& made : kafka::test::batches_of_all_kinds())

@@ -78,7 +78,7 @@ struct Member : test::Bench {
 
 }  // namespace
 
-TEST_CASE("broker: it serves when its cluster says that its metadata is as new as the others'")
+TEST_CASE("broker: it serves requests only after it has caught up and recovered")
 {
     Member member;
     CHECK_FALSE(member.broker.serves());
@@ -88,7 +88,7 @@ TEST_CASE("broker: it serves when its cluster says that its metadata is as new a
     CHECK(member.produced() == Error::unknown_topic_or_partition);
 }
 
-TEST_CASE("broker: it leads what new metadata gives it, from that moment on")
+TEST_CASE("broker: it accepts writes as soon as the metadata makes it the leader")
 {
     Member member;
     member.recover();
@@ -98,7 +98,7 @@ TEST_CASE("broker: it leads what new metadata gives it, from that moment on")
     CHECK(member.broker.replicas().partition(orders_0)->log().end() == Offset{1});
 }
 
-TEST_CASE("broker: among many changes of others it finds its replica that comes, and one that goes")
+TEST_CASE("broker: it finds its added and removed replicas in a large metadata delta")
 {
     Member member;
     member.recover();
@@ -144,7 +144,7 @@ TEST_CASE("broker: it has stopped when its logs are flushed, and answers nobody 
     CHECK(member.broker.stopped());
 }
 
-TEST_CASE("broker: a log directory that fails is told to its process once, the last one ends it")
+TEST_CASE("broker: a failed log directory is reported once, and losing the last is fatal")
 {
     Member member(ConfigMap{{"log.dirs", "/a,/b"}});
     member.recover();

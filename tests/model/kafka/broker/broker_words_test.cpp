@@ -23,8 +23,7 @@ ProcessNames names()
 
 }  // namespace
 
-TEST_CASE("broker's words: a state of its lifecycle is Kafka's in the story, and a sentence for "
-          "learners")
+TEST_CASE("broker's words: a lifecycle change has Kafka's state names and a beginner's text")
 {
     sim::Note const note = words_of(words::BrokerStep::caught_up, names());
     CHECK(note.line == "caught up with the metadata log: STARTING -> RECOVERY");

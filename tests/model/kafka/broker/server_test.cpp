@@ -59,7 +59,7 @@ FetchRequest fetch(TopicPartition partition)
 
 }  // namespace
 
-TEST_CASE("server: a controller ends the connection of who takes it for a broker")
+TEST_CASE("server: a controller closes the connection on a request meant for a broker")
 {
     ControllerAlone node;
     std::int32_t const request = node.ask(MetadataRequest{});

@@ -8,7 +8,7 @@ namespace odradek::tests::topic_words_test {
 
 using namespace odradek::kafka;
 
-TEST_CASE("topic's words: a new topic is told with its partitions, and each with its brokers")
+TEST_CASE("topic's words: a creation lists the partitions and their brokers")
 {
     sim::Who const nobody;
     CHECK(words_of(words::TopicDecided{"orders", 1, 3}, nobody).plain ==
@@ -20,7 +20,7 @@ TEST_CASE("topic's words: a new topic is told with its partitions, and each with
     CHECK(placed.decides == subject(Matter::Kind::partition, "orders-0"));
 }
 
-TEST_CASE("topic's words: who may not create a topic is told why")
+TEST_CASE("topic's words: a rejected creation has its reason")
 {
     sim::Who const nobody;
     CHECK(words_of(

@@ -21,6 +21,7 @@ inline Partitions of(std::initializer_list<std::int32_t> numbers)
     return partitions;
 }
 
+// The subscription and settings that a member sends in a heartbeat.
 struct Wish {
     std::optional<Duration> rebalance_timeout{60_s};
     std::optional<std::vector<std::string>> topics{};
@@ -62,6 +63,7 @@ struct ConsumerGroupBench : GroupBench {
         request.owned = std::move(owned);
         return request;
     }
+    // Sends the heartbeat, completes the resulting writes, and returns the response.
     Response tell(ConsumerGroupHeartbeatRequest const& request)
     {
         std::int32_t const asked = ask(request);

@@ -14,7 +14,7 @@ using test::wish_of;
 using Members = test::ConsumerGroupBench;
 using Response = ConsumerGroupHeartbeatResponse;
 
-TEST_CASE("a classic group goes over to KIP-848 with the first such member")
+TEST_CASE("a classic group is upgraded when the first KIP-848 member joins")
 {
     Members members;
     auto const [leader, follower] = members.GroupBench::two_stable();
@@ -45,7 +45,7 @@ TEST_CASE("a classic group goes over to KIP-848 with the first such member")
     CHECK(members.reply<SyncGroupResponse>(synced).error == Error::none);
 }
 
-TEST_CASE("a classic member that was put out is taken back with all that it holds")
+TEST_CASE("an evicted classic member can rejoin while it still owns partitions")
 {
     Members members;
     members.join("a");
@@ -56,14 +56,14 @@ TEST_CASE("a classic member that was put out is taken back with all that it hold
         members.replicate();
         return members.reply<JoinGroupResponse>(asked).error;
     };
-    SUBCASE("and may commit it")
+    SUBCASE("and may commit offsets")
     {
         CHECK(join() == Error::none);
         std::int32_t const commits = members.commit("b", members.group().member("b")->has.epoch, 7);
         members.replicate();
         CHECK(members.reply<OffsetCommitResponse>(commits).partitions.at(0).error == Error::none);
     }
-    SUBCASE("unless it must give it up first")
+    SUBCASE("unless a switch requires it to revoke them first")
     {
         members.switches.forgotten_member_owns_nothing = true;
         CHECK(join() == Error::unknown_member_id);
@@ -72,7 +72,7 @@ TEST_CASE("a classic member that was put out is taken back with all that it hold
     }
 }
 
-TEST_CASE("a classic member is told nothing of a group that is not replicated yet")
+TEST_CASE("a classic heartbeat response waits until the group state is replicated")
 {
     Members members;
     members.join("a");
@@ -86,12 +86,12 @@ TEST_CASE("a classic member is told nothing of a group that is not replicated ye
     CHECK(members.reply<HeartbeatResponse>(beats).error == Error::rebalance_in_progress);
 }
 
-TEST_CASE("with the last member of KIP-848 a group goes back to the classic protocol")
+TEST_CASE("a group is downgraded to classic when the last KIP-848 member leaves")
 {
     Members members;
     auto const [leader, follower] = members.GroupBench::two_stable();
     REQUIRE(members.join("c").error == Error::none);
-    SUBCASE("and its members come together")
+    SUBCASE("and its members rebalance")
     {
         CHECK(members.beat("c", leave_group_epoch).error == Error::none);
         CHECK(members.find() == nullptr);
@@ -126,7 +126,7 @@ TEST_CASE("since 4.3 a classic member cannot join a KIP-848 group if migration i
     CHECK(join({4, 3}, false) == Error::inconsistent_group_protocol);
 }
 
-TEST_CASE("an empty group speaks the protocol of whoever comes first")
+TEST_CASE("an empty group adopts the protocol of its first member")
 {
     Members members;
     REQUIRE(members.join("a").error == Error::none);

@@ -20,10 +20,11 @@ struct CoordinatorBench : Bench, CoordinatorBroker {
     BrokerConfig config = resolve_broker_config(default_version, {});
     ProtocolSwitches switches;
     SmallImage metadata;
+    // Appends that replicate() has not completed yet, each with its ticket.
     std::vector<std::pair<std::uint64_t, BatchRef>> unanswered;
     std::vector<BatchRef> log;
     std::int32_t next_request{1};
-    Env here;
+    Env here;  // Backs the reference in the context that at() returns.
 
     CoordinatorContext at()
     {

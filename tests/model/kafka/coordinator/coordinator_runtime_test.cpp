@@ -118,7 +118,7 @@ struct Counting : test::CoordinatorBench<Counter> {
 
 }  // namespace
 
-TEST_CASE("what a coordinator decides counts at once, is written in one batch, and told later")
+TEST_CASE("changes apply at once, share a batch, and are acknowledged after replication")
 {
     Counting names;
     std::int32_t const first = names.count("a");
@@ -131,7 +131,7 @@ TEST_CASE("what a coordinator decides counts at once, is written in one batch, a
     CHECK(names.counted(second) == 2);
 }
 
-TEST_CASE("what the log of a coordinator refuses was never decided")
+TEST_CASE("a change is rolled back if its append fails")
 {
     Counting names;
     names.count("a");
@@ -146,7 +146,7 @@ TEST_CASE("what the log of a coordinator refuses was never decided")
     CHECK(names.counted(next) == 2);
 }
 
-TEST_CASE("who coordinates next goes on where the log ends, and whoever still waits is sent there")
+TEST_CASE("a failover replays the log, and pending requests get NOT_COORDINATOR")
 {
     Counting names;
     names.count("a");
@@ -159,7 +159,7 @@ TEST_CASE("who coordinates next goes on where the log ends, and whoever still wa
     CHECK(names.counted(next) == 2);
 }
 
-TEST_CASE("while a coordinator reads its log, and when it leads no more, it says so")
+TEST_CASE("a coordinator rejects requests while loading and after resigning")
 {
     Counting names;
     names.coordinator.on_election(names.at(), 0, Epoch{4});

@@ -123,7 +123,7 @@ TEST_CASE("voters are added and removed while nodes lose power")
     });
 }
 
-TEST_CASE("a voter that has lost its disk is another one, and votes no more")
+TEST_CASE("a voter that loses its disk gets a new directory ID and is no longer a voter")
 {
     sweep({{3, 0}}, 3, [](QuorumWorld::Options const& options) {
         Warm world(dynamic(options));

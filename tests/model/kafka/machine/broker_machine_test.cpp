@@ -99,7 +99,7 @@ std::vector<Message> requests(int count, bool same_partition)
 }  // namespace
 
 // Measured where broker and producer shared two virtual cores with others.
-TEST_CASE("a connection whose requests hold one record gets one through in 0.35 ms, within 20 %")
+TEST_CASE("a single-record produce request takes 0.35 ms, within 20 %")
 {
     Server shared;
     shared.spec.speed_thousandths = 570;
@@ -181,8 +181,7 @@ TEST_CASE("a broker that was started anew is slow for a minute")
     CHECK(takes(Instant{} + 71_s) == warm);
 }
 
-TEST_CASE(
-    "requests that come while the only handler stands in a slow write wait for as many writes")
+TEST_CASE("requests queued behind a blocked handler each wait for one more slow write")
 {
     Server one;
     one.threads.num_io_threads = 1;

@@ -58,7 +58,7 @@ TEST_CASE("nine of ten pauses on four cores last 22 ms at most, half of them 11 
     CHECK(all.back() >= 25_ms);
 }
 
-TEST_CASE("who allows longer pauses has fewer")
+TEST_CASE("a higher pause target gives fewer pauses")
 {
     MachineSpec patient = machine(1);
     patient.max_pause = 200_ms;
@@ -74,7 +74,7 @@ TEST_CASE("nobody notices the pauses of ZGC, and there are none without a collec
     CHECK(pauses(modern, 130).empty());
 }
 
-TEST_CASE("pauses that are set by hand come as they are said, whatever the traffic")
+TEST_CASE("explicitly configured pauses do not depend on the traffic")
 {
     MachineSpec spec = machine(1);
     spec.pauses = GcPauses{200_ms, 10_s};

@@ -101,7 +101,7 @@ TEST_CASE("a follower's fetch waits for an append to what it asks for, a consume
     CHECK(server.take(Instant{} + 1_ms, 3, follower) >= appended);
 }
 
-TEST_CASE("a fetcher that stands in a write holds the log, and the next append waits")
+TEST_CASE("a fetcher blocked in a write holds the log's lock, so the next append waits")
 {
     Server server;
     Instant const done = server.append({}, fetched({0}, 1'000));
@@ -118,7 +118,7 @@ TEST_CASE("with more fetchers partitions are appended to side by side")
     CHECK(side_by_side * 3 < one_by_one * 2);
 }
 
-TEST_CASE("who has records for a fetch looks them up first; an empty answer leaves sooner")
+TEST_CASE("a fetch response with records costs handler time, and an empty one does not")
 {
     Server server;
     Message const empty{FetchResponse{}};
@@ -130,7 +130,7 @@ TEST_CASE("who has records for a fetch looks them up first; an empty answer leav
     CHECK(server.machine.use({}).threads[1].busy > handlers);
 }
 
-TEST_CASE("who moves more than a socket's buffer holds sleeps in between")
+TEST_CASE("a response larger than the socket buffer takes longer to send")
 {
     Server kernel;
     Server small;
@@ -141,7 +141,7 @@ TEST_CASE("who moves more than a socket's buffer holds sleeps in between")
           kernel.answer({}, 1, records, 10 * megabyte) + 2_ms);
 }
 
-TEST_CASE("bytes that come from the disk hold up whoever has the same network thread")
+TEST_CASE("a disk read delays the other connections of its network thread")
 {
     Server server;
     server.machine.loads({}, Instant{} + 30_ms);

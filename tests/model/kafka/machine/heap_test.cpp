@@ -67,7 +67,7 @@ TEST_CASE("the fuller the heap, the more often garbage is collected")
     CHECK(collections(240 * megabyte) < collections(250 * megabyte));
 }
 
-TEST_CASE("a collection puts off what was being worked on")
+TEST_CASE("a garbage collection delays requests in progress")
 {
     Server collects;
     Server never;
@@ -80,7 +80,7 @@ TEST_CASE("a collection puts off what was being worked on")
     CHECK(second(collects) > second(never) + 5_ms);
 }
 
-TEST_CASE("what has no room side by side waits until all that lives has been moved together")
+TEST_CASE("an allocation without contiguous space waits for a compacting collection")
 {
     Server server;
     server.machine.keep(150 * megabyte);
@@ -90,7 +90,7 @@ TEST_CASE("what has no room side by side waits until all that lives has been mov
     CHECK(server.machine.out_of_memory() == 0);
 }
 
-TEST_CASE("who finds no room takes a network thread with it; the process and the others live on")
+TEST_CASE("running out of memory blocks one network thread, and the others continue")
 {
     Server server;
     server.machine.keep(187 * megabyte);
@@ -109,7 +109,7 @@ TEST_CASE("who finds no room takes a network thread with it; the process and the
     CHECK(server.take(Instant{} + 20_s, 1, 1'000) < Instant{} + 21_s);
 }
 
-TEST_CASE("requests that are done take no room")
+TEST_CASE("completed requests release their memory")
 {
     Server server;
     server.machine.keep(150 * megabyte);
@@ -122,7 +122,7 @@ TEST_CASE("requests that are done take no room")
     CHECK(server.machine.out_of_memory() != 0);
 }
 
-TEST_CASE("what comes in slowly takes its room from its first byte on")
+TEST_CASE("a slowly arriving request occupies the heap from its first byte")
 {
     Server server;
     server.machine.keep(150 * megabyte);
@@ -139,7 +139,7 @@ TEST_CASE("what comes in slowly takes its room from its first byte on")
     CHECK(limited.machine.out_of_memory() == 0);
 }
 
-TEST_CASE("more handlers help from the moment on in which a broker has them")
+TEST_CASE("added request handlers take effect immediately")
 {
     auto const last = [](std::int32_t handlers) {
         Server server;
@@ -155,7 +155,7 @@ TEST_CASE("more handlers help from the moment on in which a broker has them")
     CHECK(last(2) < last(1));
 }
 
-TEST_CASE("a network thread that is no more leaves its connections to be closed")
+TEST_CASE("removing a network thread closes its connections")
 {
     Server server;
     for (std::uint32_t connection = 1; connection <= 6; ++connection)

@@ -165,7 +165,7 @@ TEST_CASE("a producer on the brokers' laptop shares its cores with them")
     CHECK(together > beside * 0.2);
 }
 
-TEST_CASE("who compresses with gzip sends as fast as that goes, whatever rate a workload asks for")
+TEST_CASE("gzip compression limits a producer's throughput")
 {
     Load load = linkedin(1);
     load.rate = "5000000/s";

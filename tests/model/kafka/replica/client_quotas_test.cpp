@@ -31,7 +31,7 @@ struct Quota {
 
 }  // namespace
 
-TEST_CASE("who has used less than a quota may send ten windows' worth at once")
+TEST_CASE("an idle client may send a burst of ten windows' quota")
 {
     Quota quota;
     CHECK(quota.record(5'000) == Duration{});

@@ -32,7 +32,7 @@ TEST_CASE("a partition is found in the slot that it was put into last, however m
         REQUIRE(index.find(partition) == slot);
 }
 
-TEST_CASE("a partition that was just looked for is found where it has gone since")
+TEST_CASE("an update invalidates the cached result of the last lookup")
 {
     SlotIndex index;
     TopicPartition const orders{TopicId{1}, 0};

@@ -24,15 +24,15 @@ ServiceBench::ServiceBench()
 {
     self = service_node;
     service.on_start(env(), out);
-    carry();
+    apply_effects();
 }
 
-void ServiceBench::carry()
+void ServiceBench::apply_effects()
 {
     for (;;) {
         for (sim::Wish const& wish : out.wishes())
             if (wish.kind == sim::WishKind::reply || wish.kind == sim::WishKind::tell)
-                said_.emplace_back(wish.request, out.messages()[wish.index]);
+                outbox_.emplace_back(wish.request, out.messages()[wish.index]);
         carry_out();
         if (flushes.empty())
             return;
@@ -44,7 +44,7 @@ void ServiceBench::carry()
 void ServiceBench::ask(RequestId request, Message const& message)
 {
     service.on_request(env(), request, message, out);
-    carry();
+    apply_effects();
 }
 
 void ServiceBench::change(zookeeper::Operation operation)
@@ -73,12 +73,12 @@ void ServiceBench::pass(Timer timer)
     now = std::max(now, timers.at(timer));
     timers.erase(timer);
     service.on_timer(env(), timer, out);
-    carry();
+    apply_effects();
 }
 
-std::vector<std::pair<RequestId, Message>> ServiceBench::take_said()
+std::vector<std::pair<RequestId, Message>> ServiceBench::take_sent()
 {
-    return std::exchange(said_, {});
+    return std::exchange(outbox_, {});
 }
 
 // -- The broker -----------------------------------------------------------------------------------
@@ -144,10 +144,10 @@ bool KafkaServerBench::step()
             zookeeper.ask({connection_, 0, request.correlation, Bench::self}, request.message);
             any = true;
         }
-    for (auto& [request, message] : zookeeper.take_said())
+    for (auto& [request, message] : zookeeper.take_sent())
         if (request.connection == connection_ && connected_) {
-            if (heard_as)
-                heard_as(message);
+            if (rewrite_response)
+                rewrite_response(message);
             server.on_channel(
                 env(), {ChannelEvent::Kind::response, peer, request.correlation, &message}, out);
             any = true;

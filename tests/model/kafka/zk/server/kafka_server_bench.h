@@ -22,7 +22,7 @@ struct ServiceBench : Bench {
     void ask(RequestId request, Message const& message);
     void pass(Timer timer);
     // The messages that it has sent since the last call, in order.
-    std::vector<std::pair<RequestId, Message>> take_said();
+    std::vector<std::pair<RequestId, Message>> take_sent();
     // These act as another client, whose session never expires.
     void write(std::string const& path, zookeeper::ContentsRef const& data);
     void remove(std::string path);
@@ -31,10 +31,10 @@ struct ServiceBench : Bench {
     zookeeper::Server service;
 
 private:
-    void carry();
+    void apply_effects();
     void change(zookeeper::Operation operation);
     std::int32_t xid_{0};
-    std::vector<std::pair<RequestId, Message>> said_;
+    std::vector<std::pair<RequestId, Message>> outbox_;
 };
 
 struct KafkaServerBench : Bench {
@@ -76,7 +76,7 @@ struct KafkaServerBench : Bench {
     }
 
     // Rewrites ZooKeeper's messages to the broker, to simulate bugs in ZooKeeper.
-    std::function<void(Message&)> heard_as{};
+    std::function<void(Message&)> rewrite_response{};
 
     Options options;
     ServiceBench zookeeper;

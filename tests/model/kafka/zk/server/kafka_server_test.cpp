@@ -69,7 +69,7 @@ struct Cluster : KafkaServerBench {
 }  // namespace
 
 // -- Lifecycle ------------------------------------------------------------------------------------
-TEST_CASE("server: it registers when its logs are open; what made its znode is its broker epoch")
+TEST_CASE("server: it registers after opening its logs; the znode's czxid is its broker epoch")
 {
     KafkaServerBench broker;
     std::int32_t const early = broker.ask(MetadataRequest{});
@@ -110,7 +110,7 @@ TEST_CASE("server: when its session has expired it goes on leading, and register
     CHECK(broker.produce() == Error::none);
 }
 
-TEST_CASE("server: it asks the controller three times, five seconds apart, and then it stops")
+TEST_CASE("server: it tries a controlled shutdown three times, 5 s apart, and then stops")
 {
     Cluster broker;
     broker.introduce();
@@ -136,7 +136,7 @@ TEST_CASE("stops-without-zookeeper off: a broker does not stop while ZooKeeper i
 }
 
 // -- Controller requests --------------------------------------------------------------------------
-TEST_CASE("server: its logs are configured as ZooKeeper has it, and by change nodes from then on")
+TEST_CASE("server: it reads topic configurations from ZooKeeper and follows their changes")
 {
     Cluster broker;
     broker.write("/config/topics/orders", ConfigEntityZNode{{{"segment.bytes", "5000000"}}});
@@ -175,7 +175,7 @@ TEST_CASE("server: a leader epoch that it has is refused, and so is an older one
     CHECK_FALSE(broker.partition(orders_0)->is_leader());
 }
 
-TEST_CASE("server: nobody to follow, no new epoch: it may be told again")
+TEST_CASE("server: LeaderAndIsr with an unknown leader keeps the epoch, so a retry succeeds")
 {
     Cluster broker;
     CHECK(broker.follow(0) == Error::none);
@@ -196,7 +196,7 @@ TEST_CASE("server: another topic of the same name is refused until the old one i
     CHECK(broker.tell(anew) == Error::none);
 }
 
-TEST_CASE("control-names-broker-epoch off: a broker obeys what was said to its former life")
+TEST_CASE("control-names-broker-epoch off: a broker applies a request with a stale epoch")
 {
     for (bool const rule : {true, false}) {
         Cluster broker([&](ProtocolSwitches& rules) { rules.control_names_broker_epoch = rule; });
@@ -208,7 +208,7 @@ TEST_CASE("control-names-broker-epoch off: a broker obeys what was said to its f
     }
 }
 
-TEST_CASE("later-broker-epoch-accepted off: what a broker is told too early is lost")
+TEST_CASE("later-broker-epoch-accepted off: a request with a newer broker epoch is rejected")
 {
     for (bool const rule : {true, false}) {
         Cluster broker([&](ProtocolSwitches& rules) { rules.later_broker_epoch_accepted = rule; });
@@ -257,7 +257,7 @@ TEST_CASE("stop-replica-in-same-epoch off: a replica stays when a reassignment i
     }
 }
 
-TEST_CASE("server: a log is not made while ZooKeeper is away; what is there goes on")
+TEST_CASE("server: without ZooKeeper, new logs wait and existing ones accept writes")
 {
     Cluster broker;
     REQUIRE(broker.lead(0) == Error::none);
@@ -274,12 +274,12 @@ TEST_CASE("server: a log is not made while ZooKeeper is away; what is there goes
     CHECK(broker.partition({TopicId{2}, 0}) != nullptr);
 }
 
-TEST_CASE("epoch-taken-with-log off: an epoch without a log is never told again")
+TEST_CASE("epoch-taken-with-log off: LeaderAndIsr cannot be retried if log creation failed")
 {
     for (bool const rule : {true, false}) {
         Cluster broker([&](ProtocolSwitches& rules) { rules.epoch_taken_with_log = rule; });
         // The session ends while the topic's configuration is read.
-        broker.heard_as = [](Message& message) {
+        broker.rewrite_response = [](Message& message) {
             if (!holds_alternative<zookeeper::ClientResponse>(message))
                 return;
             zookeeper::ClientResponse said = get<zookeeper::ClientResponse>(message);
@@ -287,7 +287,7 @@ TEST_CASE("epoch-taken-with-log off: an epoch without a log is never told again"
             message = said;
         };
         CHECK(broker.lead(0) == Error::none);
-        broker.heard_as = {};
+        broker.rewrite_response = {};
         CHECK(broker.partition(orders_0) == nullptr);
         CHECK(broker.lead(0) == (rule ? Error::none : Error::stale_controller_epoch));
         CHECK((broker.partition(orders_0) != nullptr) == rule);
@@ -304,7 +304,7 @@ TEST_CASE("registers-over-former-session off: a broker runs, and is not register
         broker.cut();
         broker.pass(40_s);
         int answers = 0;
-        broker.heard_as = [&](Message& message) {
+        broker.rewrite_response = [&](Message& message) {
             if (!holds_alternative<zookeeper::ClientResponse>(message))
                 return;
             zookeeper::ClientResponse said = get<zookeeper::ClientResponse>(message);
@@ -326,7 +326,7 @@ TEST_CASE("registers-over-former-session off: a broker runs, and is not register
 }
 
 // -- Metadata -------------------------------------------------------------------------------------
-TEST_CASE("server: clients are told what the controller has said last")
+TEST_CASE("server: Metadata responses reflect the last UpdateMetadata")
 {
     Cluster broker;
     LeaderAndIsrRequest const led = broker.leadership("orders", orders, 0, broker.self, 0);
@@ -342,7 +342,7 @@ TEST_CASE("server: clients are told what the controller has said last")
     CHECK(broker.answer(question).topics.at(0).error == Error::unknown_topic_or_partition);
 }
 
-TEST_CASE("server: brokers that know the same share it, whatever they were told on their way")
+TEST_CASE("server: brokers with equal metadata share one image, whatever the update order")
 {
     Cluster one;
     Cluster two;

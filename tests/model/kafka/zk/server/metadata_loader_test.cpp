@@ -41,7 +41,7 @@ TEST_CASE("readers see a transaction of the metadata log whole, when it has ende
     CHECK(log.loader.image().topic("orders"));
 }
 
-TEST_CASE("what an aborted transaction of the metadata log has changed was never there (KIP-868)")
+TEST_CASE("an aborted metadata transaction has no visible effect (KIP-868)")
 {
     Loading log;
     log.commit({TopicRecord{"before", TopicId{1}}});

@@ -37,7 +37,7 @@ std::vector<BrokerMetadata> without_racks(std::int32_t count)
 
 }  // namespace
 
-TEST_CASE("zookeeper: replicas go round the brokers, and followers one further in each round")
+TEST_CASE("zookeeper: assignment is round-robin, and followers shift by one in each round")
 {
     CHECK(assign(without_racks(5), 10) == "012 123 234 340 401 023 134 240 301 412");
 }
@@ -50,8 +50,7 @@ TEST_CASE("zookeeper: each replica is in a rack of its own as far as there are r
     CHECK(assign(brokers, 7) == "031 315 154 542 420 203 042");
 }
 
-TEST_CASE(
-    "zookeeper: partitions that are added begin where its first one has, and shift no further")
+TEST_CASE("zookeeper: added partitions keep the topic's start index and follower shift")
 {
     CHECK(assign(without_racks(5), 4, {}, {0, 6}) == "123 234 340 401");
 }

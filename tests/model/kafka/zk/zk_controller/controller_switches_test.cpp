@@ -77,11 +77,11 @@ TEST_CASE("controller-writes-fenced: what a deposed controller writes is refused
                     [&] { return world.controller() != 0 && world.controller() != zombie; });
         world.tell(zombie, proposal(world, 1, {1, 2}, 0));
         world.run_for(2_s);
-        CHECK((world.said("orders", 0) == "leader 1 epoch 0 isr [1, 2, 3]") == on);
+        CHECK((world.state_text("orders", 0) == "leader 1 epoch 0 isr [1, 2, 3]") == on);
     }
 }
 
-TEST_CASE("brokers-told-before-leaders: a new controller first says who is there")
+TEST_CASE("brokers-told-before-leaders: a new controller sends UpdateMetadata first")
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
@@ -94,13 +94,13 @@ TEST_CASE("brokers-told-before-leaders: a new controller first says who is there
         world.create_topic("orders", {{1, 2, 3}});
         world.settle();
         for (int i = 1; i <= 3; ++i)
-            world.broker(i).told.clear();
+            world.broker(i).received.clear();
         depose(world);
-        CHECK(world.broker(1).told.front() == (on ? "UpdateMetadata 0" : "LeaderAndIsr 1"));
+        CHECK(world.broker(1).received.front() == (on ? "UpdateMetadata 0" : "LeaderAndIsr 1"));
     }
 }
 
-TEST_CASE("former-reassignments-forgotten: who is elected again does not repeat what it once did")
+TEST_CASE("former-reassignments-forgotten: a re-elected controller drops old reassignments")
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
@@ -137,7 +137,7 @@ TEST_CASE("quick-restart-noticed: a broker that is back at once is told what it 
     }
 }
 
-TEST_CASE("leaving-broker-told: who shuts down hears who leads after it")
+TEST_CASE("leaving-broker-told: a broker that shuts down learns the new leader")
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
@@ -152,7 +152,7 @@ TEST_CASE("leaving-broker-told: who shuts down hears who leads after it")
     }
 }
 
-TEST_CASE("every-death-told: a broker without partitions is missed, too")
+TEST_CASE("every-death-told: the failure of a broker without partitions is propagated")
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
@@ -163,7 +163,7 @@ TEST_CASE("every-death-told: a broker without partitions is missed, too")
     }
 }
 
-TEST_CASE("raised-epoch-remembered: clients hear of the epoch that replicas are in")
+TEST_CASE("raised-epoch-remembered: UpdateMetadata has the bumped leader epoch")
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
@@ -175,8 +175,9 @@ TEST_CASE("raised-epoch-remembered: clients hear of the epoch that replicas are 
         world.ask_controller(move);
         world.until("replicas are in the next epoch",
                     [&] { return world.broker(1).hosted.at(orders_0).leader_epoch == Epoch{1}; });
-        std::size_t const heard = world.broker(1).told.size();
-        world.until("everybody hears of it", [&] { return world.broker(1).told.size() > heard; });
+        std::size_t const heard = world.broker(1).received.size();
+        world.until("everybody hears of it",
+                    [&] { return world.broker(1).received.size() > heard; });
         CHECK(world.broker(1).metadata.at(orders_0).leader_epoch == Epoch{on ? 1 : 0});
     }
 }

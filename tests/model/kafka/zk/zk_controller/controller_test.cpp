@@ -30,7 +30,7 @@ int another_than(int one, int other = 0)
 
 }  // namespace
 
-TEST_CASE("one broker is elected controller, and the others hear who")
+TEST_CASE("one broker is elected controller, and all brokers learn its ID")
 {
     ControllerWorld world;
     int const controller = world.controller();
@@ -50,8 +50,8 @@ TEST_CASE("a new topic is led by its first replicas, and every broker hears so")
         return has_metadata_of(world, 1, 3) && has_metadata_of(world, 2, 3) &&
                has_metadata_of(world, 3, 3);
     });
-    CHECK(world.said("orders", 0) == "leader 1 epoch 0 isr [1, 2, 3]");
-    CHECK(world.said("orders", 2) == "leader 3 epoch 0 isr [3, 1, 2]");
+    CHECK(world.state_text("orders", 0) == "leader 1 epoch 0 isr [1, 2, 3]");
+    CHECK(world.state_text("orders", 2) == "leader 3 epoch 0 isr [3, 1, 2]");
     CHECK(world.broker(2).hosted.size() == 3);
     CHECK(world.broker(2).hosted.at({TopicId{1}, 1}).is_new);
 
@@ -63,11 +63,11 @@ TEST_CASE("a new topic is led by its first replicas, and every broker hears so")
                       .path = "/brokers/topics/orders",
                       .data = znode(more)}});
         world.until("all have the fourth", [&] { return has_metadata_of(world, 3, 4); });
-        CHECK(world.said("orders", 3) == "leader 2 epoch 0 isr [2, 1]");
+        CHECK(world.state_text("orders", 3) == "leader 2 epoch 0 isr [2, 1]");
     }
 }
 
-TEST_CASE("what a dead broker led is led by the next in sync, and it leaves the ISRs but the last")
+TEST_CASE("a dead broker loses its leaderships and leaves each ISR, unless it is the last")
 {
     ControllerWorld world;
     world.create_topic("orders", on_all);
@@ -99,7 +99,7 @@ TEST_CASE("what a dead broker led is led by the next in sync, and it leaves the 
     }
 }
 
-TEST_CASE("a broker that is back before it was missed is taken for gone, then for new")
+TEST_CASE("a quick broker restart is handled as a failure followed by a startup")
 {
     ControllerWorld world;
     int const bounces = another_than(world.controller());
@@ -135,7 +135,7 @@ TEST_CASE("when the controller dies another one is elected, and goes on from wha
     CHECK(world.state("orders", dead - 1)->leader_epoch == Epoch{2});
 }
 
-TEST_CASE("a controller that was deposed without hearing it writes nothing any more")
+TEST_CASE("an isolated, deposed controller resigns without overwriting newer state")
 {
     ControllerWorld world;
     world.create_topic("orders", on_all);
@@ -148,7 +148,7 @@ TEST_CASE("a controller that was deposed without hearing it writes nothing any m
                 [&] { return world.controller() != 0 && world.controller() != deposed; });
     world.settle();
     CHECK(world.broker(deposed).controller.is_active());
-    std::string const before = world.said("orders", 0);
+    std::string const before = world.state_text("orders", 0);
     world.heal(deposed);
     world.until("it has resigned", [&] { return !world.broker(deposed).controller.is_active(); });
     world.settle();

@@ -29,7 +29,7 @@ ControlledBroker::ControlledBroker(BrokerId id, NodeId ensemble, ControllerConfi
 void ControlledBroker::on_start(Env const& env, Out& out)
 {
     zookeeper.start(env, out);
-    act(env, out);
+    handle_zookeeper_events(env, out);
 }
 
 void ControlledBroker::register_broker(Env const& env, Out& out)
@@ -58,7 +58,7 @@ void ControlledBroker::register_broker(Env const& env, Out& out)
     controller.start(env, epoch, zookeeper, out);
 }
 
-void ControlledBroker::act(Env const& env, Out& out)
+void ControlledBroker::handle_zookeeper_events(Env const& env, Out& out)
 {
     for (auto events = zookeeper.take_events(); !events.empty(); events = zookeeper.take_events())
         for (zookeeper::Client::Event const& event : events) {
@@ -81,27 +81,27 @@ void ControlledBroker::on_channel(Env const& env, ChannelEvent const& event, Out
         zookeeper.on_channel(env, event, out);
     } else if (event.channel() == Channel::control) {
         controller.on_channel(env, event, zookeeper, out);
-    } else if (event.kind == ChannelEvent::Kind::connected && question_) {
-        out.send(event.peer, 1, *std::exchange(question_, {}));
+    } else if (event.kind == ChannelEvent::Kind::connected && pending_request_) {
+        out.send(event.peer, 1, *std::exchange(pending_request_, {}));
     } else if (event.kind == ChannelEvent::Kind::response) {
         answers.push_back(*event.message);
         out.close(event.peer);
     }
-    act(env, out);
+    handle_zookeeper_events(env, out);
 }
 
 void ControlledBroker::on_request(Env const& env, RequestId request, Message const& message,
                                   Out& out)
 {
     if (auto const* leaders = get_if<LeaderAndIsrRequest>(&message))
-        obey(request, *leaders, out);
+        apply_request(request, *leaders, out);
     else if (auto const* update = get_if<UpdateMetadataRequest>(&message))
-        obey(request, *update, out);
+        apply_request(request, *update, out);
     else if (auto const* stop = get_if<StopReplicaRequest>(&message))
-        obey(request, *stop, out);
+        apply_request(request, *stop, out);
     else
         controller.on_request(env, request, message, zookeeper, out);
-    act(env, out);
+    handle_zookeeper_events(env, out);
 }
 
 void ControlledBroker::on_timer(Env const& env, Timer timer, Out& out)
@@ -112,7 +112,7 @@ void ControlledBroker::on_timer(Env const& env, Timer timer, Out& out)
         zookeeper.on_timer(env, timer, out);
     else
         controller.on_timer(env, timer, zookeeper, out);
-    act(env, out);
+    handle_zookeeper_events(env, out);
 }
 
 void ControlledBroker::on_shutdown(Env const& env, Out& out)
@@ -125,16 +125,17 @@ void ControlledBroker::on_shutdown(Env const& env, Out& out)
 void ControlledBroker::write(Env const& env, std::vector<Operation> operations, Out& out)
 {
     zookeeper.submit(env, std::move(operations), out);
-    act(env, out);
+    handle_zookeeper_events(env, out);
 }
 
 void ControlledBroker::ask(Env const&, NodeId node, Message message, Out& out)
 {
-    question_ = std::move(message);
+    pending_request_ = std::move(message);
     out.connect({node, static_cast<std::uint8_t>(Channel::client)});
 }
 
-void ControlledBroker::obey(RequestId request, LeaderAndIsrRequest const& message, Out& out)
+void ControlledBroker::apply_request(RequestId request, LeaderAndIsrRequest const& message,
+                                     Out& out)
 {
     LeaderAndIsrResponse response;
     for (LeaderAndIsrPartition const& partition : message.partitions) {
@@ -143,11 +144,11 @@ void ControlledBroker::obey(RequestId request, LeaderAndIsrRequest const& messag
                                                                 ? Error::kafka_storage_error
                                                                 : Error::none});
     }
-    told.push_back("LeaderAndIsr " + std::to_string(message.partitions.size()));
+    received.push_back("LeaderAndIsr " + std::to_string(message.partitions.size()));
     out.reply(request, response);
 }
 
-void ControlledBroker::obey(RequestId request, StopReplicaRequest const& message, Out& out)
+void ControlledBroker::apply_request(RequestId request, StopReplicaRequest const& message, Out& out)
 {
     StopReplicaResponse response;
     bool deletes = false;
@@ -160,12 +161,13 @@ void ControlledBroker::obey(RequestId request, StopReplicaRequest const& message
         response.partitions.push_back(
             {partition.partition, fails ? Error::kafka_storage_error : Error::none});
     }
-    told.push_back((deletes ? "StopReplica and delete " : "StopReplica ") +
-                   std::to_string(message.partitions.size()));
+    received.push_back((deletes ? "StopReplica and delete " : "StopReplica ") +
+                       std::to_string(message.partitions.size()));
     out.reply(request, response);
 }
 
-void ControlledBroker::obey(RequestId request, UpdateMetadataRequest const& message, Out& out)
+void ControlledBroker::apply_request(RequestId request, UpdateMetadataRequest const& message,
+                                     Out& out)
 {
     live = message.update->brokers;
     for (UpdateMetadataPartition const& partition : message.update->partitions)
@@ -173,7 +175,7 @@ void ControlledBroker::obey(RequestId request, UpdateMetadataRequest const& mess
             metadata.erase(partition.partition);
         else
             metadata[partition.partition] = partition;
-    told.push_back("UpdateMetadata " + std::to_string(message.update->partitions.size()));
+    received.push_back("UpdateMetadata " + std::to_string(message.update->partitions.size()));
     out.reply(request, UpdateMetadataResponse{});
 }
 
@@ -273,7 +275,7 @@ int ControllerWorld::controller() const
     return its.is_active() && !its.image().brokers().empty() ? owner->broker.value : 0;
 }
 
-std::string ControllerWorld::said(std::string const& topic, int partition) const
+std::string ControllerWorld::state_text(std::string const& topic, int partition) const
 {
     TopicPartitionStateZNode const* const is = state(topic, partition);
     if (is == nullptr)
@@ -312,7 +314,7 @@ void ControllerWorld::write_by(int i, std::vector<Operation> operations)
     engine.call(id(i), "write", [&](ControllerNode& node, Env const& env, Out& out) {
         std::get<ControlledBroker>(node.is).write(env, std::move(operations), out);
     });
-    look();
+    record_event();
 }
 
 void ControllerWorld::tell(int i, Message message)
@@ -320,7 +322,7 @@ void ControllerWorld::tell(int i, Message message)
     engine.call(id(i == 1 ? 2 : 1), "tell", [&](ControllerNode& node, Env const& env, Out& out) {
         std::get<ControlledBroker>(node.is).ask(env, id(i), std::move(message), out);
     });
-    look();
+    record_event();
 }
 
 Message ControllerWorld::ask_controller(Message message)
@@ -331,7 +333,7 @@ Message ControllerWorld::ask_controller(Message message)
     engine.call(id(to), "ask", [&](ControllerNode& node, Env const& env, Out& out) {
         std::get<ControlledBroker>(node.is).ask(env, id(to), std::move(message), out);
     });
-    look();
+    record_event();
     until("the controller has answered", [&] { return broker(to).answers.size() > before; });
     return broker(to).answers.back();
 }
@@ -348,7 +350,7 @@ void ControllerWorld::heal(int i)
     engine.network().unblock(engine.host_of(id(0)), engine.host_of(id(i)));
 }
 
-void ControllerWorld::look()
+void ControllerWorld::record_event()
 {
     for (Observation const& observation : engine.observations())
         facts.push_back(observation);
@@ -364,22 +366,22 @@ void ControllerWorld::until(std::string_view what, std::function<bool()> const& 
     bool so = is_so();
     if (!so)
         engine.run({.until = engine.now() + at_most}, [&](sim::Engine<ControllerWorldModel>&) {
-            look();
+            record_event();
             so = is_so();
             return !so;
         });
     if (so)
         return;
-    std::string told;
+    std::string trace;
     for (std::string const& line : story)
-        told += "\n  " + line;
-    FAIL(std::string(what) << ": not until " << sim::to_string(engine.now()) << told);
+        trace += "\n  " + line;
+    FAIL(std::string(what) << ": not until " << sim::to_string(engine.now()) << trace);
 }
 
 void ControllerWorld::run_for(Duration time)
 {
     engine.run({.until = engine.now() + time}, [&](sim::Engine<ControllerWorldModel>&) {
-        look();
+        record_event();
         return true;
     });
 }

@@ -44,23 +44,23 @@ public:
     std::map<TopicPartition, LeaderAndIsrPartition> hosted;
     std::map<TopicPartition, UpdateMetadataPartition> metadata;
     std::vector<LiveBroker> live;
-    std::vector<std::string> told;  // "LeaderAndIsr 3", "UpdateMetadata 0", "StopReplica 3".
+    std::vector<std::string> received;  // "LeaderAndIsr 3", "UpdateMetadata 0", "StopReplica 3".
     std::set<TopicPartition> deleted;
     std::set<TopicPartition> broken;  // In a log directory that has failed.
     bool deletes_nothing{false};      // Deletion requests fail.
     std::vector<Message> answers;     // The responses to ask().
 
 private:
-    void obey(RequestId request, LeaderAndIsrRequest const& message, Out& out);
-    void obey(RequestId request, StopReplicaRequest const& message, Out& out);
-    void obey(RequestId request, UpdateMetadataRequest const& message, Out& out);
+    void apply_request(RequestId request, LeaderAndIsrRequest const& message, Out& out);
+    void apply_request(RequestId request, StopReplicaRequest const& message, Out& out);
+    void apply_request(RequestId request, UpdateMetadataRequest const& message, Out& out);
     void register_broker(Env const& env, Out& out);
-    void act(Env const& env, Out& out);
+    void handle_zookeeper_events(Env const& env, Out& out);
 
     BrokerId id_;
     zookeeper::ResumableTask registration_;
     bool is_registered_{false};
-    std::optional<Message> question_;
+    std::optional<Message> pending_request_;
 };
 
 class ControllerNode {
@@ -139,7 +139,7 @@ public:
         return find<TopicPartitionStateZNode>(TopicPartitionStateZNode::path(topic, partition));
     }
     // "leader 1 epoch 0 isr [1, 2]"; "none".
-    std::string said(std::string const& topic, int partition) const;
+    std::string state_text(std::string const& topic, int partition) const;
 
     // -- Actions
     void start(int i) { engine.start(id(i)); }
@@ -156,12 +156,12 @@ public:
     void until(std::string_view what, std::function<bool()> const& is_so,
                Duration at_most = Duration{60'000'000'000});
     void run_for(Duration time);
-    void settle();  // Runs until all nodes are idle.
+    void settle();  // Runs for 500 ms, so that pending requests complete.
 
     static NodeId id(int i) { return NodeId{static_cast<std::uint16_t>(i)}; }
 
 private:
-    void look();
+    void record_event();
     std::uint32_t topics_{0};
 };
 

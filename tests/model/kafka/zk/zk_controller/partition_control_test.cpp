@@ -57,7 +57,7 @@ struct Orders : ControllerWorld {
 
 }  // namespace
 
-TEST_CASE("a leader changes its ISR by compare-and-set, and is told why not")
+TEST_CASE("AlterPartition is a compare-and-set, with a specific error for each rejection")
 {
     Orders world;
     AlterPartitionPartitionResponse const shrunk = world.propose({1, 2}, 0, 0);
@@ -65,7 +65,7 @@ TEST_CASE("a leader changes its ISR by compare-and-set, and is told why not")
     CHECK(shrunk.partition_epoch == PartitionEpoch{1});
     CHECK(shrunk.leader_epoch == Epoch{0});
     world.settle();
-    CHECK(world.said("orders", 0) == "leader 1 epoch 0 isr [1, 2]");
+    CHECK(world.state_text("orders", 0) == "leader 1 epoch 0 isr [1, 2]");
     CHECK(world.broker(3).metadata.at(orders_0).isr == brokers({1, 2}));
 
     // A retry after a lost response (KAFKA-14144).
@@ -80,7 +80,7 @@ TEST_CASE("a leader changes its ISR by compare-and-set, and is told why not")
           Error::stale_broker_epoch);
 }
 
-TEST_CASE("a reassignment ends when all targets are in sync, and deletes who is not wanted")
+TEST_CASE("a reassignment ends when all targets are in sync, and deletes the removed replicas")
 {
     Orders world({.brokers = 4});
     CHECK(world.reassign(brokers({4, 2})) == Error::none);
@@ -90,7 +90,7 @@ TEST_CASE("a reassignment ends when all targets are in sync, and deletes who is 
     CHECK(topic->partitions[0].adding == brokers({4}));
     CHECK(topic->partitions[0].removing == brokers({1, 3}));
     CHECK(world.broker(4).hosted.at(orders_0).is_new);
-    CHECK(world.said("orders", 0) == "leader 1 epoch 1 isr [1, 2, 3]");
+    CHECK(world.state_text("orders", 0) == "leader 1 epoch 1 isr [1, 2, 3]");
     auto const listed = get<ListPartitionReassignmentsResponse>(
         world.ask_controller(ListPartitionReassignmentsRequest{}));
     CHECK(listed.partitions.size() == 1);
@@ -172,7 +172,7 @@ TEST_CASE("preferred leaders come back when an operator asks, and every five min
     }
 }
 
-TEST_CASE("without anybody in sync a partition waits, unless it may be led uncleanly")
+TEST_CASE("a partition without a live ISR member is leaderless until an unclean election")
 {
     Orders world;
     int const controller = world.controller();

@@ -7,7 +7,7 @@ namespace odradek::tests::zk_data_test {
 
 using namespace odradek::kafka;
 
-TEST_CASE("a znode of Kafka's is its JSON for ZooKeeper, and what it was made of for a reader")
+TEST_CASE("a znode has Kafka's JSON text and keeps its typed fields")
 {
     BrokerId const one{1};
     BrokerId const two{2};

@@ -34,7 +34,7 @@ public:
     {
         for (int step = 0; step < 60; ++step) {
             ask();
-            disturb();
+            random_fault();
             world.run_for(sim::Duration{static_cast<std::int64_t>(below(1500)) * 1'000'000});
             note_answers();
         }
@@ -86,7 +86,7 @@ private:
             }
     }
 
-    void disturb()
+    void random_fault()
     {
         int const server = static_cast<int>(below(static_cast<std::uint64_t>(servers_)));
         NodeId const node = world.server_node(server);
@@ -103,7 +103,7 @@ private:
             cut(server);
             break;
         case 3:
-            mend();
+            heal_links();
             break;
         case 4:
             if (world.engine.state(node) == sim::ProcessState::running) {
@@ -138,7 +138,7 @@ private:
         world.engine.network().block(a, b);
         cuts_.emplace_back(a, b);
     }
-    void mend()
+    void heal_links()
     {
         for (auto const& [a, b] : cuts_)
             world.engine.network().unblock(a, b);
@@ -153,7 +153,7 @@ private:
     }
     void heal()
     {
-        mend();
+        heal_links();
         resume();
         for (int i = 0; i < servers_; ++i)
             if (!world.engine.running(world.server_node(i)))
@@ -200,8 +200,7 @@ private:
 
 }  // namespace
 
-TEST_CASE("ensemble: through crashes, power losses, cuts and pauses its laws hold, and nothing "
-          "acknowledged is lost")
+TEST_CASE("ensemble: random faults violate no invariant and lose no acknowledged write")
 {
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
         CAPTURE(seed);

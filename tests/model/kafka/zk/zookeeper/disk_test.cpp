@@ -70,7 +70,7 @@ TEST_CASE("disk: a server does not start over a transaction whose checksum is wr
     CHECK_FALSE(world.engine.running(world.server_node(0)));
 }
 
-TEST_CASE("disk: files begin as ZooKeeper's do, and are as long as they say")
+TEST_CASE("disk: files have ZooKeeper's magic bytes and their declared size")
 {
     EnsembleWorld world({});
     world.create(0, "/a", "one");

@@ -14,7 +14,7 @@ using namespace sim::literals;
 
 // -- A client -------------------------------------------------------------------------------------
 
-void ClientProcess::take()
+void ClientProcess::record_events()
 {
     for (Client::Event& event : client.take_events()) {
         using Kind = Client::Event::Kind;
@@ -33,19 +33,19 @@ void ClientProcess::take()
 void ClientProcess::on_channel(Env const& env, ChannelEvent const& event, Out& out)
 {
     client.on_channel(env, event, out);
-    take();
+    record_events();
 }
 
 void ClientProcess::on_timer(Env const& env, Timer timer, Out& out)
 {
     client.on_timer(env, timer, out);
-    take();
+    record_events();
 }
 
 void ClientProcess::on_shutdown(Env const& env, Out& out)
 {
     client.close(env, out);
-    take();
+    record_events();
 }
 
 // -- Any process ----------------------------------------------------------------------------------
@@ -139,7 +139,7 @@ bool EnsembleWorld::within(Duration time, std::function<bool()> const& is_so)
         return true;
     bool so = false;
     engine.run({.until = engine.now() + time}, [&](sim::Engine<EnsembleModel>&) {
-        judge();
+        check_last_event();
         so = is_so();
         return !so;
     });
@@ -154,7 +154,7 @@ void EnsembleWorld::until(std::string_view what, std::function<bool()> const& is
                         << sim::to_string(engine.now()));
 }
 
-void EnsembleWorld::judge()
+void EnsembleWorld::check_last_event()
 {
     for (sim::Note const& note : engine.notes())
         plainly +=

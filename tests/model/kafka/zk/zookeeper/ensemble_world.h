@@ -37,10 +37,10 @@ public:
 
     Client client;
     std::vector<Client::Event> events;
-    std::string story;  // "connected, changed /a NodeCreated"
+    std::string story;  // Session and watch events: "connected, NodeCreated /a".
 
 private:
-    void take();
+    void record_events();
 };
 
 struct EnsembleModel {
@@ -108,7 +108,7 @@ public:
     // Sends a request and waits for the response, or fails the test. It retries after a connection
     // loss, so the request may already have been applied.
     ClientResponse ask(int client, std::vector<Operation> request);
-    // "OK", "NONODE".
+    // Returns the name of the result code, such as "OK" or "NONODE".
     std::string code(int client, Operation operation);
     std::string create(int client, std::string path, std::string data = {}, bool ephemeral = false,
                        bool sequential = false);
@@ -135,7 +135,7 @@ public:
     std::string plainly;  // The trace, if the engine has tracing enabled.
 
 private:
-    void judge();
+    void check_last_event();
 
     kafka::check::EnsembleLaws laws_;
     Options options_;

@@ -21,7 +21,7 @@ bool has(std::string const& text, std::string_view part)
 
 }  // namespace
 
-TEST_CASE("story: an election, a lost leader and a session that is over are told with who and why")
+TEST_CASE("story: elections, a lost leader and an expired session are traced")
 {
     EnsembleWorld world({.servers = 3, .clients = 2});
     world.engine.listen(true);

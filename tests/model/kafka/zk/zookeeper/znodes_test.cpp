@@ -43,7 +43,7 @@ TEST_CASE("znodes: sequential ones are numbered by their parent")
     CHECK(world.create(0, "/q/n_", "", false, true) == "/q/n_0000000002");
 }
 
-TEST_CASE("znodes: of several operations all are done or none")
+TEST_CASE("znodes: a multi request is atomic")
 {
     EnsembleWorld world({});
     world.create(0, "/epoch", "1");
@@ -64,7 +64,7 @@ TEST_CASE("znodes: of several operations all are done or none")
     CHECK(world.children(0, "/") == "a epoch");
 }
 
-TEST_CASE("watches: each comes true once, before the newer state can be read")
+TEST_CASE("watches: each fires once, before the newer state can be read")
 {
     EnsembleWorld world({.clients = 2});
     CHECK(world.code(0, read_op(OpCode::exists, "/a", true)) == "NONODE");
