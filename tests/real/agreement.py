@@ -138,7 +138,7 @@ class Runs:
                 child.send_signal(signal.SIGINT)  # A second Ctrl-C does no harm.
 
 
-def room() -> int:
+def max_clusters() -> int:
     """The number of clusters that fit this machine. Each has about four JVMs of 0.5 GB."""
     memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") // 2**30
     return max(1, min((os.cpu_count() or 2) // 2, memory // 4))
@@ -210,7 +210,7 @@ def main(arguments: list[str]) -> int:
     parser.add_argument("--again", action="store_true", help="add an attempt even if there is one")
     parser.add_argument("--retry", action="store_true",
                         help="try once more after a different verdict, but not after an error")
-    parser.add_argument("--at-once", type=at_least_one, default=room(), metavar="N",
+    parser.add_argument("--at-once", type=at_least_one, default=max_clusters(), metavar="N",
                         help="run N clusters in parallel (default: %(default)s)")
     parser.add_argument("--pages", action="store_true", help="only write the table into the pages")
     given = parser.parse_args(arguments)

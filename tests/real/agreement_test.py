@@ -20,7 +20,7 @@ from agreement_record import FRESH_POOL, generated_summary, pool_name, read_line
 from selection import branches_of, select
 
 HERE = pathlib.Path(__file__).resolve().parent
-PRETENDS = """#!/bin/sh
+STUB = """#!/bin/sh
 [ "$1" != --version ] || exec cat "$(dirname "$0")/version"
 echo "$*" >>"$(dirname "$0")/calls"
 cat "$(dirname "$0")/report.json"
@@ -49,7 +49,7 @@ class Agreement(unittest.TestCase):
         self.agreement.RECORD = self.folder / "attempts.ndjson"
         (self.folder / "version").write_text("odradek 0.1.0 (aaaaaaaa)")
         self.program = self.folder / "odradek"
-        self.program.write_text(PRETENDS)
+        self.program.write_text(STUB)
         self.program.chmod(0o755)
         self.report("held", figure("latency max", 2_500_000_000, False))
 
@@ -89,7 +89,7 @@ class Agreement(unittest.TestCase):
         self.assertEqual(self.run_suite("leader-crash")[0], 1)
 
     def test_every_error_fails_without_a_retry(self):
-        for script in (PRETENDS + "exit 70", PRETENDS + "exit 69", PRETENDS + "echo garbage",
+        for script in (STUB + "exit 70", STUB + "exit 69", STUB + "echo garbage",
                        "#!/bin/sh\nexit 70", "#!/bin/sh\nexit 0"):
             self.program.write_text(script)
             code, said = self.run_suite("--short", "--retry")
@@ -102,7 +102,7 @@ class Agreement(unittest.TestCase):
 
     def test_a_retry_is_printed_and_both_attempts_are_recorded(self):
         self.report("violated")
-        self.program.write_text(PRETENDS + 'sed -i s/violated/held/ "$(dirname "$0")/report.json"')
+        self.program.write_text(STUB + 'sed -i s/violated/held/ "$(dirname "$0")/report.json"')
         code, said = self.run_suite("leader-crash", "--release", "4.4.0", "--retry")
         self.assertEqual(code, 0)
         self.assertIn("RETRY leader-crash  on 4.4.0  violated", said)
@@ -210,10 +210,10 @@ time.sleep(60)
         pool = ("1001..1006", "--select", "3")
         _, (first,) = self.run_generated(*pool, "--first", "1")
         (self.folder / "version").write_text("odradek 0.1.0 (bbbbbbbb)")
-        self.program.write_text(PRETENDS + "exit 130")
+        self.program.write_text(STUB + "exit 130")
         code, (_, second) = self.run_generated(*pool, "--first", "2")
         self.assertEqual(code, 1)
-        self.program.write_text(PRETENDS)
+        self.program.write_text(STUB)
         code, numbers = self.run_generated(*pool)
         self.assertEqual((code, numbers[:-1]), (0, [first, second, second]))
         self.assertEqual(sum("--story" in call for call in self.calls()), 6)

@@ -32,8 +32,8 @@ std::string line_from(Child& child)
     return line;
 }
 
-// Its new parent may not reap it.
-bool is_there(pid_t pid)
+// A zombie counts as dead, because an orphan's new parent might never reap it.
+bool is_alive(pid_t pid)
 {
     std::ifstream status("/proc/" + std::to_string(pid) + "/stat");
     std::string line;
@@ -41,17 +41,17 @@ bool is_there(pid_t pid)
     return ::kill(pid, 0) == 0 && line.find(") Z ") == std::string::npos;
 }
 
-bool goes_within(pid_t pid, sim::Duration timeout)
+bool exits_within(pid_t pid, sim::Duration timeout)
 {
     RealClock const since;
-    while (is_there(pid) && since.now().ns < timeout.ns)
+    while (is_alive(pid) && since.now().ns < timeout.ns)
         ::poll(nullptr, 0, 5);
-    return !is_there(pid);
+    return !is_alive(pid);
 }
 
 }  // namespace
 
-TEST_CASE("a child that talks hears us, and is heard")
+TEST_CASE("a piped child's standard input and output are connected")
 {
     Child child({.command = {"cat"}, .log = {}, .piped = true});
     REQUIRE(::write(child.in(), "well\n", 5) == 5);
@@ -61,7 +61,7 @@ TEST_CASE("a child that talks hears us, and is heard")
     CHECK(child.exit_code() == 0);
 }
 
-TEST_CASE("what a child says is added to its log")
+TEST_CASE("a child's output is appended to its log")
 {
     test::TemporaryDirectory const folder;
     std::string const log = folder / "log";
@@ -72,7 +72,7 @@ TEST_CASE("what a child says is added to its log")
     CHECK(read_file(log) == "one\nerr\ntwo\nerr\n");
 }
 
-TEST_CASE("a program that is not there is named")
+TEST_CASE("the error for a missing program names it")
 {
     try {
         Child const child({.command = {"odradek-has-no-such-program"}});
@@ -83,7 +83,7 @@ TEST_CASE("a program that is not there is named")
     }
 }
 
-TEST_CASE("who does not end when asked is killed, also while it is paused")
+TEST_CASE("a child that ignores SIGTERM is killed, even while it is paused")
 {
     Child stubborn(
         {.command = {"sh", "-c", "trap '' TERM; echo up; while :; do :; done"}, .piped = true});
@@ -100,9 +100,9 @@ TEST_CASE("a child ends with its owner, and so does what it has started")
     {
         Child child({.command = {"sh", "-c", "sleep 600 & echo $!; wait"}, .piped = true});
         grandchild = std::stoi(line_from(child));
-        CHECK(is_there(grandchild));
+        CHECK(is_alive(grandchild));
     }
-    CHECK(goes_within(grandchild, 10_s));
+    CHECK(exits_within(grandchild, 10_s));
 }
 
 TEST_CASE("a child ends when its owner is killed")
@@ -118,10 +118,10 @@ TEST_CASE("a child ends when its owner is killed")
     }
     pid_t child = 0;
     REQUIRE(::read(pipe[0], &child, sizeof child) == sizeof child);
-    CHECK(is_there(child));
+    CHECK(is_alive(child));
     ::kill(owner, SIGKILL);
     ::waitpid(owner, nullptr, 0);
-    CHECK(goes_within(child, 10_s));
+    CHECK(exits_within(child, 10_s));
     ::close(pipe[0]);
     ::close(pipe[1]);
 }

@@ -25,8 +25,8 @@ from launcher import PROGRAM, main
 
 RELEASE = "4.4.0"
 MARK = "ODRADEK_CLEANUP_TEST"
-PATIENCE = 300  # The timeout in seconds for startup, which is slow on a busy machine.
-SOON = 10  # The timeout for quick operations.
+START_TIMEOUT = 300  # The timeout in seconds for startup, which is slow on a busy machine.
+EXIT_TIMEOUT = 10  # In seconds.
 
 # One broker has crashed. Another is paused, so it cannot shut down gracefully.
 SCENARIO = {
@@ -95,7 +95,7 @@ class Run:
         return ports
 
     def wait_until(self, moment: Callable[["Run"], bool]) -> None:
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + START_TIMEOUT
         while not moment(self):
             if self.program.poll() is not None or time.monotonic() > deadline:
                 raise AssertionError(f"it did not come to it:\n{self.told.read_text()}")
@@ -104,7 +104,7 @@ class Run:
     def end(self, number: signal.Signals) -> int:
         """Signals the whole process group, as a terminal does, and expects a quick exit."""
         os.killpg(self.program.pid, number)
-        return self.program.wait(SOON)
+        return self.program.wait(EXIT_TIMEOUT)
 
 
 def has_jvms(run: Run) -> bool:
@@ -171,7 +171,7 @@ class Killed(unittest.TestCase):
     def test_while_a_server_is_dead_and_another_paused(self) -> None:
         self.check(has_a_paused_one)
 
-    def test_twice_by_who_has_no_patience(self) -> None:
+    def test_two_interrupts_in_a_row(self) -> None:
         run = self.start()
         run.wait_until(lambda run: len(run.ports()) > 1)
         ports = run.ports()

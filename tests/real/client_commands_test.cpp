@@ -37,7 +37,7 @@ json start_of(std::string const& workload, std::int32_t index = 0)
 
 }  // namespace
 
-TEST_CASE("a real producer is told what its workload says, in nanoseconds and bytes")
+TEST_CASE("a producer's start command has its workload settings, in nanoseconds and bytes")
 {
     json const order = start_of(R"({"type": "producer", "topic": "orders", "rate": "200/s",
         "start": "2s", "config": {"acks": "1", "enable.idempotence": false},
@@ -77,8 +77,7 @@ TEST_CASE("real clients have a transactional.id each, unless their workload shar
     CHECK(transform["producerConfig"]["transactional.id"] == "shop-2");
 }
 
-TEST_CASE(
-    "a real member of a group has the classes of its assignors, however the scenario says them")
+TEST_CASE("short assignor names are expanded to class names")
 {
     json const member = start_of(R"({"type": "consumer-group", "group": "billing",
         "topics": ["orders"], "config": {"partition.assignment.strategy":
@@ -89,7 +88,7 @@ TEST_CASE(
           "org.apache.kafka.clients.consumer.RangeAssignor");
 }
 
-TEST_CASE("a real member of a group is told how to commit, and who reads its pattern of topics")
+TEST_CASE("a group member's start command has its commit mode and its topic pattern")
 {
     json const member = start_of(R"({"type": "consumer-group", "group": "billing",
         "topicPattern": "ord.*", "commit": "async", "work": "paused", "processing": "5ms",
@@ -105,7 +104,7 @@ TEST_CASE("a real member of a group is told how to commit, and who reads its pat
     CHECK(member["brokersMatch"] == true);
 }
 
-TEST_CASE("whatever an operator can ask of a cluster, a real one is asked too")
+TEST_CASE("operator actions convert to admin commands")
 {
     kafka::Scenario const scenario = scenario_with(R"({})", R"([
         {"at": "1s", "do": "create-topic", "with": {"topic": "new", "partitions": 2}},
@@ -135,7 +134,7 @@ TEST_CASE("whatever an operator can ask of a cluster, a real one is asked too")
     CHECK_FALSE(admin_command(kafka::Action{}));
 }
 
-TEST_CASE("what Java's consumer cannot commit is named before a real run begins")
+TEST_CASE("a commit mode that Java's consumer lacks is rejected before a real run")
 {
     std::string const group = R"({"billing": {"type": "consumer-group", "group": "billing",
         "topics": ["orders"], "commitOffset": "last-record", "commit": )";

@@ -57,9 +57,9 @@ kafka::Scenario scenario_of(KafkaHome const& home, std::string const& workloads)
 }
 
 // A broker and the clients of a scenario, which have not started yet.
-class Shop {
+class RealSetup {
 public:
-    explicit Shop(std::string const& workloads)
+    explicit RealSetup(std::string const& workloads)
         : home_(kafka_home()),
           scenario_(scenario_of(home_, workloads)),
           servers_(scenario_, home_, folder_.path(), host_)
@@ -97,16 +97,16 @@ public:
         return facts_[{client, kind}];
     }
     template <class Condition>
-    bool comes(Condition const& condition)
+    bool eventually(Condition const& condition)
     {
         RealClock const since;
         while (!condition() && since.now().ns < timeout.ns)
             clients_->wait_for_output(sim::Duration{100'000'000});
         return condition();
     }
-    bool comes(std::string const& client, std::string const& kind, std::size_t count)
+    bool eventually(std::string const& client, std::string const& kind, std::size_t count)
     {
-        return comes([&] { return facts(client, kind).size() >= count; });
+        return eventually([&] { return facts(client, kind).size() >= count; });
     }
     std::set<std::int64_t> numbers(std::string const& client, std::string const& kind)
     {
@@ -143,7 +143,7 @@ TEST_SUITE_BEGIN("java");
 
 TEST_CASE("real clients send, read and transform as their scenario says")
 {
-    Shop shop(R"({
+    RealSetup shop(R"({
         "shop": {"type": "producer", "topic": "orders", "rate": "100/s", "records": 300,
             "config": {"transactional.id": "t"}, "transactions": {"records": 10, "abort": 0.3}},
         "notes": {"type": "producer", "topic": "orders", "rate": "50/s", "records": 100,
@@ -157,8 +157,8 @@ TEST_CASE("real clients send, read and transform as their scenario says")
             "config": {"isolation.level": "read_committed"}}})");
     for (char const* const workload : {"billing", "books", "audit", "shop", "notes"})
         shop.start(workload);
-    REQUIRE(shop.comes("shop[0]", "ClientFinished", 1));
-    REQUIRE(shop.comes("notes[0]", "ClientFinished", 1));
+    REQUIRE(shop.eventually("shop[0]", "ClientFinished", 1));
+    REQUIRE(shop.eventually("notes[0]", "ClientFinished", 1));
 
     CHECK(shop.facts("shop[0]", "RecordsSent").size() == 300);
     // An abort discards unsent records.
@@ -167,19 +167,19 @@ TEST_CASE("real clients send, read and transform as their scenario says")
     for (json const& ended : shop.facts("shop[0]", "TransactionEnded"))
         committed += ended["outcome"] == "committed" ? 10 : 0;
     CHECK(committed < 300);
-    CHECK(shop.comes([&] { return shop.read("audit[0]", "shop[0]").size() == committed; }));
-    CHECK(shop.comes([&] { return shop.read("audit[0]", "notes[0]").size() == 100; }));
-    CHECK(shop.comes([&] { return shop.read("billing[0]", "shop[0]") == written; }));
-    CHECK(shop.comes("books[0]", "RecordsAcknowledged", committed + 100));
+    CHECK(shop.eventually([&] { return shop.read("audit[0]", "shop[0]").size() == committed; }));
+    CHECK(shop.eventually([&] { return shop.read("audit[0]", "notes[0]").size() == 100; }));
+    CHECK(shop.eventually([&] { return shop.read("billing[0]", "shop[0]") == written; }));
+    CHECK(shop.eventually("books[0]", "RecordsAcknowledged", committed + 100));
     CHECK_FALSE(shop.facts("billing[0]", "OffsetsAcknowledged").empty());
     CHECK(shop.facts("billing[0]", "OffsetReset").front()["reason"] == "nothing is committed");
 }
 
-TEST_CASE("a real client that is killed falls silent, and its next life goes on with its numbers")
+TEST_CASE("a killed real client stops reporting, and continues its numbering after a restart")
 {
-    Shop shop(R"({"shop": {"type": "producer", "topic": "orders", "rate": "200/s"}})");
+    RealSetup shop(R"({"shop": {"type": "producer", "topic": "orders", "rate": "200/s"}})");
     shop.start("shop");
-    REQUIRE(shop.comes("shop[0]", "RecordsAcknowledged", 100));
+    REQUIRE(shop.eventually("shop[0]", "RecordsAcknowledged", 100));
     shop.crash("shop[0]");
     std::size_t const said = shop.facts("shop[0]", "RecordsSent").size();
     std::int64_t const last = *shop.numbers("shop[0]", "RecordsSent").rbegin();
@@ -188,13 +188,13 @@ TEST_CASE("a real client that is killed falls silent, and its next life goes on 
     CHECK(shop.facts("shop[0]", "ClientFinished").empty());
 
     shop.start("shop");
-    REQUIRE(shop.comes("shop[0]", "RecordsSent", said + 10));
+    REQUIRE(shop.eventually("shop[0]", "RecordsSent", said + 10));
     CHECK(shop.facts("shop[0]", "RecordsSent")[said]["record"].get<std::int64_t>() > last);
 }
 
-TEST_CASE("what real brokers refuse is said by Kafka's name of the error")
+TEST_CASE("a rejected admin command returns Kafka's error name")
 {
-    Shop shop("{}");
+    RealSetup shop("{}");
     kafka::Topic orders;
     orders.name = "orders";
     CHECK(shop.request(create_topic_command(orders))["error"] == "TOPIC_ALREADY_EXISTS");
@@ -210,9 +210,9 @@ TEST_CASE("what real brokers refuse is said by Kafka's name of the error")
     CHECK(shop.request(*admin_command(gone))["error"] == "GROUP_ID_NOT_FOUND");
 }
 
-TEST_CASE("real clients keep up with 5000 records a second, and what they say does too")
+TEST_CASE("real clients and their reports keep up with 5000 records a second")
 {
-    Shop shop(R"({"shop": {"type": "producer", "topic": "orders", "rate": "1000/s", "count": 5,
+    RealSetup shop(R"({"shop": {"type": "producer", "topic": "orders", "rate": "1000/s", "count": 5,
                            "records": 10000},
                   "audit": {"type": "reader", "topics": ["orders"], "from": "beginning"}})");
     shop.start("audit");
@@ -221,7 +221,7 @@ TEST_CASE("real clients keep up with 5000 records a second, and what they say do
     sim::Duration late{};
     for (std::int32_t i = 0; i < 5; ++i) {
         std::string const name = "shop[" + std::to_string(i) + "]";
-        REQUIRE(shop.comes(name, "ClientFinished", 1));
+        REQUIRE(shop.eventually(name, "ClientFinished", 1));
         CHECK(shop.facts(name, "RecordsAcknowledged").size() == 10'000);
         json const& last = shop.facts(name, "RecordsSent").back();
         json const& first = shop.facts(name, "RecordsSent").front();

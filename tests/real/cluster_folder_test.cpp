@@ -17,7 +17,7 @@ namespace odradek::tests::cluster_folder_test {
 
 using namespace odradek::cli;
 
-TEST_CASE("the folder of a cluster goes with its run, also when that is killed")
+TEST_CASE("a cluster's folder is removed even if its run is killed")
 {
     std::array<int, 2> pipe{};
     REQUIRE(::pipe(pipe.data()) == 0);

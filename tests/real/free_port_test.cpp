@@ -8,7 +8,7 @@ namespace odradek::tests::free_port_test {
 
 using namespace odradek::cli;
 
-TEST_CASE("two runs that look for ports at the same place and time never get the same")
+TEST_CASE("two allocators that search the same range never return the same port")
 {
     constexpr std::uint32_t first = 24'800;
     FreePorts one(first);

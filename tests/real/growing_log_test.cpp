@@ -25,7 +25,7 @@ static std::string batch_at(std::int64_t offset)
     return bytes;
 }
 
-TEST_CASE("what is cut off a log is told; a log whose folder is gone was deleted, not cut")
+TEST_CASE("a truncation is reported, but the deletion of a log's folder is not one")
 {
     test::TemporaryDirectory const disk;
     std::string const folder = disk / "orders-0";

@@ -24,7 +24,7 @@ using namespace odradek::sim::literals;
 namespace {
 
 // Counts this text in the controller's log.
-int times_said(Servers const& servers, std::string const& what)
+int count_in_log(Servers const& servers, std::string const& what)
 {
     std::ifstream log(servers.log_file("controller-0"));
     int times = 0;
@@ -33,19 +33,19 @@ int times_said(Servers const& servers, std::string const& what)
     return times;
 }
 
-bool comes_to_say(Servers const& servers, std::string const& what, int times)
+bool wait_for_log(Servers const& servers, std::string const& what, int times)
 {
     RealClock const since;
-    while (times_said(servers, what) < times && since.now().ns < (120_s).ns)
+    while (count_in_log(servers, what) < times && since.now().ns < (120_s).ns)
         ::poll(nullptr, 0, 50);
-    return times_said(servers, what) >= times;
+    return count_in_log(servers, what) >= times;
 }
 
 }  // namespace
 
 TEST_SUITE_BEGIN("java");
 
-TEST_CASE("a broker that is isolated is fenced, and serves again when the cut is mended")
+TEST_CASE("an isolated broker is fenced, and is unfenced after the network heals")
 {
     char const* const given = std::getenv("ODRADEK_KAFKA");
     if (given == nullptr)
@@ -63,13 +63,13 @@ TEST_CASE("a broker that is isolated is fenced, and serves again when the cut is
 
     std::string const fenced = "Fencing broker 2";
     std::string const back = "to unfence has been granted";
-    int const times_back = times_said(servers, back);
-    CHECK(times_said(servers, fenced) == 0);
+    int const times_back = count_in_log(servers, back);
+    CHECK(count_in_log(servers, fenced) == 0);
     faults.begin({.verb = kafka::Verb::isolate}, 1, {"broker-2"}, {});
-    CHECK(comes_to_say(servers, fenced, 1));
-    CHECK(times_said(servers, "Fencing broker 1") == 0);
+    CHECK(wait_for_log(servers, fenced, 1));
+    CHECK(count_in_log(servers, "Fencing broker 1") == 0);
     faults.heal();
-    CHECK(comes_to_say(servers, back, times_back + 1));
+    CHECK(wait_for_log(servers, back, times_back + 1));
 }
 
 TEST_SUITE_END();

@@ -35,8 +35,8 @@ std::shared_ptr<kafka::Scenario const> scenario_in(std::string const& text)
 
 // A simulated cluster that stands in for a real one. Only its clients' reports and its files are
 // used.
-struct Told {
-    explicit Told(std::shared_ptr<kafka::Scenario const> of)
+struct StandInCluster {
+    explicit StandInCluster(std::shared_ptr<kafka::Scenario const> of)
         : scenario(std::move(of)),
           storage(std::make_unique<sim::PosixStorage>(
               sim::DataDirectory::create(folder / "data", {{"backend", "posix"}}),
@@ -83,7 +83,7 @@ struct Told {
         journal.metadata_until(now);
         journal.poll_logs(now);
     }
-    Evaluation judged(Journal& journal, EndOfRun end = {}) const
+    Evaluation evaluate(Journal& journal, EndOfRun end = {}) const
     {
         std::vector<ServerFolder> servers = brokers;
         servers.insert(servers.end(), controllers.begin(), controllers.end());
@@ -117,7 +117,7 @@ std::string verdict(kafka::RunResult const& result)
     return text;
 }
 
-bool speaks_of(kafka::RunResult const& result, std::string const& law)
+bool has_violation(kafka::RunResult const& result, std::string const& law)
 {
     return std::any_of(result.violations.begin(), result.violations.end(),
                        [&](auto const& violation) { return violation.name == law; });
@@ -127,12 +127,12 @@ bool speaks_of(kafka::RunResult const& result, std::string const& law)
 
 TEST_CASE("a metadata log that starts over is refused instead of being misread")
 {
-    Told told(scenario_in(read_file("scenarios/first-failure.json")));
-    told.run([](Facts const&) {});
-    MetadataTail tail = told.tail();
+    StandInCluster stand_in(scenario_in(read_file("scenarios/first-failure.json")));
+    stand_in.run([](Facts const&) {});
+    MetadataTail tail = stand_in.tail();
     REQUIRE_FALSE(tail.read_new().empty());
     std::string const segment =
-        *find_partition_folder(told.controllers.front().path, metadata_log_folder) +
+        *find_partition_folder(stand_in.controllers.front().path, metadata_log_folder) +
         "/00000000000000000000.log";
     std::string const bytes = read_file(segment);
     write_file(segment, "");
@@ -141,30 +141,30 @@ TEST_CASE("a metadata log that starts over is refused instead of being misread")
     CHECK_THROWS_AS(tail.read_new(), UserError);
 }
 
-TEST_CASE("what clients say and disks hold is enough for the verdict of a simulated run")
+TEST_CASE("client reports and disk files suffice to reproduce a simulated run's verdict")
 {
     for (char const* file :
          {"scenarios/first-failure.json", "scenarios/replication/leader-crash.json"}) {
         INFO(file);
-        Told told(scenario_in(read_file(file)));
-        Journal journal(told.scenario, told.brokers);
-        MetadataTail tail = told.tail();
-        told.run([&](Facts const& facts) {
-            told.read_new(journal, tail, told.cluster.now());
+        StandInCluster stand_in(scenario_in(read_file(file)));
+        Journal journal(stand_in.scenario, stand_in.brokers);
+        MetadataTail tail = stand_in.tail();
+        stand_in.run([&](Facts const& facts) {
+            stand_in.read_new(journal, tail, stand_in.cluster.now());
             for (nlohmann::json const& fact : facts)
                 journal.add(fact);
         });
-        kafka::RunResult const real = told.judged(journal).record.result;
-        CHECK(verdict(real) == verdict(told.simulated));
-        CHECK(real.verdict == told.simulated.verdict);
-        CHECK(real.elections == told.simulated.elections);
-        CHECK(real.unclean_elections == told.simulated.unclean_elections);
-        CHECK(real.isr_shrinks == told.simulated.isr_shrinks);
-        CHECK(real.isr_expansions == told.simulated.isr_expansions);
-        CHECK(real.truncations == told.simulated.truncations);
+        kafka::RunResult const real = stand_in.evaluate(journal).record.result;
+        CHECK(verdict(real) == verdict(stand_in.simulated));
+        CHECK(real.verdict == stand_in.simulated.verdict);
+        CHECK(real.elections == stand_in.simulated.elections);
+        CHECK(real.unclean_elections == stand_in.simulated.unclean_elections);
+        CHECK(real.isr_shrinks == stand_in.simulated.isr_shrinks);
+        CHECK(real.isr_expansions == stand_in.simulated.isr_expansions);
+        CHECK(real.truncations == stand_in.simulated.truncations);
         for (std::size_t i = 0; i < real.clients.size(); ++i)
             CHECK(real.clients[i].records_acknowledged ==
-                  told.simulated.clients[i].records_acknowledged);
+                  stand_in.simulated.clients[i].records_acknowledged);
     }
 }
 
@@ -191,16 +191,16 @@ kafka::RunResult evaluate_deleted_group(char const* protocol, EndOfRun const& en
         { "at": "65s", "do": "delete-group", "with": { "group": "billing" } }],
       "expect": { "final": ["lag-zero"] } })");
     scenario["workloads"]["billing"]["config"]["group.protocol"] = protocol;
-    Told told(scenario_in(scenario.dump()));
-    Journal journal(told.scenario, told.brokers);
-    MetadataTail tail = told.tail();
-    told.run([&](Facts const& facts) {
-        Told::read_new(journal, tail, told.cluster.now());
+    StandInCluster stand_in(scenario_in(scenario.dump()));
+    Journal journal(stand_in.scenario, stand_in.brokers);
+    MetadataTail tail = stand_in.tail();
+    stand_in.run([&](Facts const& facts) {
+        StandInCluster::read_new(journal, tail, stand_in.cluster.now());
         for (nlohmann::json const& fact : facts)
             if (fact["is"] != "ClientError")  // Real consumers do not report these.
                 journal.add(fact);
     });
-    return told.judged(journal, end).record.result;
+    return stand_in.evaluate(journal, end).record.result;
 }
 
 }  // namespace
@@ -208,7 +208,7 @@ kafka::RunResult evaluate_deleted_group(char const* protocol, EndOfRun const& en
 TEST_CASE("a deleted group may commit lower offsets")
 {
     kafka::RunResult const result = evaluate_deleted_group("classic", {});
-    CHECK_FALSE(speaks_of(result, "committed-offset-monotonic"));
+    CHECK_FALSE(has_violation(result, "committed-offset-monotonic"));
     CHECK(result.expectations.at(0).held);
 }
 

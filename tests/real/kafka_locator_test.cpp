@@ -63,7 +63,7 @@ void write_script(std::string const& path, std::string const& body)
     std::filesystem::permissions(path, std::filesystem::perms::owner_all);
 }
 
-std::string complaint(std::string const& given)
+std::string lookup_error(std::string const& given)
 {
     try {
         return "found " + find_kafka(given).class_path;
@@ -95,35 +95,35 @@ TEST_CASE("a release is taken from KAFKA_HOME if it is that one")
     CHECK(find_kafka("4.4.0").class_path == folder / "kafka-4.4.0/libs/*");
 }
 
-TEST_CASE("what is no Kafka, or none that can run here, is named")
+TEST_CASE("an invalid or unsupported Kafka or Java installation gets a specific error")
 {
     test::TemporaryDirectory const folder;
     Variable const java("JAVA_HOME", java_of(folder, "17.0.1"));
     Variable const kafka("KAFKA_HOME", "");
-    CHECK(complaint("4.4") == "4.4 is not a full Kafka release number");
-    CHECK(complaint("2.8.0") == "the simulator does not support Kafka 2.8.0");
-    CHECK(complaint("latest") == "latest: is neither a Kafka release nor a folder");
-    CHECK(complaint(folder.path()) == folder.path() + ": is not a Kafka installation");
+    CHECK(lookup_error("4.4") == "4.4 is not a full Kafka release number");
+    CHECK(lookup_error("2.8.0") == "the simulator does not support Kafka 2.8.0");
+    CHECK(lookup_error("latest") == "latest: is neither a Kafka release nor a folder");
+    CHECK(lookup_error(folder.path()) == folder.path() + ": is not a Kafka installation");
     std::string const clients = kafka_of(folder, "4.3.0", {"kafka-clients-"});
-    CHECK(complaint(clients) == clients + ": contains Kafka's client jar but no server jar");
+    CHECK(lookup_error(clients) == clients + ": contains Kafka's client jar but no server jar");
     std::string const old = kafka_of(folder, "2.8.0");
-    CHECK(complaint(old) == "the simulator does not support Kafka 2.8.0");
+    CHECK(lookup_error(old) == "the simulator does not support Kafka 2.8.0");
     std::string const home = kafka_of(folder, "4.4.0");
     Variable const too_old("JAVA_HOME", java_of(folder, "11.0.1"));
-    CHECK(complaint(home) == folder / "java-11.0.1/bin/java: Java 11 is too old");
+    CHECK(lookup_error(home) == folder / "java-11.0.1/bin/java: Java 11 is too old");
     Variable const nowhere("JAVA_HOME", "");
     Variable const path("PATH", folder.path());
-    CHECK(complaint(home) == "cannot find Java");
+    CHECK(lookup_error(home) == "cannot find Java");
 }
 
-TEST_CASE("a release that nobody has fetched takes Maven")
+TEST_CASE("downloading an uncached release requires Maven")
 {
     test::TemporaryDirectory const folder;
     Variable const java("JAVA_HOME", java_of(folder, "17.0.1"));
     Variable const kafka("KAFKA_HOME", "");
     Variable const cache("XDG_CACHE_HOME", folder.path());
     Variable const path("PATH", folder.path());
-    CHECK(complaint("4.4.0") == "cannot download Kafka 4.4.0 because Maven is not installed");
+    CHECK(lookup_error("4.4.0") == "cannot download Kafka 4.4.0 because Maven is not installed");
 }
 
 TEST_CASE("an unpublished release is reported alike whether or not Maven has cached the miss")
@@ -135,7 +135,7 @@ TEST_CASE("an unpublished release is reported alike whether or not Maven has cac
     Variable const path("PATH", folder.path());
     auto const reported = [&](std::string const& error) {
         write_script(folder / "mvn", "echo '[ERROR] " + error + "'; exit 1");
-        return complaint("4.4.9");
+        return lookup_error("4.4.9");
     };
     std::string const jar = "org.apache.kafka:kafka_2.13:jar:4.4.9";
     for (std::string const& error :

@@ -69,7 +69,7 @@ struct World {
 
 }  // namespace
 
-TEST_CASE("who is isolated is cut off from everybody, and others are not")
+TEST_CASE("isolation blocks only the connections of its target")
 {
     World const world;
     CHECK(world.passes() == ">< >< >< ");

@@ -8,7 +8,7 @@ namespace odradek::tests::relay_caller_test {
 
 using namespace odradek::cli;
 
-TEST_CASE("who calls is known as soon as the header of the first request is there")
+TEST_CASE("the client ID is known as soon as the first request header is complete")
 {
     std::string const request = request_of("shop[0]", "and more");
     CHECK(client_id_of(request) == "shop[0]");
@@ -18,7 +18,7 @@ TEST_CASE("who calls is known as soon as the header of the first request is ther
         CHECK_FALSE(client_id_of(request.substr(0, length)));
 }
 
-TEST_CASE("who says no name, or is not of Kafka, has none")
+TEST_CASE("a null client ID or another protocol gives an empty ID")
 {
     std::string nameless = request_of("", "");
     nameless[12] = nameless[13] = '\xff';
@@ -26,7 +26,7 @@ TEST_CASE("who says no name, or is not of Kafka, has none")
     CHECK(client_id_of("GET / HTTP/1.1\r\n") == "");
 }
 
-TEST_CASE("each channel of a server tells its node, and no client of a scenario is taken for one")
+TEST_CASE("a server's client IDs map to its node ID, and those of other clients do not")
 {
     for (char const* const id :
          {"1", "broker-1-fetcher-0", "broker-1-txn-marker-sender", "raft-client-1",

@@ -96,7 +96,7 @@ TEST_CASE("latencies of several faults add, and the smallest bandwidth counts")
     CHECK(to.first_arrival(at(0_ms)) == at(1050_ms));
 }
 
-TEST_CASE("what is held arrives in order at the moment when the hold ends")
+TEST_CASE("held messages arrive in order when the hold ends")
 {
     Direction to;
     to.there.set({.held = true});
@@ -107,7 +107,7 @@ TEST_CASE("what is held arrives in order at the moment when the hold ends")
     CHECK(to.heard(at(60_s)) == message(4, 'a') + message(4, 'b'));
 }
 
-TEST_CASE("what meets a cut is sent again after twice as long each time, as by TCP")
+TEST_CASE("a message on a cut link is retransmitted with TCP's exponential backoff")
 {
     Direction to;
     to.there.set({.cut = true});
@@ -122,7 +122,7 @@ TEST_CASE("what meets a cut is sent again after twice as long each time, as by T
     CHECK(to.heard(at(6200_ms)) == message(4));
 }
 
-TEST_CASE("a sender whose acknowledgements are cut off is heard for a fifth of a second")
+TEST_CASE("a sender whose acknowledgements are cut off stalls after 200 ms")
 {
     Direction to;
     to.back.set({.cut = true});
@@ -137,7 +137,7 @@ TEST_CASE("a sender whose acknowledgements are cut off is heard for a fifth of a
     CHECK(to.first_arrival(at(500_ms)) == at(600_ms));
 }
 
-TEST_CASE("who has closed its end in a cut is heard to the end when the cut is mended in time")
+TEST_CASE("data and a close sent during a cut arrive if the link heals in time")
 {
     Direction to;
     to.there.set({.cut = true});
@@ -166,7 +166,7 @@ TEST_CASE("TCP gives up a sender that has closed its end after 102 s, and anothe
     }
 }
 
-TEST_CASE("a reset that meets a cut is said once, and all before it is forgotten")
+TEST_CASE("a reset on a cut link is not retransmitted, and discards the pending data")
 {
     Direction to;
     to.there.set({.cut = true});

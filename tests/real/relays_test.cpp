@@ -57,7 +57,7 @@ void let_pass(Call const& other)
 
 }  // namespace
 
-TEST_CASE("who calls a relay talks to the server behind it, both ways and to the end")
+TEST_CASE("a relay forwards data in both directions, and forwards the close")
 {
     Cluster cluster;
     Call call = cluster.connect_to_1("shop[0]");
@@ -92,7 +92,7 @@ TEST_CASE("a cut concerns only its pair, and connections stay open in it")
     CHECK(receive(shop.caller, 5) == "lost!");
 }
 
-TEST_CASE("servers are known by their channels, and cut off one way")
+TEST_CASE("a cut between servers applies by client ID, and in one direction")
 {
     Cluster cluster;
     Call const fetcher = cluster.connect_to_1("broker-2-fetcher-0");
@@ -105,7 +105,7 @@ TEST_CASE("servers are known by their channels, and cut off one way")
     CHECK(is_silent(fetcher.caller));
 }
 
-TEST_CASE("who calls in a cut reaches the server when it is mended")
+TEST_CASE("a connection opened during a hold reaches the server when the hold ends")
 {
     Cluster cluster;
     cluster.relays.set("broker-1", "shop[0]", {.held = true});
@@ -118,7 +118,7 @@ TEST_CASE("who calls in a cut reaches the server when it is mended")
     CHECK(receive(server, first.size()) == first);
 }
 
-TEST_CASE("what is held arrives in order, and one that has ended in the meantime ends behind it")
+TEST_CASE("held data arrives in order, followed by the close")
 {
     Cluster cluster;
     Call shop = cluster.connect_to_1("shop[0]");
@@ -134,7 +134,7 @@ TEST_CASE("what is held arrives in order, and one that has ended in the meantime
     CHECK(receive(shop.server, 20) == "one two .");
 }
 
-TEST_CASE("of a process that was hung up nothing is heard, until it is let back")
+TEST_CASE("a disconnected client is blocked until it is allowed to reconnect")
 {
     Cluster cluster;
     Call const shop = cluster.connect_to_1("shop[0]");
@@ -150,7 +150,7 @@ TEST_CASE("of a process that was hung up nothing is heard, until it is let back"
     let_pass(cluster.connect_to_1("shop[0]"));
 }
 
-TEST_CASE("a server that is hung up is heard by nobody, and hears nobody")
+TEST_CASE("a disconnected server loses its incoming and outgoing connections")
 {
     Cluster cluster;
     Call const shop = cluster.connect_to_1("shop[0]");
@@ -163,7 +163,7 @@ TEST_CASE("a server that is hung up is heard by nobody, and hears nobody")
     CHECK(receive(Cluster::call(cluster.to_1, "shop[1]"), 10).size() == 1);
 }
 
-TEST_CASE("a server that is not there ends the calls to it")
+TEST_CASE("a connection to a server that is down is reset")
 {
     Cluster cluster;
     cluster.broker_1.socket.close();

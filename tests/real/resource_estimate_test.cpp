@@ -9,7 +9,7 @@ namespace odradek::tests::resource_estimate_test {
 using namespace odradek::cli;
 using namespace odradek::sim::literals;
 
-TEST_CASE("what a real run takes is said before it starts")
+TEST_CASE("the estimate states the processes, memory and time of a real run")
 {
     CHECK(to_string(ResourceEstimate{
               .servers = 4, .memory_mb = 1'570, .start = 13'750_ms, .run = 90_s}) ==

@@ -58,7 +58,7 @@ std::string value(std::vector<PlannedServer> const& servers, std::string const& 
 
 }  // namespace
 
-TEST_CASE("real servers listen on loopback, and are found by the relays before them")
+TEST_CASE("real servers listen on loopback and advertise their relays")
 {
     auto const servers =
         planned_servers(with_cluster(R"({ "controllers": { "mode": "kraft", "count": 2 },
@@ -75,7 +75,7 @@ TEST_CASE("real servers listen on loopback, and are found by the relays before t
     CHECK(value(servers, "broker-2", "log.dirs") == "/t/broker-2/data");
 }
 
-TEST_CASE("the scenario's keys reach real servers, those of single ones too")
+TEST_CASE("cluster-wide and per-node keys reach server.properties")
 {
     auto const servers =
         planned_servers(with_cluster(R"({ "brokers": { "count": 2, "racks": ["a", "b"] },
@@ -103,7 +103,7 @@ TEST_CASE("a scenario cannot make real servers listen or write anywhere else")
     CHECK(value(servers, "broker-1", "ssl.keystore.location") == "-");
 }
 
-TEST_CASE("combined servers are both, and voters that can change are found without their ids")
+TEST_CASE("combined servers have both roles, and a dynamic quorum uses bootstrap servers")
 {
     auto const servers = planned_servers(
         with_cluster(R"({ "controllers": { "mode": "kraft", "count": 1, "combined": true },

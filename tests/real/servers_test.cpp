@@ -40,7 +40,7 @@ kafka::Scenario scenario_of(KafkaHome const& home, std::string const& cluster)
 }
 
 template <class Condition>
-bool comes(Condition const& condition)
+bool eventually(Condition const& condition)
 {
     RealClock const since;
     while (!condition() && since.now().ns < (240_s).ns)
@@ -66,10 +66,10 @@ TEST_CASE("a killed broker serves again, and another one after it was shut down"
     CHECK(!servers.is_running("broker-1"));
     CHECK(!servers.is_ready("broker-1"));
     servers.shut_down("broker-2");
-    CHECK(comes([&] { return !servers.is_running("broker-2"); }));
+    CHECK(eventually([&] { return !servers.is_running("broker-2"); }));
     for (char const* const broker : {"broker-1", "broker-2"}) {
         servers.start(broker);
-        CHECK(comes([&] { return servers.is_ready(broker); }));
+        CHECK(eventually([&] { return servers.is_ready(broker); }));
     }
     servers.stop();
     for (std::string const& name : servers.names())

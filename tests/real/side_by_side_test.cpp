@@ -74,6 +74,7 @@ static RealComparison sides_of_a_shop()
     return sides;
 }
 
+// The metrics whose real value is marked as outside the simulated range.
 static std::vector<std::string> marked(RealComparison const& sides)
 {
     std::vector<std::string> names;
@@ -85,7 +86,7 @@ static std::vector<std::string> marked(RealComparison const& sides)
 
 using Names = std::vector<std::string>;
 
-TEST_CASE("a real figure is marked when no seed gives it")
+TEST_CASE("a real metric is marked if it is outside the range of the seeds")
 {
     RealComparison sides = sides_of_a_shop();
     CHECK(marked(sides) == Names{});
@@ -94,7 +95,7 @@ TEST_CASE("a real figure is marked when no seed gives it")
     CHECK(marked(sides) == Names{"cluster: elections", "shop: acknowledged"});
 }
 
-TEST_CASE("a real figure is as good as a seed that was not run: a little beyond the others")
+TEST_CASE("a real metric may lie slightly outside the range of the seeds")
 {
     RealComparison sides = sides_of_a_shop();
     for (std::uint64_t i = 0; i < 3; ++i)
@@ -107,7 +108,7 @@ TEST_CASE("a real figure is as good as a seed that was not run: a little beyond 
     CHECK(marked(sides) == Names{"cluster: ISR shrinks"});
 }
 
-TEST_CASE("records that are sent within a second make no difference, unless no seed has any")
+TEST_CASE("record counts tolerate one second of traffic, unless all seeds have zero")
 {
     RealComparison sides = sides_of_a_shop();
     kafka::Scenario scenario;
@@ -119,7 +120,7 @@ TEST_CASE("records that are sent within a second make no difference, unless no s
     CHECK(marked(sides) == Names{"shop: unknown"});
 }
 
-TEST_CASE("what servers take to start again makes no difference to times")
+TEST_CASE("time metrics tolerate the startup time of restarted servers")
 {
     RealComparison sides = sides_of_a_shop();
     sides.real.without_leader = {{"orders-0", {14 * second}}};
@@ -129,7 +130,7 @@ TEST_CASE("what servers take to start again makes no difference to times")
     CHECK(marked(sides) == Names{});
 }
 
-TEST_CASE("a law that only one side has broken is marked")
+TEST_CASE("an invariant that only one side violates is marked")
 {
     RealComparison sides = sides_of_a_shop();
     lose(sides.real.record, 190);
@@ -143,7 +144,7 @@ TEST_CASE("a law that only one side has broken is marked")
     CHECK(marked(sides) == Names{});
 }
 
-TEST_CASE("what some seeds break the real run may break or not")
+TEST_CASE("an invariant that only some seeds violate may pass or fail in the real run")
 {
     RealComparison sides = sides_of_a_shop();
     lose(sides.simulated.back().record, 190);

@@ -24,10 +24,10 @@ using namespace odradek::sim::literals;
 
 namespace {
 
-// Fake servers that run until they are stopped. `told` records every call in order.
-class Pretended final : public Actors {
+// Fake servers that run until they are stopped. `calls` records every call in order.
+class FakeActors final : public Actors {
 public:
-    std::vector<std::string> told;
+    std::vector<std::string> calls;
     std::vector<std::string> down;
     std::string refusal;  // The admin client's response.
 
@@ -38,32 +38,32 @@ public:
     bool is_ready(std::string const& server) override { return is_running(server); }
     void crash(std::string const& server) override
     {
-        told.push_back("crash " + server);
+        calls.push_back("crash " + server);
         down.push_back(server);
     }
     void shut_down(std::string const& server) override
     {
-        told.push_back("shut down " + server);
+        calls.push_back("shut down " + server);
         down.push_back(server);
     }
     void start(std::string const& server, std::optional<KafkaVersion> version) override
     {
-        told.push_back("start " + server + (version ? " as " + to_string(*version) : ""));
+        calls.push_back("start " + server + (version ? " as " + to_string(*version) : ""));
         std::erase(down, server);
     }
     cli::Voter voter(std::string const& controller) override { return {3000, controller, 1}; }
-    void pause(std::string const& server) override { told.push_back("pause " + server); }
-    void resume(std::string const& server) override { told.push_back("resume " + server); }
+    void pause(std::string const& server) override { calls.push_back("pause " + server); }
+    void resume(std::string const& server) override { calls.push_back("resume " + server); }
     void kill_client(std::string const& client, ResponseHandler on_response) override
     {
-        told.push_back("kill " + client);
+        calls.push_back("kill " + client);
         on_response({});
     }
     void send_command(nlohmann::json order, ResponseHandler on_response) override
     {
         std::string const verb = order.value("do", "");
         if (verb != "start")
-            told.push_back(verb);
+            calls.push_back(verb);
         if (on_response)
             on_response(refusal.empty() ? nlohmann::json::object()
                                         : nlohmann::json{{"error", refusal}});
@@ -94,16 +94,16 @@ MetadataImage three_brokers()
 }
 
 // A stage with a timeline, and its dependencies.
-struct Theatre {
+struct StageFixture {
     std::shared_ptr<Scenario const> scenario;
     ProcessRoster process_roster;
-    Pretended processes;
+    FakeActors processes;
     Relays relays;
     MetadataImage image{three_brokers()};
     std::vector<std::string> lines;
     Stage stage;
 
-    explicit Theatre(std::string const& timeline)
+    explicit StageFixture(std::string const& timeline)
         : scenario(read(timeline)),
           process_roster(scenario),
           stage(scenario, process_roster, processes, relays,
@@ -127,93 +127,93 @@ struct Theatre {
         REQUIRE_MESSAGE(!result.has_errors(), render(result.diagnostics));
         return std::make_shared<Scenario const>(result.variants.front());
     }
-    std::vector<std::string> told_by(sim::Duration when)
+    std::vector<std::string> calls_until(sim::Duration when)
     {
-        processes.told.clear();
+        processes.calls.clear();
         stage.advance_to(sim::Instant{} + when);
-        return processes.told;
+        return processes.calls;
     }
 };
 
-using Told = std::vector<std::string>;
+using Calls = std::vector<std::string>;
 
 }  // namespace
 
-TEST_CASE("a step comes when it is due, to whom the real metadata name, and is undone after `for`")
+TEST_CASE("a step runs on time, finds its target in the metadata, and is undone after `for`")
 {
-    Theatre theatre(R"({"at": "10s", "do": "crash", "target": "leader:orders-0", "for": "5s"},
+    StageFixture fixture(R"({"at": "10s", "do": "crash", "target": "leader:orders-0", "for": "5s"},
                        {"at": "20s", "do": "pause", "target": "controller:active", "for": "1s"},
                        {"at": "30s", "do": "crash", "target": ["isr:orders-0", "!broker:2"]})");
-    CHECK(theatre.told_by(9_s) == Told{});
-    CHECK(theatre.told_by(10_s) == Told{"crash broker-2"});
-    CHECK(theatre.told_by(15_s) == Told{"start broker-2"});
-    CHECK(theatre.told_by(20_s) == Told{"pause controller-1"});
-    CHECK(theatre.told_by(21_s) == Told{"resume controller-1"});
-    CHECK(theatre.told_by(30_s) == Told{"crash broker-3"});
+    CHECK(fixture.calls_until(9_s) == Calls{});
+    CHECK(fixture.calls_until(10_s) == Calls{"crash broker-2"});
+    CHECK(fixture.calls_until(15_s) == Calls{"start broker-2"});
+    CHECK(fixture.calls_until(20_s) == Calls{"pause controller-1"});
+    CHECK(fixture.calls_until(21_s) == Calls{"resume controller-1"});
+    CHECK(fixture.calls_until(30_s) == Calls{"crash broker-3"});
 }
 
 TEST_CASE("a step waits for its condition, and another one until that step is over")
 {
-    Theatre theatre(R"({"when": {"event": "LeaderElected", "where": {"topic": "orders"}},
+    StageFixture fixture(R"({"when": {"event": "LeaderElected", "where": {"topic": "orders"}},
                         "id": "first", "do": "crash", "target": "broker:3", "for": "2s"},
                        {"after": "first", "delay": "1s", "do": "crash", "target": "broker:1"})");
-    Names names = theatre.process_roster.situation().names;
+    Names names = fixture.process_roster.situation().names;
     names.add_topic(TopicId{1}, "orders");
     PartitionChanged elected;
     elected.partition = {TopicId{1}, 0};
     elected.leader = BrokerId{3};
-    CHECK(theatre.told_by(5_s) == Told{});
-    theatre.stage.observe(sim::Instant{} + 6_s, Observation{elected}, names, std::nullopt);
-    CHECK(theatre.told_by(6_s) == Told{});  // No other leader.
+    CHECK(fixture.calls_until(5_s) == Calls{});
+    fixture.stage.observe(sim::Instant{} + 6_s, Observation{elected}, names, std::nullopt);
+    CHECK(fixture.calls_until(6_s) == Calls{});  // The leader has not changed.
     elected.leader_changed = true;
-    theatre.stage.observe(sim::Instant{} + 7_s, Observation{elected}, names, std::nullopt);
-    CHECK(theatre.told_by(7_s) == Told{"crash broker-3"});
-    CHECK(theatre.told_by(9_s) == Told{"start broker-3"});
-    CHECK(theatre.told_by(10_s) == Told{"crash broker-1"});
+    fixture.stage.observe(sim::Instant{} + 7_s, Observation{elected}, names, std::nullopt);
+    CHECK(fixture.calls_until(7_s) == Calls{"crash broker-3"});
+    CHECK(fixture.calls_until(9_s) == Calls{"start broker-3"});
+    CHECK(fixture.calls_until(10_s) == Calls{"crash broker-1"});
 }
 
 TEST_CASE("of two overlapping faults, only the last to end is traced as a restart")
 {
-    Theatre theatre(R"({"at": "10s", "do": "crash", "target": "broker:1", "for": "9s"},
+    StageFixture fixture(R"({"at": "10s", "do": "crash", "target": "broker:1", "for": "9s"},
                        {"at": "12s", "do": "crash", "target": "broker:1", "for": "2s"})");
-    theatre.told_by(14_s);
-    CHECK(theatre.lines.back() == "the crash step ends, but another fault keeps broker-1 down");
-    theatre.told_by(19_s);
-    CHECK(theatre.lines.back() == "broker-1 restarts");
+    fixture.calls_until(14_s);
+    CHECK(fixture.lines.back() == "the crash step ends, but another fault keeps broker-1 down");
+    fixture.calls_until(19_s);
+    CHECK(fixture.lines.back() == "broker-1 restarts");
 }
 
-TEST_CASE("when the scenario's time is over, everybody is there again and nothing more begins")
+TEST_CASE("healing restores all servers and cancels the remaining steps")
 {
-    Theatre theatre(R"({"at": "1s", "do": "crash", "target": "broker:1"},
+    StageFixture fixture(R"({"at": "1s", "do": "crash", "target": "broker:1"},
                        {"at": "2s", "do": "pause", "target": "broker:2"},
                        {"at": "50s", "do": "crash", "target": "broker:3"})");
-    theatre.told_by(3_s);
-    theatre.processes.told.clear();
-    theatre.stage.heal(sim::Instant{} + 10_s);
-    CHECK(theatre.processes.told == Told{"start broker-1", "resume broker-2"});
-    CHECK(theatre.told_by(60_s) == Told{});
+    fixture.calls_until(3_s);
+    fixture.processes.calls.clear();
+    fixture.stage.heal(sim::Instant{} + 10_s);
+    CHECK(fixture.processes.calls == Calls{"start broker-1", "resume broker-2"});
+    CHECK(fixture.calls_until(60_s) == Calls{});
 }
 
-TEST_CASE("a server gives up if it ends and no step has ended it")
+TEST_CASE("a server's exit is unexpected unless a step caused it")
 {
-    Theatre theatre(R"({"at": "1s", "do": "crash", "target": "broker:1"})");
-    theatre.told_by(2_s);
-    theatre.processes.down.emplace_back("broker-2");
+    StageFixture fixture(R"({"at": "1s", "do": "crash", "target": "broker:1"})");
+    fixture.calls_until(2_s);
+    fixture.processes.down.emplace_back("broker-2");
     auto const gave_up = [&](char const* name) {
-        return theatre.stage.exited_unexpectedly(*theatre.process_roster.find(name));
+        return fixture.stage.exited_unexpectedly(*fixture.process_roster.find(name));
     };
     CHECK_FALSE(gave_up("broker-1"));
     CHECK(gave_up("broker-2"));
     CHECK_FALSE(gave_up("broker-3"));
 }
 
-TEST_CASE("what Kafka refuses, and who was not there, is noticed")
+TEST_CASE("a rejected step and a step without a target each cause a notice")
 {
-    Theatre theatre(R"({"at": "1s", "do": "elect-leaders"},
+    StageFixture fixture(R"({"at": "1s", "do": "elect-leaders"},
                        {"at": "2s", "do": "crash", "target": "coordinator:nobody"})");
-    theatre.processes.refusal = "NOT_CONTROLLER";
-    theatre.told_by(3_s);
-    std::vector<Notice> const notices = theatre.stage.notices();
+    fixture.processes.refusal = "NOT_CONTROLLER";
+    fixture.calls_until(3_s);
+    std::vector<Notice> const notices = fixture.stage.notices();
     REQUIRE(notices.size() == 2);
     CHECK(notices[0].name == "step-refused");
     CHECK(notices[0].what.find("NOT_CONTROLLER") != std::string::npos);
@@ -222,25 +222,26 @@ TEST_CASE("what Kafka refuses, and who was not there, is noticed")
 
 TEST_CASE("servers are restarted in order, each when the one before it is back")
 {
-    Theatre theatre(R"({"at": "1s", "do": "rolling-restart", "target": "broker:[2-3]"})");
-    CHECK(theatre.told_by(1_s) == Told{"shut down broker-2"});
-    CHECK(theatre.told_by(10_s) == Told{"start broker-2", "shut down broker-3", "start broker-3"});
+    StageFixture fixture(R"({"at": "1s", "do": "rolling-restart", "target": "broker:[2-3]"})");
+    CHECK(fixture.calls_until(1_s) == Calls{"shut down broker-2"});
+    CHECK(fixture.calls_until(10_s) ==
+          Calls{"start broker-2", "shut down broker-3", "start broker-3"});
 }
 
 TEST_CASE("servers that are upgraded are started as the new version")
 {
-    Theatre theatre(
+    StageFixture fixture(
         R"({"at": "1s", "do": "rolling-restart", "target": "broker:3", "with": {"kafka": "4.3"}})");
-    CHECK(theatre.told_by(10_s) == Told{"shut down broker-3", "start broker-3 as 4.3"});
+    CHECK(fixture.calls_until(10_s) == Calls{"shut down broker-3", "start broker-3 as 4.3"});
 }
 
 TEST_CASE("an upgrade stops a server again if another step started it with the old version")
 {
-    Theatre theatre(R"({"at": "1s", "do": "rolling-restart", "target": "broker:3",
+    StageFixture fixture(R"({"at": "1s", "do": "rolling-restart", "target": "broker:3",
                         "with": {"kafka": "4.3", "down": "2s"}},
                        {"at": "2s", "do": "restart", "target": "broker:3"})");
-    CHECK(theatre.told_by(10_s) == Told{"shut down broker-3", "start broker-3",
-                                        "shut down broker-3", "start broker-3 as 4.3"});
+    CHECK(fixture.calls_until(10_s) == Calls{"shut down broker-3", "start broker-3",
+                                             "shut down broker-3", "start broker-3 as 4.3"});
 }
 
 }  // namespace odradek::tests::stage_test

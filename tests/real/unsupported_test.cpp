@@ -33,14 +33,14 @@ static std::string refusals_of(std::string const& rest, bool zookeeper = false)
     return render(unsupported_features(read.variants.front(), text));
 }
 
-TEST_CASE("what a real cluster can do is not refused")
+TEST_CASE("supported features are accepted")
 {
     CHECK(refusals_of(R"("timeline": [
 {"at": "1s", "do": "crash", "target": "leader:orders-0", "for": "5s"},
 {"when": {"event": "IsrShrunk"}, "do": "partition", "between": ["broker:1", "broker:2"]}])") == "");
 }
 
-TEST_CASE("each thing that cannot be done for real is named with its place in the file")
+TEST_CASE("each unsupported feature is reported with its position in the file")
 {
     std::string const said = refusals_of(R"("protocol": {"pre-vote": "off"},
 "timeline": [
@@ -101,18 +101,18 @@ TEST_CASE("faults that are drawn from the seed are refused in one line")
     CHECK(refusals_of(R"("chaos": {"profile": "light"})").find("/chaos: ") != std::string::npos);
 }
 
-TEST_CASE("what is not judged of a real run is said, so that its verdict is not taken for more")
+TEST_CASE("metric bounds that a real run does not check are listed")
 {
-    auto const proc_value = [](std::string const& rest) {
+    auto const ignored_in = [](std::string const& rest) {
         ReadResult const read = read_scenario(file_with(rest), "bounds.json");
         REQUIRE_MESSAGE(!read.has_errors(), render(read.diagnostics));
         return ignored_settings(read.variants.front());
     };
-    CHECK(proc_value(R"("expect": {"invariants": "all"})") == "");
-    CHECK(proc_value(R"("expect": {"metrics": [
+    CHECK(ignored_in(R"("expect": {"invariants": "all"})") == "");
+    CHECK(ignored_in(R"("expect": {"metrics": [
 {"metric": "transaction.open.time", "p99": {"max": "50ms"}}]})") ==
           "the real run does not check the bounds on transaction.open.time");
-    CHECK(proc_value(R"("expect": {"metrics": [
+    CHECK(ignored_in(R"("expect": {"metrics": [
 {"metric": "produce.records.failed", "total": {"max": 0}}]})") == "");
 }
 

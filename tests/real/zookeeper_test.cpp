@@ -45,7 +45,7 @@ private:
     std::string bytes_;
 };
 
-std::string made(std::string const& path, std::string const& data)
+std::string create_body(std::string const& path, std::string const& data)
 {
     return Jute().text(path).text(data).number(0, 4).number(0, 1).number(0, 4).bytes();
 }
@@ -107,7 +107,7 @@ std::string broker(int id, std::int64_t zxid)
                        Jute()
                            .number(2, 4)
                            .number(create, 4)
-                           .text(made(path, ""))
+                           .text(create_body(path, ""))
                            .number(set_data, 4)
                            .text(set(path, "{}"))
                            .bytes());
@@ -115,9 +115,10 @@ std::string broker(int id, std::int64_t zxid)
 std::string controller(int id, int kraft_epoch, std::int64_t zxid)
 {
     return transaction(zxid, create,
-                       made("/controller", R"({"version":2,"brokerid":)" + std::to_string(id) +
-                                               R"(,"kraftControllerEpoch":)" +
-                                               std::to_string(kraft_epoch) + "}"));
+                       create_body("/controller", R"({"version":2,"brokerid":)" +
+                                                      std::to_string(id) +
+                                                      R"(,"kraftControllerEpoch":)" +
+                                                      std::to_string(kraft_epoch) + "}"));
 }
 
 constexpr char const* orders_0 = "/brokers/topics/orders/partitions/0/state";
@@ -126,10 +127,10 @@ constexpr char const* orders_0 = "/brokers/topics/orders/partitions/0/state";
 std::string small_cluster()
 {
     return broker(1, 1) + broker(2, 2) + controller(2, -1, 3) +
-           transaction(4, create, made("/brokers/topics/orders", orders())) +
+           transaction(4, create, create_body("/brokers/topics/orders", orders())) +
            transaction(5, multi,
                        Jute().number(1, 4).number(create, 4).bytes() +
-                           Jute().text(made(orders_0, state(1, 0, "1,2"))).bytes());
+                           Jute().text(create_body(orders_0, state(1, 0, "1,2"))).bytes());
 }
 
 MetadataTail tail_of(Ensemble const& ensemble, std::vector<std::string> controllers = {})
@@ -139,7 +140,7 @@ MetadataTail tail_of(Ensemble const& ensemble, std::vector<std::string> controll
     return tail;
 }
 
-std::string meaning(std::vector<MetadataChange> const& changes)
+std::string partition_changes(std::vector<MetadataChange> const& changes)
 {
     std::string text;
     for (MetadataChange const& change : changes)
@@ -154,7 +155,7 @@ std::string meaning(std::vector<MetadataChange> const& changes)
 
 }  // namespace
 
-TEST_CASE("what a majority of the ensemble has written counts, and nothing else")
+TEST_CASE("only transactions that a majority of the ensemble has logged are read")
 {
     Ensemble const ensemble(3);
     std::string const both = broker(1, 1) + broker(2, 2);
@@ -178,12 +179,12 @@ TEST_CASE("what a majority of the ensemble has written counts, and nothing else"
     CHECK(zxids() == std::vector<std::int64_t>{next_epoch + 1});
 }
 
-TEST_CASE("znodes say who is there, who leads, and who is the controller")
+TEST_CASE("znodes give the live brokers, the partition leaders and the controller")
 {
     Ensemble const ensemble(1);
     ensemble.write(0, "log.1", small_cluster());
     MetadataTail tail = tail_of(ensemble);
-    CHECK(meaning(tail.read_new()) == "led by 1 in epoch 0, 2 in sync; ");
+    CHECK(partition_changes(tail.read_new()) == "led by 1 in epoch 0, 2 in sync; ");
     CHECK(tail.active_controller() == 2);
     CHECK(tail.image().is_active(BrokerId{1}));
     // The leader's session ends, and the controller elects the other one.
@@ -191,7 +192,7 @@ TEST_CASE("znodes say who is there, who leads, and who is the controller")
         0, "log.6",
         transaction(6, close_session, Jute().number(1, 4).text("/brokers/ids/1").bytes()) +
             transaction(7, set_data, set(orders_0, state(2, 1, "2"))));
-    CHECK(meaning(tail.read_new()) == "led by 2 in epoch 1, 1 in sync, elected; ");
+    CHECK(partition_changes(tail.read_new()) == "led by 2 in epoch 1, 1 in sync, elected; ");
     CHECK(!tail.image().is_active(BrokerId{1}));
 }
 
@@ -200,8 +201,8 @@ TEST_CASE("a topic's configuration is observed after its creation, although it i
     Ensemble const ensemble(1);
     std::string const config = R"({"config":{"cleanup.policy":"compact"}})";
     ensemble.write(0, "log.1",
-                   transaction(1, create, made("/config/topics/orders", config)) +
-                       transaction(2, create, made("/brokers/topics/orders", orders())));
+                   transaction(1, create, create_body("/config/topics/orders", config)) +
+                       transaction(2, create, create_body("/brokers/topics/orders", orders())));
     MetadataTail tail = tail_of(ensemble);
     std::string policy;
     for (MetadataChange const& change : tail.read_new())
@@ -247,18 +248,18 @@ TEST_CASE("once a cluster is migrated, the metadata log goes on with its history
     copied.replicas = copied.isr = {BrokerId{1}, BrokerId{2}};
     copied.leader = BrokerId{1};
     append({TopicRecord{"orders", TopicId{1}}, copied});
-    CHECK(meaning(tail.read_new()).empty());
+    CHECK(partition_changes(tail.read_new()).empty());
     append({ZkMigrationStateRecord{ZkMigrationState::migration}});
     PartitionChangeRecord elected;
     elected.partition = copied.partition;
     elected.leader = BrokerId{2};
     append({elected});
-    CHECK(meaning(tail.read_new()) == "led by 2 in epoch 1, 2 in sync, elected; ");
+    CHECK(partition_changes(tail.read_new()) == "led by 2 in epoch 1, 2 in sync, elected; ");
     CHECK(tail.active_controller() == 3000);
     CHECK(tail.image().broker(BrokerId{1})->epoch == BrokerEpoch{1});
 }
 
-TEST_CASE("nobody decides until the next controller has read everything")
+TEST_CASE("a controller gap lasts until the next controller is ready")
 {
     auto const at = [](std::int64_t ms) { return sim::Instant{ms * 1'000'000}; };
     ControllerGaps gaps;
