@@ -9,7 +9,7 @@ namespace {
 using namespace odradek::test;
 using namespace odradek::sim::literals;
 
-TEST_CASE("who comes when a server has all it may is connected, and heard when another is gone")
+TEST_CASE("a connection over the limit waits in the backlog until another one closes")
 {
     World world;
     world.network.set_accept_rules(World::server, {.open = 1});
@@ -35,7 +35,7 @@ TEST_CASE("who comes when a server has all it may is connected, and heard when a
     CHECK(world.seen.back().input.handle == 7);
 }
 
-TEST_CASE("who waits and goes away keeps no place")
+TEST_CASE("a closed connection leaves the backlog")
 {
     World world;
     world.network.set_accept_rules(World::server, {.open = 1});
@@ -49,7 +49,7 @@ TEST_CASE("who waits and goes away keeps no place")
     CHECK(world.last_request().client == World::second);
 }
 
-TEST_CASE("where too many wait already, nobody answers who comes")
+TEST_CASE("a connection attempt gets no response while the backlog is full")
 {
     World world;
     world.network.set_accept_rules(World::server, {.open = 1, .backlog = 1});
@@ -64,7 +64,7 @@ TEST_CASE("where too many wait already, nobody answers who comes")
     CHECK(world.seen.back().input.to == World::second);
 }
 
-TEST_CASE("from a host that has as many as it may another one is closed at once")
+TEST_CASE("a connection over the per-host limit is closed at once")
 {
     World world;
     world.network.set_accept_rules(World::server, {.of_host = 1});
@@ -78,7 +78,7 @@ TEST_CASE("from a host that has as many as it may another one is closed at once"
     CHECK(world.network.unheard().front().client == World::neighbor);
 }
 
-TEST_CASE("a server that may have fewer than it has closes those that it heard of longest ago")
+TEST_CASE("lowering the limit selects the least recently used connections for closing")
 {
     World world;
     for (NodeId const node : {World::client, World::second, World::neighbor})

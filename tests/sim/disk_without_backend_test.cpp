@@ -27,7 +27,7 @@ DiskQuality quality()
             .write_back = 60_ms};
 }
 
-std::string kept_of(Disk const& disk, FileId file)
+std::string stored_bytes(Disk const& disk, FileId file)
 {
     FileName const name{HostId{0}, file, {}};
     std::string bytes;
@@ -36,7 +36,7 @@ std::string kept_of(Disk const& disk, FileId file)
 }
 
 // Performs random operations, and returns all observable results.
-std::vector<std::string> seen_of(Disk disk, std::uint64_t seed)
+std::vector<std::string> results_of(Disk disk, std::uint64_t seed)
 {
     Words words(seed);
     Chance chance(seed);
@@ -84,22 +84,22 @@ std::vector<std::string> seen_of(Disk disk, std::uint64_t seed)
     }
     disk.settle(now);
     for (FileId file; file.value < disk.file_count(); file = file.next())
-        seen.push_back(disk.path(file) + ": " + kept_of(disk, file));
+        seen.push_back(disk.path(file) + ": " + stored_bytes(disk, file));
     disk.unmount(now);
     CHECK(disk.first_difference() == std::nullopt);
     return seen;
 }
 
-TEST_CASE("a disk over no backend does and keeps what one over a backend does")
+TEST_CASE("a disk behaves the same with and without a backend")
 {
     for (std::uint64_t seed = 1; seed <= 200; ++seed) {
         CAPTURE(seed);
-        REQUIRE(seen_of(Disk(HostId{0}, quality(), nullptr), seed) ==
-                seen_of(Disk(HostId{0}, quality()), seed));
+        REQUIRE(results_of(Disk(HostId{0}, quality(), nullptr), seed) ==
+                results_of(Disk(HostId{0}, quality()), seed));
     }
 }
 
-TEST_CASE("what a cut has taken away does not count as durable when its time to be written comes")
+TEST_CASE("truncated data does not become durable when its writeback is due")
 {
     auto const durable_sizes = [](Disk disk) {
         Chance chance(1);
@@ -123,7 +123,7 @@ TEST_CASE("what a cut has taken away does not count as durable when its time to 
     CHECK(sizes.back() == 7);
 }
 
-TEST_CASE("a copy of a disk over no backend goes its own way")
+TEST_CASE("a copy of a disk without a backend is independent")
 {
     Chance chance(1);
     Disk disk(HostId{0}, quality(), nullptr);
@@ -133,8 +133,8 @@ TEST_CASE("a copy of a disk over no backend goes its own way")
     copy.append({}, chance, file, text(" more"));
     disk.unmount({});
     copy.unmount({});
-    CHECK(kept_of(disk, file) == "one");
-    CHECK(kept_of(copy, file) == "one more");
+    CHECK(stored_bytes(disk, file) == "one");
+    CHECK(stored_bytes(copy, file) == "one more");
 }
 
 }  // namespace odradek::tests::disk_without_backend_test

@@ -39,7 +39,7 @@ TEST_CASE("what is sent after disk work waits for it, what is sent before does n
     CHECK(pair.log(pair.b) == Log{"request after"});
 }
 
-TEST_CASE("what is read from the device is told when it has come")
+TEST_CASE("a process is notified when its disk read completes")
 {
     Pair pair;
     pair.has(pair.a, [](auto&, Env const& env, probe::Out& out) {
@@ -55,7 +55,7 @@ TEST_CASE("what is read from the device is told when it has come")
     CHECK(pair.log(pair.a) == Log{"read 0"});
 }
 
-TEST_CASE("a file that a wish removes may be made again by the next")
+TEST_CASE("one handler can remove and recreate a file")
 {
     Pair pair;
     pair.has(pair.a, [](auto&, Env const& env, probe::Out& out) {
@@ -98,7 +98,7 @@ TEST_CASE("a disk error drops requests after it and what concerns the same file,
     pair.engine.check_messages();
 }
 
-TEST_CASE("after a disk error who waits for an answer finds the connection closed")
+TEST_CASE("a disk error before a response closes the client's connection")
 {
     Pair pair;
     pair.connect(pair.a, pair.b);
@@ -146,7 +146,7 @@ TEST_CASE("while a disk is stalled what depends on it waits, and a connection ke
               Log{"flushed 0", "response first", "connected 1", "response second"});
         CHECK(pair.log(pair.b) == Log{"request first", "request second"});
     }
-    SUBCASE("it is told once when the disk is gone by then, and what is not the disk's goes on")
+    SUBCASE("a device lost during the stall is reported once, and other effects proceed")
     {
         disk.add_fault(pair.engine.now(), {.gone = true});
         pair.engine.remove_disk_fault(host, stall);

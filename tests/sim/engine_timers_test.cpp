@@ -35,7 +35,7 @@ TEST_CASE("a timer fires once; arming again moves it, earlier or later; a cancel
     CHECK(pair.engine.events_pending() == 0);
 }
 
-TEST_CASE("a deadline that is pushed away again and again costs no event")
+TEST_CASE("repeatedly rearming a timer adds no events")
 {
     Pair pair;
     for (int i = 0; i < 1000; ++i)
@@ -114,7 +114,7 @@ TEST_CASE("timers measure by the clock of their host")
     CHECK(pair.log(pair.a).size() == 1);
 }
 
-TEST_CASE("a timer for never is no event, also by a clock that has gained time")
+TEST_CASE("an infinite timer schedules no event, even on a clock that has gained time")
 {
     Pair pair;
     HostId const host = pair.engine.host_of(pair.a);
@@ -127,7 +127,7 @@ TEST_CASE("a timer for never is no event, also by a clock that has gained time")
     CHECK(pair.engine.events_pending() == 0);
 }
 
-TEST_CASE("a clock that is wrong is so for all on its host, also who comes later, and nobody else")
+TEST_CASE("a clock step affects only its host, including processes that are added later")
 {
     Pair pair(true);
     HostId const host = pair.engine.host_of(pair.a);

@@ -38,7 +38,7 @@ std::vector<std::int64_t> arrivals(World& world, std::vector<Peer> const& server
     return times;
 }
 
-TEST_CASE("a card sends to all hosts at one speed, links have theirs beside it")
+TEST_CASE("all destinations share a card's bandwidth, but each link has its own")
 {
     std::vector<Peer> const both{{World::server, 0}, {World::second, 0}};
     World links;
@@ -84,7 +84,7 @@ TEST_CASE("a small message does not wait until a large one has passed, but the l
     CHECK(queue.pass(at(3_s), 10'000, 100 * megabyte) == 100_us);
 }
 
-TEST_CASE("a connection moves its window in a round trip, over the world or next door")
+TEST_CASE("a connection transfers one window per round trip, at any latency")
 {
     // 100 KB in 100 ms: 1 MB/s. Data that fits in the window is sent immediately.
     World far;
@@ -113,7 +113,7 @@ TEST_CASE("a connection moves its window in a round trip, over the world or next
     CHECK(near.leave(at(0_s), 1'000'000, 1_ms) == at(9_ms));
 }
 
-TEST_CASE("of the next request only what fits into the buffer comes while the server is at work")
+TEST_CASE("while the server is busy, the next request arrives only as far as the buffer allows")
 {
     World world;
     world.network.set_default_quality({.latency = 50_ms});
@@ -137,7 +137,7 @@ TEST_CASE("of the next request only what fits into the buffer comes while the se
     CHECK(world.seen[3].at == at(3_s));
 }
 
-TEST_CASE("buffers are those of the end and the channel that a connection is made for")
+TEST_CASE("buffer sizes apply per connection end and per channel")
 {
     World world;
     world.network.set_default_quality({.latency = 50_ms});

@@ -186,7 +186,7 @@ TEST_CASE("resetting the connections of two hosts breaks these at once, cut or n
     CHECK(world.send(3, 100, {}, World::client, {World::second, 0}));
 }
 
-TEST_CASE("a server hears nothing of a connection that was reset before it stood")
+TEST_CASE("a server is not notified of a connection that is reset during the handshake")
 {
     World world;
     world.connect();

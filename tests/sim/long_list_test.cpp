@@ -137,7 +137,7 @@ TEST_CASE("a long list holds what a vector does, whatever is done to both")
     }
 }
 
-TEST_CASE("a long list keeps few of its items in memory, also after a walk and after looking back")
+TEST_CASE("a long list keeps few items in memory after iteration, and after let_go()")
 {
     ShortPacks const short_packs;
     LongList<Item> const list = even_numbers(1000);
@@ -152,7 +152,7 @@ TEST_CASE("a long list keeps few of its items in memory, also after a walk and a
     CHECK(Numbered::alive < 16);
 }
 
-TEST_CASE("what was looked at is put away again when the list has grown")
+TEST_CASE("loaded items are spilled again when the list grows")
 {
     ShortPacks const short_packs;
     LongList<Item> list = even_numbers(1000);
@@ -162,7 +162,7 @@ TEST_CASE("what was looked at is put away again when the list has grown")
     CHECK(Numbered::alive < 12);
 }
 
-TEST_CASE("a copy of a long list is changed by itself")
+TEST_CASE("changing a copy of a long list leaves the original intact")
 {
     ShortPacks const short_packs;
     LongList<Item> const list = even_numbers(100);
@@ -222,7 +222,7 @@ TEST_CASE("blobs that several long lists have in the same order are packed once"
     CHECK(holds(third, blobs));
 }
 
-TEST_CASE("a long list that differs from another in one old blob has its own")
+TEST_CASE("long lists share packs only up to their first different blob")
 {
     ShortPacks const short_packs;
     Blobs blobs = even_blobs(100);
@@ -237,7 +237,7 @@ TEST_CASE("a long list that differs from another in one old blob has its own")
     CHECK(holds(first, even_blobs(100)));
 }
 
-TEST_CASE("an old item that was changed is not taken for what it was")
+TEST_CASE("changing a spilled item ends the sharing of its pack")
 {
     ShortPacks const short_packs;
     LongList<Ref<Numbered>> const first = list_of(even_blobs(100));
@@ -279,7 +279,7 @@ TEST_CASE("a list is a copy of one with the same items, and of none that differs
     }
 }
 
-TEST_CASE("the blobs of a long list become another one without being packed again")
+TEST_CASE("blobs_of() builds a list without packing the blobs again")
 {
     ShortPacks const short_packs;
     LongList<Item> const items = even_numbers(100);
@@ -293,7 +293,7 @@ TEST_CASE("the blobs of a long list become another one without being packed agai
     CHECK(items == even_numbers(100));
 }
 
-TEST_CASE("of an old item that was changed the blob is taken as it is now")
+TEST_CASE("blobs_of() returns the current blob of a changed, spilled item")
 {
     ShortPacks const short_packs;
     LongList<Item> items = even_numbers(100);

@@ -150,7 +150,7 @@ TEST_CASE("a process answers when its machine has worked on the request, one aft
     engine.check_messages();
 }
 
-TEST_CASE("what a machine sends leaves when it has been sent, and the next request is read then")
+TEST_CASE("sending time delays both the response and the read of the next request")
 {
     Engine engine = world();
     engine.set_machine(server, {.per_byte = {}, .per_sending = 3_ms});
@@ -177,7 +177,7 @@ TEST_CASE("processes that share cores know how busy the others are")
     CHECK(engine.machine(server)->told.back() == "0 beside");
 }
 
-TEST_CASE("a machine that needs no time changes no run, but for requests that are not parked")
+TEST_CASE("a machine without delays leaves the digest unchanged if no request is parked")
 {
     Engine without = world();
     Engine with = world();
@@ -190,7 +190,7 @@ TEST_CASE("a machine that needs no time changes no run, but for requests that ar
     CHECK(with.digest() == without.digest());
 }
 
-TEST_CASE("the end of a connection is not told before what came over it")
+TEST_CASE("a disconnect is delivered after the connection's earlier messages")
 {
     Engine engine = world();
     engine.set_machine(client, {});
@@ -236,7 +236,7 @@ TEST_CASE("what a process works on is forgotten when it dies or closes the conne
     engine.check_messages();
 }
 
-TEST_CASE("a paused process works on nothing: it is done so much later")
+TEST_CASE("a pause delays a process's work by its duration")
 {
     Engine engine = world();
     engine.set_machine(server, {});
@@ -267,7 +267,7 @@ TEST_CASE("a timer that waits for its machine can still be cancelled")
     CHECK(engine.process(server).log == std::vector<std::string>{"start 1", "timer 1.0 at 130 ms"});
 }
 
-TEST_CASE("a machine learns that its handler stands in a write or a flush")
+TEST_CASE("a machine is notified when its handler blocks in a write or a flush")
 {
     Engine engine = world({.write = 2_ms, .flush = 5_ms});
     engine.set_machine(server, {});
@@ -280,7 +280,7 @@ TEST_CASE("a machine learns that its handler stands in a write or a flush")
     CHECK(engine.machine(server)->told.back() == "file 0 blocks from 100 to 105 ms");
 }
 
-TEST_CASE("nobody stands in what a timer has flushed")
+TEST_CASE("a flush from a timer blocks no handler thread")
 {
     Engine engine = world({.flush = 5_ms});
     engine.set_machine(server, {});
@@ -292,7 +292,7 @@ TEST_CASE("nobody stands in what a timer has flushed")
     CHECK(engine.machine(server)->told == std::vector<std::string>{"life at 0 ms"});
 }
 
-TEST_CASE("what is sent waits for bytes that only the device has, and its machine learns of it")
+TEST_CASE("a page cache miss delays the response and is reported to the machine")
 {
     Engine engine = world({.read = 7_ms});
     engine.set_machine(server, {.per_byte = {}});

@@ -57,7 +57,7 @@ TEST_CASE("what a dead process had sent still arrives, what waited for its disk 
     CHECK(late.dropped() == Handles{11});
 }
 
-TEST_CASE("the event of a message that is never sent hurries nothing that is")
+TEST_CASE("the event of a cancelled message does not deliver the close early")
 {
     World world;
     world.open();
@@ -138,7 +138,7 @@ TEST_CASE("a kernel that outlives its process goes on to retransmit what was sen
                            "1.065 s: 1 disconnected, closed\n");
 }
 
-TEST_CASE("of a power loss nobody is told; who sends is reset when the host is back")
+TEST_CASE("a power loss is silent, and a send is reset once the host is back")
 {
     World world;
     world.open();
@@ -233,7 +233,7 @@ TEST_CASE("a lost message dies with its host before the retransmission")
     CHECK(world.dropped() == Handles{1});
 }
 
-TEST_CASE("what runs into a cut after its host lost power is lost")
+TEST_CASE("a message on a cut link is lost if its sender has lost power")
 {
     World world;
     world.open();
@@ -250,7 +250,7 @@ TEST_CASE("what runs into a cut after its host lost power is lost")
     CHECK(world.dropped() == Handles{1, 2});
 }
 
-TEST_CASE("a process that dies on a host that has lost power is not missed twice")
+TEST_CASE("a process that dies on a host without power causes no disconnect")
 {
     World world;
     world.open();

@@ -11,7 +11,7 @@ namespace odradek::tests::numbered_test {
 using odradek::sim::BrokenLaw;
 using odradek::sim::Numbered;
 
-TEST_CASE("what is numbered is found by its number, and a copy grows by itself")
+TEST_CASE("items are found by index, and a copy is independent")
 {
     Numbered<std::string> list;
     for (std::size_t i = 0; i < 37; ++i)
@@ -26,7 +26,7 @@ TEST_CASE("what is numbered is found by its number, and a copy grows by itself")
     CHECK(copy[37] == "one more");
 }
 
-TEST_CASE("the last one takes the number of what is removed, and its own is none any more")
+TEST_CASE("removal moves the last item into the freed index")
 {
     Numbered<std::string> list;
     for (char const* const name : {"a", "b", "c"})
@@ -40,7 +40,7 @@ TEST_CASE("the last one takes the number of what is removed, and its own is none
     CHECK(list.size() == 1);
 }
 
-TEST_CASE("a number that nothing has stops the run, but its memory may be asked for")
+TEST_CASE("an index out of range throws")
 {
     Numbered<int> list;
     CHECK_THROWS_AS(list[0], BrokenLaw);

@@ -49,7 +49,7 @@ struct World {
     Duration flush(Instant now) { return disk.flush(now, chance, log).at - now; }
 };
 
-TEST_CASE("a burst is free until much is dirty, then who writes goes on as fast as the device")
+TEST_CASE("writes are instant up to the dirty limit, and then run at the device's speed")
 {
     World world;
     for (int i = 0; i < 15; ++i)
@@ -69,7 +69,7 @@ TEST_CASE("steady writing below the device's speed never waits")
     CHECK(world.disk.dirty_bytes() <= 101 * megabyte);
 }
 
-TEST_CASE("what is old is written back, what is beyond the threshold sooner")
+TEST_CASE("dirty data is written back when it expires, or sooner above the threshold")
 {
     World world;
     world.write(at(0_s), 50 * megabyte);
@@ -99,7 +99,7 @@ TEST_CASE("a flush moves only what the kernel has not written yet")
     CHECK(world.write(at(4_s), 140 * megabyte) == 0_s);
 }
 
-TEST_CASE("nothing is written back while the device does what somebody waits for")
+TEST_CASE("writeback pauses while the device serves a read")
 {
     World world;
     world.write(at(0_s), 140 * megabyte);
@@ -131,7 +131,7 @@ TEST_CASE("what was written or read last is in the cache, older bytes come from 
     CHECK(world.load(at(80_s), 900 * megabyte, megabyte) > 0_s);
 }
 
-TEST_CASE("without a page cache of its own a disk has room for all and never holds up who writes")
+TEST_CASE("without a page cache limit, writes never block and reads never miss")
 {
     World world;
     Disk ideal{HostId{0}, {.bandwidth = 1}};

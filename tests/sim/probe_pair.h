@@ -31,6 +31,7 @@ struct Pair {
         engine.run({.until = at(1_ms)});
     }
     void until(Duration time) { engine.run({.until = at(time)}); }
+    // Runs `handler` as an event of that process, and executes its effects.
     template <class Handler>
     bool has(NodeId node, Handler handler)
     {

@@ -14,21 +14,21 @@ namespace odradek::test {
 
 namespace {
 
-class SaidInJson {
+class JsonReportWriter {
 public:
-    explicit SaidInJson(kafka::Names const& names) : names_(names) {}
+    explicit JsonReportWriter(kafka::Names const& names) : names_(names) {}
 
     std::vector<nlohmann::json> of(kafka::Cluster& cluster)
     {
         at_ = cluster.now();
         for (kafka::Observation const& fact : cluster.engine().observations())
-            visit([&](auto const& is) { hear(is); }, fact);
+            visit([&](auto const& is) { add_lines(is); }, fact);
         return std::move(lines_);
     }
 
 private:
     template <class Fact>
-    void hear(Fact const& is)
+    void add_lines(Fact const& is)
     {
         using kafka::Offset;
         if constexpr (std::is_same_v<Fact, kafka::RecordsSent> ||
@@ -126,7 +126,7 @@ private:
 
 std::vector<nlohmann::json> HeardClients::heard(kafka::Cluster& cluster) const
 {
-    return SaidInJson(names_).of(cluster);
+    return JsonReportWriter(names_).of(cluster);
 }
 
 }  // namespace odradek::test
