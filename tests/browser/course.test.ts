@@ -16,8 +16,8 @@ beforeAll(async () => {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   served = child;
-  address = await new Promise<string>((tell, fail) => {
-    createInterface(child.stdout).once('line', tell);
+  address = await new Promise<string>((resolve, fail) => {
+    createInterface(child.stdout).once('line', resolve);
     child.once('exit', (code) => {
       fail(new Error(`${program} ended with ${String(code)}`));
     });
@@ -58,16 +58,16 @@ test('a lesson is read, stepped through, and run with another setting', async ()
   await lesson.getByRole('heading', { name: /^4\. / }).waitFor();
 
   // Long names, in the story and among the settings, stay on the page.
-  const lost = (): Promise<number[]> =>
+  const overflows = (): Promise<number[]> =>
     page.evaluate(() =>
       [document.documentElement, ...document.querySelectorAll('.lesson, .lesson pre')]
         .map((part) => part.scrollWidth - part.clientWidth)
         .filter((pixels) => pixels > 0),
     );
-  expect(await lost()).toEqual([]);
+  expect(await overflows()).toEqual([]);
   await lesson.getByRole('link', { name: /^5\. / }).click();
   await lesson.getByRole('heading', { name: /^5\. / }).waitFor();
-  expect(await lost()).toEqual([]);
+  expect(await overflows()).toEqual([]);
   expect(complaints).toEqual([]);
 });
 

@@ -16,7 +16,7 @@ const open = inBrowser();
 const sources = join(import.meta.dirname, '../../tools/cli/report/page');
 const axe = createRequire(join(sources, 'package.json')).resolve('axe-core/axe.min.js');
 
-async function barriers(page: Page): Promise<string[]> {
+async function axeViolations(page: Page): Promise<string[]> {
   // The content security policy blocks other scripts, but not evaluation by the debugger.
   await page.evaluate(readFileSync(axe, 'utf8'));
   const found = await page.evaluate<AxeResults>('axe.run()');
@@ -32,11 +32,11 @@ test.each([
   ['phone', 'dark', sweep],
   ['projector', 'light', sweep],
   ['projector', 'dark', lostWrites],
-] as const)('no barriers on a %s, %s', async (size, colorScheme, made) => {
+] as const)('no accessibility violations on a %s, %s', async (size, colorScheme, made) => {
   const { page } = await open(made(), { viewport: sizes[size], colorScheme });
-  expect(await barriers(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.keyboard.press('Space');
-  expect(await barriers(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 });
 
 test('nothing is wider than a phone', async () => {
@@ -49,7 +49,7 @@ test('without JavaScript the text is there', async () => {
   expect(await page.locator('#text').innerText()).toContain('VIOLATED <lost-write>');
 });
 
-test('paper shows the verdict, the lanes and the figures, in ink on white', async () => {
+test('printing uses a white background and hides the navigation', async () => {
   const { page } = await open(lostWrites(), { colorScheme: 'dark' });
   const pdf = await page.pdf({ format: 'A4' });
   expect(pdf.length).toBeGreaterThan(20_000);

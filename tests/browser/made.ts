@@ -1,10 +1,10 @@
 // Deterministic synthetic reports for tests of the page.
 import type { Log, Outage, Place, Report, Run, Step } from '../../tools/cli/report/page/src/report';
-import { chanceFrom, Cluster, second, type Size } from './made_cluster';
+import { Cluster, second, seededRandom, type Size } from './made_cluster';
 
 export function madeRun(size: Size): Run {
   const cluster = new Cluster(size);
-  cluster.live();
+  cluster.generateHistory();
   const { seconds, brokers } = size;
   const clients = ['shop', 'billing-1', 'billing-2'];
   const owners = cluster.partitions.map((_, i): [number, number] => [i, brokers + 2 + (i % 2)]);
@@ -83,7 +83,7 @@ function outagesOf({ partitions, faults }: Cluster, seconds: number): Outage[] {
 }
 
 function chart(name: string, unit: string, seconds: number, series: string[], about: number) {
-  const chance = chanceFrom(about);
+  const random = seededRandom(about);
   return {
     name,
     unit,
@@ -91,7 +91,7 @@ function chart(name: string, unit: string, seconds: number, series: string[], ab
     series: series.map((line, i) => ({
       name: line,
       values: Array.from({ length: seconds }, (_, s) =>
-        s < 5 ? null : Math.round(about * (1 + i) * (0.9 + 0.2 * chance())),
+        s < 5 ? null : Math.round(about * (1 + i) * (0.9 + 0.2 * random())),
       ),
     })),
   };

@@ -19,7 +19,7 @@ export interface Size {
   faultEvery: number;
 }
 
-export function chanceFrom(seed: number): () => number {
+export function seededRandom(seed: number): () => number {
   let state = seed;
   return () => {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
@@ -34,7 +34,7 @@ export class Cluster {
   readonly partitions: Partition[];
   readonly down: [number, number][][];
   readonly #up: boolean[];
-  readonly #chance = chanceFrom(7);
+  readonly #random = seededRandom(7);
 
   constructor(readonly size: Size) {
     this.down = Array.from({ length: size.brokers }, () => []);
@@ -61,7 +61,7 @@ export class Cluster {
     });
   }
 
-  #say(t: number, process: Place, what: string, weight: number, about: string[] = []): Place {
+  #addStep(t: number, process: Place, what: string, weight: number, about: string[] = []): Place {
     const last = this.steps.length - 1;
     this.steps.push({
       t,
@@ -88,7 +88,7 @@ export class Cluster {
       const next = isr.find((one) => one !== broker && this.#up[one - 1]) ?? -1;
       partition.leader.push([t, next, epoch + 1]);
       if (next < 0) continue;
-      this.#say(
+      this.#addStep(
         t,
         next - 1,
         `becomes leader of ${partition.name} (epoch ${String(epoch + 1)})`,
@@ -108,20 +108,20 @@ export class Cluster {
       const [, leader, epoch] = partition.leader[partition.leader.length - 1] ?? [0, -1, 0];
       if (replicas.includes(broker) && !isr.includes(broker)) {
         partition.isr.push([t, [...isr, broker]]);
-        this.#say(t, broker - 1, `is in sync again in ${partition.name}`, 1, [partition.name]);
+        this.#addStep(t, broker - 1, `is in sync again in ${partition.name}`, 1, [partition.name]);
       }
       if (leader < 0) partition.leader.push([t, broker, epoch + 1]);
     }
   }
 
-  #grow(t: number): void {
+  #growLogs(t: number): void {
     for (const partition of this.partitions) {
       const [, leader] = partition.leader[partition.leader.length - 1] ?? [0, -1];
       const end = Math.max(
         0,
         ...(partition.logs ?? []).map((log) => log.end[log.end.length - 1] ?? 0),
       );
-      const next = end + (leader < 0 ? 0 : 25 + Math.floor(this.#chance() * 5));
+      const next = end + (leader < 0 ? 0 : 25 + Math.floor(this.#random() * 5));
       for (const log of partition.logs ?? []) {
         const isUp = this.#up[log.broker - 1];
         log.t.push(t);
@@ -133,17 +133,17 @@ export class Cluster {
     }
   }
 
-  #talk(t: number, span: number): void {
+  #addFetches(t: number, span: number): void {
     for (let at = t; at < t + span; at += 4000) {
-      const from = Math.floor(this.#chance() * this.size.brokers);
+      const from = Math.floor(this.#random() * this.size.brokers);
       const to = (from + 1) % this.size.brokers;
-      const isHeard = this.#up[to] && this.#chance() > 0.05;
-      this.messages.push([at, isHeard ? at + 900 : null, from, to, 0, 'orders-0 from 50']);
-      if (isHeard) this.messages.push([at + 1200, at + 2100, to, from, 1]);
+      const isDelivered = this.#up[to] && this.#random() > 0.05;
+      this.messages.push([at, isDelivered ? at + 900 : null, from, to, 0, 'orders-0 from 50']);
+      if (isDelivered) this.messages.push([at + 1200, at + 2100, to, from, 1]);
     }
   }
 
-  live(): void {
+  generateHistory(): void {
     const { seconds, brokers, faultEvery } = this.size;
     let nextFault = 10;
     const returns: [number, number][] = [];
@@ -155,12 +155,12 @@ export class Cluster {
           continue;
         }
         this.#up[broker - 1] = true;
-        this.#say(t, broker - 1, 'starts again and reads its log back from the disk', 2);
+        this.#addStep(t, broker - 1, 'starts again and reads its log back from the disk', 2);
         this.#rejoin(t + 2 * second, broker);
       }
       if (s >= nextFault && returns.length < 1 && s < seconds - 30) {
-        const broker = 1 + Math.floor(this.#chance() * brokers);
-        const lasts = 8 + Math.floor(this.#chance() * 12);
+        const broker = 1 + Math.floor(this.#random() * brokers);
+        const lasts = 8 + Math.floor(this.#random() * 12);
         this.#up[broker - 1] = false;
         this.down[broker - 1]?.push([t, t + lasts * second]);
         this.faults.push({
@@ -170,13 +170,13 @@ export class Cluster {
           on: [broker - 1],
           what: `broker-${String(broker)} crashes, for ${String(lasts)} s`,
         });
-        this.#say(t, -1, `broker-${String(broker)} crashes, for ${String(lasts)} s`, 3);
-        this.#talk(t, 200_000);
+        this.#addStep(t, -1, `broker-${String(broker)} crashes, for ${String(lasts)} s`, 3);
+        this.#addFetches(t, 200_000);
         this.#elect(t + 5 * second, broker);
         returns.push([s + lasts, broker]);
         nextFault = s + faultEvery;
       }
-      this.#grow(t);
+      this.#growLogs(t);
     }
     this.steps.sort((a, b) => a.t - b.t);
     this.messages.sort((a, b) => a[0] - b[0]);

@@ -64,7 +64,7 @@ describe('a report of lost records', () => {
     await expect.poll(() => shown.innerText()).toMatch(/^(19|20)\.\d s to (39|40)\.\d s$/);
   });
 
-  test('is told step by step with the keys of slides, in a busy browser, too', async () => {
+  test('has a slide show with keyboard controls, even in a busy browser', async () => {
     const { page } = await open(lostWrites(), { isBusy: true });
     await page.keyboard.press('Space');
     const slides = page.getByRole('dialog', { name: 'Step by step' });
@@ -92,7 +92,7 @@ describe('a report of lost records', () => {
   });
 });
 
-test('many faults are counted, and lead to what they did for longest', async () => {
+test('many faults are summarized, with links to the longest outages', async () => {
   const { page } = await open(chaos(), { isBusy: true });
   const deeds = page.locator('.deeds');
   await expect.poll(() => deeds.innerText()).toMatch(/crash\s+\d+ times, the longest for \d+ s/);
@@ -102,7 +102,7 @@ test('many faults are counted, and lead to what they did for longest', async () 
   await expect.poll(() => longest.locator('b').innerText()).toBe(`orders-${chosen}`);
 });
 
-test('a moment can be sent as an address, also the one that is chosen first of all', async () => {
+test('the URL stores the selected time, even for the first selection', async () => {
   const { page } = await open(lostWrites(), { isBusy: true });
   await page.getByRole('button', { name: /elects broker.1 leader/ }).click();
   await expect.poll(() => page.url()).toMatch(/#t=37\.15$/);
@@ -118,7 +118,7 @@ describe('a sweep', () => {
     expect(rows[2]).toMatch(/0 best\s+12 worst\s+102 best/);
   });
 
-  test('calls none of two better that read the same', async () => {
+  test('does not rank values that are equal after rounding', async () => {
     const report = sweep();
     const columns = [{ name: 'variant' }, { name: 'no leader', better: 'less' as const }];
     const rows = [{ cells: ['one', 8.671] }, { cells: ['other', 8.674] }];

@@ -4,6 +4,7 @@ from cases import SECOND, Case, Random, Removal, empty_cluster, step
 from mixed_cases import add_hazard, ordinary_step, producer
 
 COORDINATOR = "coordinator:audit"
+# All brokers except the coordinator.
 STANDBYS = ["brokers", "!" + COORDINATOR]
 MEMBERS = "client:audit"
 HAZARDS = ("one-replica", "min-isr", "unclean", "no-commit", "retention", "truncation", "early")

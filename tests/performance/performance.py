@@ -164,6 +164,8 @@ def beside(program: str, report: Report) -> str:
     measured = json.loads(MEASURED.read_text()) if MEASURED.exists() else {}
     lines = ["| | records/s | p50 | p99 |", "|---|---|---|---|"]
 
+    # `here` is the simulated value. `factor` and `whole` are its relative and absolute
+    # tolerances.
     def cell(real: list[float], here: float, factor: float, whole: float, unit: str) -> str:
         is_right = min(real) / factor - whole <= here <= max(real) * factor + whole
         report.holds(is_right)

@@ -40,10 +40,12 @@ def rate(row: Row) -> float:
 
 
 class Shape(NamedTuple):
-    says: str
-    tries: list[str]
-    sets: list[str]
-    shown: Callable[[Row], float]
+    """An expected effect. `holds` checks the metric's values, one for each configuration."""
+
+    says: str  # The description of the effect.
+    tries: list[str]  # Arguments of --try.
+    sets: list[str]  # Arguments of --set.
+    shown: Callable[[Row], float]  # Extracts the metric.
     unit: str
     holds: Callable[[list[float]], bool]
 
