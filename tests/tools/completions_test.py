@@ -45,7 +45,7 @@ class Completions(Case):
             self.assertEqual(self.ask("bash", asked), ["folder-of-a-run"], verb)
 
     @unittest.skipUnless(shutil.which("fish"), "fish is not installed")
-    def test_fish_completes_paths_and_says_nothing_else(self):
+    def test_fish_completes_paths_and_options_without_errors(self):
         path = os.path.join(self.temporary.name, "odradek.fish")
         with open(path, "w", encoding="utf-8") as file:
             file.write(self.script("fish"))
@@ -55,7 +55,7 @@ class Completions(Case):
         found = self.ask("fish", f'source {path}; complete -C "odradek run --see"')
         self.assertEqual([word for word in found if word.startswith("--")], ["--seed", "--seeds"])
 
-    def test_zsh_is_told_of_files_where_a_run_is_wanted(self):
+    def test_zsh_completes_files_for_commands_that_take_a_run(self):
         script = self.script("zsh")
         for verb in ("replay", "diff", "debug", "merge"):
             part = script[script.index(f"\n        {verb})\n") :]

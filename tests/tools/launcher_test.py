@@ -37,42 +37,42 @@ class Launcher(unittest.TestCase):
         os.utime(stamp, (at, at))
         return program
 
-    def says(self, *arguments: str) -> str:
+    def launch(self, *arguments: str) -> str:
         return subprocess.run([self.root / "tools" / "odradek", *arguments], check=True,
                               capture_output=True, text=True).stdout.strip()
 
-    def test_the_optimized_program_goes_before_the_release_build(self) -> None:
+    def test_the_optimized_build_is_preferred_to_the_release_build(self) -> None:
         release = self.built("release", at=3000)
-        self.assertEqual(self.says("run", "x"), "release run x")
-        self.assertEqual(self.says("--which"), str(release))
+        self.assertEqual(self.launch("run", "x"), "release run x")
+        self.assertEqual(self.launch("--which"), str(release))
         optimized = self.built("optimized", at=2000)
-        self.assertEqual(self.says("run", "x"), "optimized run x")
-        self.assertEqual(self.says("--which"), str(optimized))
+        self.assertEqual(self.launch("run", "x"), "optimized run x")
+        self.assertEqual(self.launch("--which"), str(optimized))
 
-    def test_it_is_not_started_once_a_source_has_changed(self) -> None:
+    def test_an_optimized_build_older_than_a_source_is_ignored(self) -> None:
         self.built("optimized", at=2000)
         os.utime(self.root / "model" / "broker.cpp", (2500, 2500))
         self.built("release", at=3000)
-        self.assertEqual(self.says("run"), "release run")
+        self.assertEqual(self.launch("run"), "release run")
 
     def test_the_base_program_is_used_until_the_complete_one_is_built(self) -> None:
         self.built("release", at=3000, target="odradek-base")
-        self.assertEqual(self.says("run"), "release-base run")
+        self.assertEqual(self.launch("run"), "release-base run")
         # A build is requested, and fails here.
-        self.assertRaises(subprocess.CalledProcessError, self.says, "--complete", "x")
+        self.assertRaises(subprocess.CalledProcessError, self.launch, "--complete", "x")
         self.built("release", at=3000)
-        self.assertEqual(self.says("--complete", "x"), "release x")
-        self.assertEqual(self.says("run"), "release run")
+        self.assertEqual(self.launch("--complete", "x"), "release x")
+        self.assertEqual(self.launch("run"), "release run")
 
     def test_the_options_of_a_program_test_do_not_install_kafka(self) -> None:
         self.built("release", at=3000)
         line = "test x --real-time -- app --real 4.4.0"
-        self.assertEqual(self.says(*line.split()), "release " + line)
+        self.assertEqual(self.launch(*line.split()), "release " + line)
 
-    def test_nor_if_it_was_built_in_another_place(self) -> None:
+    def test_an_optimized_build_from_another_checkout_is_ignored(self) -> None:
         self.built("optimized", at=2000, where=pathlib.Path("/elsewhere"))
         self.built("release", at=3000)
-        self.assertEqual(self.says("run"), "release run")
+        self.assertEqual(self.launch("run"), "release run")
 
 
 if __name__ == "__main__":

@@ -35,21 +35,21 @@ class Lint(unittest.TestCase):
             file.write(text)
         return path
 
-    def look(self, name, text, *others, **env):
+    def lint(self, name, text, *others, **env):
         return subprocess.run([LINT, self.write(name, text), *others], text=True,
                               capture_output=True, check=False, timeout=300,
                               env={**os.environ, "ODRADEK_INSTALL": "no", **env})
 
     def finds(self, what, name, text):
-        done = self.look(name, text)
+        done = self.lint(name, text)
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         self.assertIn(what, done.stdout)
 
     @unittest.skipUnless(shutil.which("shellcheck"), "shellcheck is not installed")
-    def test_shell_scripts_are_known_by_their_ending_or_their_first_line(self):
+    def test_shell_scripts_are_recognized_by_extension_or_shebang(self):
         self.finds("SC2086", "script.sh", "#!/bin/sh\nfile=$1\nrm $file\n")
         self.finds("SC2086", "script", "#!/bin/sh\nfile=$1\nrm $file\n")
-        done = self.look("script", '#!/bin/sh\nfile=$1\nrm "$file"\n')
+        done = self.lint("script", '#!/bin/sh\nfile=$1\nrm "$file"\n')
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     @unittest.skipUnless(shutil.which("mypy"), "mypy is not installed")
@@ -59,12 +59,12 @@ class Lint(unittest.TestCase):
                    'def test():\n    return half("4")\n')
 
     @unittest.skipUnless(shutil.which("clang-tidy"), "clang-tidy is not installed")
-    def test_what_is_used_after_it_was_moved_is_found(self):
+    def test_a_use_after_move_is_found(self):
         self.finds("bugprone-use-after-move", "moved.cpp", MOVED)
 
     @unittest.skipUnless(shutil.which("clang-tidy"), "clang-tidy is not installed")
-    def test_files_that_do_not_compile_together_are_looked_at_alone(self):
-        done = self.look("moved.cpp", MOVED, self.write("same_name.cpp", MOVED))
+    def test_files_that_do_not_compile_together_are_linted_separately(self):
+        done = self.lint("moved.cpp", MOVED, self.write("same_name.cpp", MOVED))
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         self.assertIn("/moved.cpp:6:12: error: 'a' used after it was moved", done.stdout)
         self.assertIn("/same_name.cpp:6:12: error: 'a' used after it was moved", done.stdout)
@@ -72,7 +72,7 @@ class Lint(unittest.TestCase):
 
     @unittest.skipUnless(shutil.which("clang-tidy"), "clang-tidy is not installed")
     def test_compiler_warnings_and_layout_are_enforced(self):
-        done = self.look("cast.cpp", "int  f(long a) { return (int)a; }\n")
+        done = self.lint("cast.cpp", "int  f(long a) { return (int)a; }\n")
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         self.assertIn("clang-diagnostic-old-style-cast", done.stdout)
         self.assertIn("clang-format-violations", done.stdout)
@@ -80,24 +80,24 @@ class Lint(unittest.TestCase):
     @unittest.skipUnless(shutil.which("clang-tidy"), "clang-tidy is not installed")
     def test_a_name_is_shadowed_only_within_its_own_file(self):
         outer, inner = "int size = 0;\n", "int f(int size) { return size; }\n"
-        done = self.look("a.cpp", outer, self.write("b.cpp", inner),
+        done = self.lint("a.cpp", outer, self.write("b.cpp", inner),
                          self.write("c.cpp", (outer + inner).replace("f(", "g(").replace("si", "")))
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         self.assertIn("/c.cpp:2:11: error: declaration shadows", done.stdout)
         self.assertNotIn("/b.cpp", done.stdout)
 
     @unittest.skipUnless(shutil.which("javac"), "javac is not installed")
-    def test_java_is_looked_at_where_no_kafka_was_ever_fetched(self) -> None:
-        done = self.look("Clean.java", "class Clean {}\n", XDG_CACHE_HOME=self.folder)
+    def test_java_is_linted_without_downloaded_kafka_jars(self) -> None:
+        done = self.lint("Clean.java", "class Clean {}\n", XDG_CACHE_HOME=self.folder)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        done = self.look("Raw.java", "class Raw { java.util.List all; }\n",
+        done = self.lint("Raw.java", "class Raw { java.util.List all; }\n",
                          XDG_CACHE_HOME=self.folder)
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         self.assertIn("rawtypes", done.stdout + done.stderr)
 
-    def test_a_linter_that_cannot_look_does_not_go_unnoticed(self):
+    def test_a_linter_that_cannot_run_is_a_failure(self):
         os.chmod(self.write("shellcheck", "#!/bin/sh\nexit 127\n"), 0o755)
-        done = self.look("script.sh", "#!/bin/sh\n",
+        done = self.lint("script.sh", "#!/bin/sh\n",
                          PATH=self.folder + os.pathsep + os.environ["PATH"])
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         self.assertIn("shellcheck found something, or could not look", done.stderr)

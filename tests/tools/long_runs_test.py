@@ -18,7 +18,7 @@ LONG = ["run", os.path.join(HERE, "quiet.json"), "--format", "json",
         "--set", "/workloads/payments/rate=500/s", "--set", "/run/duration=180s"]
 
 
-class Shelf(unittest.TestCase):
+class SpillFile(unittest.TestCase):
     def run_long(self, folder: str, limit: str = "unlimited") -> tuple[str, bool]:
         """Returns the digest, and whether the run had a file open in that folder."""
         had_file = False
@@ -27,16 +27,16 @@ class Shelf(unittest.TestCase):
                               stdout=subprocess.PIPE, text=True) as running:
             while True:
                 try:
-                    said, _ = running.communicate(timeout=0.005)
+                    output, _ = running.communicate(timeout=0.005)
                     break
                 except subprocess.TimeoutExpired:
                     had_file = had_file or any(
                         os.path.realpath(one).startswith(folder)
                         for one in pathlib.Path(f"/proc/{running.pid}/fd").glob("*"))
         self.assertEqual(running.returncode, 0)
-        return json.loads(said)["variants"][0]["runs"][0]["digest"], had_file
+        return json.loads(output)["variants"][0]["runs"][0]["digest"], had_file
 
-    def test_a_temporary_file_leaves_nothing_behind_and_the_run_is_the_same_without(self) -> None:
+    def test_the_spill_file_is_removed_and_does_not_affect_the_digest(self) -> None:
         with tempfile.TemporaryDirectory() as made:
             folder = os.path.realpath(made)
             digest, had_file = self.run_long(folder)

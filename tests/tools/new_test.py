@@ -1,4 +1,4 @@
-"""`odradek new`: the cluster that somebody has, from what its tools have printed of it."""
+"""`odradek new` writes a scenario from options, or from the output of Kafka's tools."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ class New(Case):
             file.write(content)
         return path
 
-    def made(self, *arguments):
-        """What a scenario says, as the program itself understands it."""
+    def generate(self, *arguments):
+        """Runs `new` into made.json. Returns its text, and the scenario with defaults resolved."""
         text = self.exits(0, "new", "-q", *arguments).stdout
         path = self.file("made.json", text.encode())
         return text, self.loads(0, "run", path, "--print-resolved", "-q")
 
-    def test_a_few_numbers_make_a_cluster_that_runs_and_holds(self):
-        text, made = self.made("--brokers", "5", "--racks", "3", "--topics", "4x3", "--rf", "3")
+    def test_options_alone_generate_a_scenario_that_passes(self):
+        text, made = self.generate("--brokers", "5", "--racks", "3", "--topics", "4x3", "--rf", "3")
         self.assertIn("// ", text)
         self.assertEqual(made["cluster"]["brokers"]["count"], 5)
         self.assertEqual(len(made["cluster"]["brokers"]["racks"]), 3)
@@ -43,16 +43,16 @@ class New(Case):
         self.assertIn("PASS", done.stdout)
 
     def test_one_broker_is_a_cluster_too(self):
-        self.made("--brokers", "1", "--topics", "2x3", "--rf", "1")
+        self.generate("--brokers", "1", "--topics", "2x3", "--rf", "1")
         done = self.exits(0, "run", os.path.join(self.folder.name, "made.json"))
         self.assertIn("PASS", done.stdout)
 
-    def test_topics_are_where_kafka_topics_says_they_are(self):
-        text, made = self.made("--from", TOPICS)
+    def test_assignments_are_imported_from_kafka_topics(self):
+        text, made = self.generate("--from", TOPICS)
         topics = made["topics"]
         self.assertEqual(sorted(topics), ["orders", "payments.v2"])
         self.assertEqual(topics["orders"]["config"]["cleanup.policy"], "compact,delete")
-        # Brokers are 1, 2, 3, 5 and 6 there, and in a row here.
+        # The input has the brokers 1, 2, 3, 5 and 6. The scenario numbers them consecutively.
         self.assertEqual(topics["orders"]["assignment"]["2"], [3, 4, 5])
         self.assertIn("5 becomes 4, 6 becomes 5", text.replace("\n// ", " "))
         self.assertEqual(made["cluster"]["config"]["offsets.topic.num.partitions"], "10")
@@ -60,7 +60,7 @@ class New(Case):
     def test_files_are_read_however_they_were_saved(self):
         with open(TOPICS, encoding="utf-8") as file:
             text = file.read()
-        as_it_is = self.made("--from", TOPICS)[1]["topics"]
+        expected = self.generate("--from", TOPICS)[1]["topics"]
         crlf = text.replace("\n", "\r\n")
         for name, content in {
             "mark": b"\xef\xbb\xbf" + text.encode(),
@@ -73,19 +73,19 @@ class New(Case):
         }.items():
             with self.subTest(name):
                 path = self.file(name + ".txt", content)
-                self.assertEqual(self.made("--from", path)[1]["topics"], as_it_is)
+                self.assertEqual(self.generate("--from", path)[1]["topics"], expected)
 
     def test_configurations_come_with_their_topics_and_brokers(self):
         configs = os.path.join(DESCRIBED, "topic-configs.txt")
-        made = self.made("--from", TOPICS, "--from", configs)[1]
+        made = self.generate("--from", TOPICS, "--from", configs)[1]
         self.assertEqual(made["topics"]["orders"]["config"]["retention.ms"], "86400000")
-        made = self.made("--from", os.path.join(DESCRIBED, "broker-configs.txt"))[1]
+        made = self.generate("--from", os.path.join(DESCRIBED, "broker-configs.txt"))[1]
         self.assertEqual(made["cluster"]["brokers"]["racks"], ["az1", "az2", "az1"])
         self.assertEqual(made["cluster"]["config"]["default.replication.factor"], "3")
         self.assertNotIn("num.io.threads", made["cluster"]["config"])  # Kafka's default.
 
-    def test_server_properties_say_who_decides_and_no_password_comes_along(self):
-        text, made = self.made("--from", os.path.join(DESCRIBED, "server.properties"))
+    def test_server_properties_give_the_controllers_and_leak_no_password(self):
+        text, made = self.generate("--from", os.path.join(DESCRIBED, "server.properties"))
         self.assertEqual(made["cluster"]["controllers"]["count"], 3)
         self.assertTrue(made["cluster"]["controllers"]["combined"])
         self.assertEqual(made["cluster"]["config"]["min.insync.replicas"], "2")
@@ -100,13 +100,13 @@ class New(Case):
                 ids = ",".join(str((topic + partition + i) % 6) for i in range(3))
                 lines.append(f"\tTopic: t{topic}\tPartition: {partition}\tLeader: {ids[0]}\t"
                              f"Replicas: {ids}\tIsr: {ids}")
-        _, made = self.made("--from", self.file("many.txt", "\n".join(lines).encode()))
+        _, made = self.generate("--from", self.file("many.txt", "\n".join(lines).encode()))
         brokers = made["cluster"]["brokers"]
         self.assertEqual((brokers["count"], brokers["firstId"]), (6, 0))
         self.exits(0, "run", os.path.join(self.folder.name, "made.json"), "-q")
 
-    def test_what_is_no_description_is_refused_with_what_would_be_one(self):
-        for content, code, said in (
+    def test_invalid_input_is_refused_with_a_hint(self):
+        for content, code, message in (
             (b"hello\n", 65, "kafka-topics --describe"),
             (b"", 65, "kafka-topics --describe"),
             (b"Topic: a\tPartitionCount: many\tReplicationFactor: 3\n", 65,
@@ -115,9 +115,9 @@ class New(Case):
         ):
             with self.subTest(content):
                 done = self.exits(code, "new", "--from", self.file("x.txt", content))
-                self.assertIn(said, done.stderr)
+                self.assertIn(message, done.stderr)
                 self.assertEqual(done.stdout, "")
-        for arguments, said in (
+        for arguments, message in (
             (("--topics", "40"), "40x12"),
             (("--rf", "5"), "lower --rf or raise --brokers"),
             (("--min-isr", "4"), "each partition has only 3 replicas"),
@@ -127,9 +127,9 @@ class New(Case):
             (("--from", TOPICS, "--brokers", "3"), "already describes 5 brokers"),
         ):
             with self.subTest(arguments):
-                self.assertIn(said, self.exits(64, "new", *arguments).stderr)
+                self.assertIn(message, self.exits(64, "new", *arguments).stderr)
 
-    def test_it_reads_what_a_pipe_gives(self):
+    def test_input_can_come_from_stdin(self):
         with open(TOPICS, "rb") as file:
             done = self.exits(0, "new", "-q", "--from", "-", stdin=file)
         without_comments = re.sub(r"^\s*//.*$", "", done.stdout, flags=re.M)

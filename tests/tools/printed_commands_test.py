@@ -43,7 +43,7 @@ class Printed(unittest.TestCase):
                               env={**os.environ, "PATH": path, "HOME": self.folder, "DB_URL": "db"},
                               stdin=subprocess.DEVNULL, capture_output=True, timeout=120)
 
-    def test_what_the_help_shows_can_be_pasted(self):
+    def test_every_example_in_the_help_runs(self):
         listed = self.shell("odradek help; odradek help kafka").stdout
         verbs = re.findall(r"^  ([a-z-]+)  ", listed, re.MULTILINE)
         self.assertGreater(len(verbs), 20)

@@ -1,9 +1,9 @@
-"""A real Kafka starts on the files that a run has left, and serves what the run had.
+"""Real Kafka starts on the data files of a simulated run, and reports the same state.
 
     ODRADEK_KAFKA=/opt/kafka/libs real_kafka_test.py
 
 ODRADEK_KAFKA is the folder with Kafka's jars. Without it, or without Java, the test is skipped. The
-servers listen on loopback, from ODRADEK_KAFKA_PORT on if that is set, else where there is room.
+servers listen on loopback, from ODRADEK_KAFKA_PORT on if that is set, or else on free ports.
 """
 
 import os
@@ -60,14 +60,14 @@ class RealKafka(unittest.TestCase):
         return os.path.join(out, "left-to-a-real-cluster", "latest")
 
     def log_dirs(self, node):
-        """That of the metadata log first."""
+        """Returns the node's log directories, starting with the one that has the metadata log."""
         found = [folder for folder, _, names in os.walk(os.path.join(self.data, node))
                  if "meta.properties" in names]
         return sorted(found, key=lambda one: (
             not os.path.exists(os.path.join(one, "__cluster_metadata-0")), one))
 
     def start_servers(self):
-        """Only addresses and directories are told; everything else is in the files."""
+        """Configures only identities, addresses and directories. Returns the bootstrap servers."""
         nodes = sorted(name for name in os.listdir(self.data)
                        if name.startswith(("broker-", "controller-")))
         port = dict(zip(nodes, free_ports(len(nodes))))
@@ -105,13 +105,13 @@ class RealKafka(unittest.TestCase):
                 except subprocess.TimeoutExpired:
                     pass
 
-    def ask(self, tool, *arguments):
+    def ask_kafka(self, tool, *arguments):
         done = java(tool, "--bootstrap-server", self.address, *arguments, stdout=subprocess.PIPE,
                     stderr=subprocess.PIPE)
         text, _ = done.communicate(timeout=120)
         return text
 
-    def ask_the_run(self, tool, *arguments):
+    def ask_odradek(self, tool, *arguments):
         return odradek(tool, *arguments, "--run", self.run_folder, code=0).stdout
 
     @staticmethod
@@ -122,29 +122,29 @@ class RealKafka(unittest.TestCase):
     def test_it_serves_the_same_topics_groups_lags_and_transactions(self):
         self.run_folder = self.run_scenario()
         self.address = self.start_servers()
-        topics = self.cells(self.ask_the_run("kafka-topics", "--describe"), (1, 3, 5))
+        topics = self.cells(self.ask_odradek("kafka-topics", "--describe"), (1, 3, 5))
         self.assertGreater(len(topics), 3)
         deadline = time.monotonic() + 180
-        while self.cells(self.ask(TOPICS, "--describe"), (1, 3, 5)) == []:
+        while self.cells(self.ask_kafka(TOPICS, "--describe"), (1, 3, 5)) == []:
             self.assertLess(time.monotonic(), deadline, "no broker has answered")
             for server in self.servers:
                 self.assertIsNone(server.poll(), "a server has ended")
-        told = self.ask(TOPICS, "--describe")
-        ids = [line.split("\t")[:3] for line in told.splitlines() if "TopicId" in line]
-        ours = self.ask_the_run("kafka-topics", "--describe")
+        theirs = self.ask_kafka(TOPICS, "--describe")
+        ids = [line.split("\t")[:3] for line in theirs.splitlines() if "TopicId" in line]
+        ours = self.ask_odradek("kafka-topics", "--describe")
         self.assertEqual(sorted(ids), sorted(line.split("\t")[:3] for line in ours.splitlines()
                                              if "TopicId" in line))
-        self.assertEqual(sorted(self.ask(OFFSETS).split()),
-                         sorted(self.ask_the_run("kafka-get-offsets").split()))
+        self.assertEqual(sorted(self.ask_kafka(OFFSETS).split()),
+                         sorted(self.ask_odradek("kafka-get-offsets").split()))
         described = ("--describe", "--all-groups")
         # GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG
-        self.says_the_same(range(6), self.ask(GROUPS, *described),
-                           self.ask_the_run("kafka-consumer-groups", *described))
+        self.assert_equal_columns(range(6), self.ask_kafka(GROUPS, *described),
+                                  self.ask_odradek("kafka-consumer-groups", *described))
         # TransactionalId, ProducerId, TransactionState.
-        self.says_the_same((0, 2, 3), self.ask(TRANSACTIONS, "list"),
-                           self.ask_the_run("kafka-transactions", "list"))
+        self.assert_equal_columns((0, 2, 3), self.ask_kafka(TRANSACTIONS, "list"),
+                                  self.ask_odradek("kafka-transactions", "list"))
 
-    def says_the_same(self, columns, theirs, ours):
+    def assert_equal_columns(self, columns, theirs, ours):
         rows = self.cells(ours, columns)
         self.assertGreater(len(rows), 1, ours)
         self.assertEqual(self.cells(theirs, columns), rows)

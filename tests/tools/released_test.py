@@ -13,7 +13,7 @@ from harness import HERE, Case, main, odradek
 
 RELEASED = os.path.join(os.path.dirname(HERE), "released")
 RUNS = os.path.join(RELEASED, "runs")
-TODAY = "this output comes from a new simulation with build"
+RESIMULATED_NOTE = "this output comes from a new simulation with build"
 
 
 def load(*path):
@@ -50,15 +50,15 @@ class Folders(Case):
             with open(os.path.join(run, "story.txt"), encoding="utf-8") as story:
                 self.assertIn(" s  ", story.read())
 
-    def test_what_is_worked_out_anew_says_that_it_goes_by_the_rules_of_today(self):
+    def test_output_from_a_new_simulation_of_an_old_run_has_a_note(self):
         for _, run in self.each():
             asked = self.exits(0, "kafka-topics", "--describe", "--run", run, "--at", "3s")
             self.assertIn("Topic: orders", asked.stdout)
             for done in (asked, self.exits(0, "explain", run)):
-                self.assertIn(TODAY, done.stderr)
+                self.assertIn(RESIMULATED_NOTE, done.stderr)
             self.exits(0, "kafka-topics", "--list", "--run", run)
 
-    def test_a_run_that_is_another_one_by_the_rules_of_today_names_the_build_that_wrote_it(self):
+    def test_a_replay_that_differs_names_the_build_that_saved_the_run(self):
         for _, run in self.each():
             done = odradek("replay", run)
             self.assertIn(done.returncode, (0, 1, 3))
@@ -66,7 +66,7 @@ class Folders(Case):
                 self.assertIn(f"build {load(run, 'run.json')['build']} saved the run", done.stderr)
                 self.assertIn("result.json, history.ndjson and story.txt", done.stderr)
 
-    def test_a_field_or_switch_that_is_gone_is_left_out_and_named(self):
+    def test_a_removed_field_or_switch_is_ignored_with_a_warning(self):
         with tempfile.TemporaryDirectory() as folder:
             run = os.path.join(folder, "run")
             shutil.copytree(os.path.join(RUNS, "held"), run)
@@ -80,9 +80,9 @@ class Folders(Case):
                 ("explain", run),
                 ("run", os.path.join(run, "scenario.json")),
             ):
-                said = self.exits(0, *command).stderr
-                self.assertIn("warning: /cluster/colour: ignored: unknown field", said)
-                self.assertIn("warning: /protocol/switch-of-old: ignored: ", said)
+                stderr = self.exits(0, *command).stderr
+                self.assertIn("warning: /cluster/colour: ignored: unknown field", stderr)
+                self.assertIn("warning: /protocol/switch-of-old: ignored: ", stderr)
 
 
 class Scenarios(Case):
@@ -121,7 +121,7 @@ class Scenarios(Case):
 
 
 class Formats(Case):
-    def test_every_field_of_a_released_result_is_in_that_of_today(self):
+    def test_every_field_of_a_released_result_still_exists(self):
         run = os.path.join(RUNS, "held")
         seed = load(run, "run.json")["seed"]
         scenario = os.path.join(run, "scenario.json")

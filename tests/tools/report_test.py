@@ -78,7 +78,7 @@ class Reports(Case):
             self.assertEqual(len({len(series["values"]) for series in chart["series"]}), 1)
 
 
-class OfOneRun(Reports):
+class SingleRun(Reports):
     def test_a_run_is_the_same_with_a_report_and_without(self):
         plain = self.loads(1, "run", "first-failure", "--format", "json")
         result = self.loads(1, "run", "first-failure", "--format", "json", "--report",
@@ -87,7 +87,7 @@ class OfOneRun(Reports):
         recorded = data_in(self.path("report.html"))["runs"][0]
         self.assertEqual(recorded["digest"], plain["variants"][0]["runs"][0]["digest"])
 
-    def test_it_has_what_its_manual_says(self):
+    def test_the_data_has_the_documented_structure(self):
         for scenario, code in (("first-failure", 1), ("group.json", 0), ("repeated-work.json", 1)):
             with self.subTest(scenario=scenario):
                 data = self.report(code, "run", scenario)
@@ -97,7 +97,7 @@ class OfOneRun(Reports):
                 self.check_run(data["runs"][0])
                 self.assertLess(os.path.getsize(self.path("report.html")), 2_000_000)
 
-    def test_what_went_wrong_comes_with_the_steps_that_led_there(self):
+    def test_a_violation_lists_the_steps_that_caused_it(self):
         run = self.report(1, "run", "first-failure")["runs"][0]
         self.assertEqual(run["verdict"], "violated")
         self.assertEqual(run["summary"][0], "190 acknowledged records are lost.")
@@ -106,15 +106,16 @@ class OfOneRun(Reports):
         said = " ".join(run["steps"][step]["what"] for step in lost["steps"])
         self.assertRegex(said, "unclean|not in the ISR|out of sync")
 
-    def test_at_steps_that_matter_logs_are_as_they_were_then_though_much_is_thinned_out(self):
+    def test_downsampled_log_offsets_are_exact_at_important_steps(self):
         compared = 0
         for scenario, code in (("first-failure", 1), ("chaos/five-brokers", 0)):
             run = self.report(code, "run", scenario)["runs"][0]
             partitions = {one["name"]: one for one in run["partitions"]}
-            looks = [(step, partitions[about]) for step in run["steps"] for about in step["about"]
+            samples = [(step, partitions[about]) for step in run["steps"] for about in step["about"]
                      if step["weight"] >= 2 and step["process"] >= 0 and about in partitions]
-            looks = looks[:: len(looks) // 60 + 1]
-            for (step, partition), rows in zip(looks, self.shown_at(scenario, looks), strict=True):
+            samples = samples[:: len(samples) // 60 + 1]
+            for (step, partition), rows in zip(samples, self.shown_at(scenario, samples),
+                                               strict=True):
                 for log in partition["logs"]:
                     before = sum(t <= step["t"] for t in log["t"]) - 1
                     if before < 0 or log["broker"] not in rows:
@@ -124,28 +125,28 @@ class OfOneRun(Reports):
                     compared += 1
         self.assertGreater(compared, 100)
 
-    def shown_at(self, scenario, looks):
+    def shown_at(self, scenario, samples):
         """Start, end and high watermark by broker, as `debug` shows them after these steps."""
         with open(self.path("script"), "w", encoding="utf-8") as file:
-            for step, partition in looks:
+            for step, partition in samples:
                 file.write(f"run #{step['event']}\nshow {partition['name']}\n")
             file.write("quit\n")
         shown = self.exits(0, "debug", scenario, "--script", self.path("script")).stdout
         moments = re.split(r"(?m)^.*log start +log end.*$", shown)[1:]
-        self.assertEqual(len(moments), len(looks))
+        self.assertEqual(len(moments), len(samples))
         row = re.compile(r"^ *broker-(\d+) +(?:leader|follower).*? {2,}(\d+) +(\d+) +(\d+) +\S+$",
                          re.MULTILINE)
         return [{int(broker): [int(one) for one in offsets]
                  for broker, *offsets in row.findall(moment)} for moment in moments]
 
-    def test_of_very_many_partitions_those_are_shown_to_which_most_happened(self):
+    def test_at_most_500_partitions_are_shown(self):
         run = self.report(0, "run", "group.json", "--set", "/topics/orders/partitions=700",
                           "--set", "/run/duration=20s")["runs"][0]
         self.check_run(run)
         self.assertEqual(len(run["partitions"]), 500)
         self.assertIn("701 partitions; the report shows the 500", run["summary"][-1])
 
-    def test_names_stay_texts(self):
+    def test_markup_in_names_is_escaped(self):
         with open(os.path.join(HERE, "odd-names.json"), encoding="utf-8") as file:
             scenario = json.load(file)
         odd = "</script><script>alert(1)</script>&amp;<!--\u2028\r\n"
@@ -163,8 +164,8 @@ class OfOneRun(Reports):
         self.assertNotIn("\u2028", text[text.index('id="report">') :])
 
 
-class OfManyRuns(Reports):
-    def test_runs_that_failed_are_there_in_full_first(self):
+class MultipleRuns(Reports):
+    def test_failed_runs_come_first_among_the_detailed_runs(self):
         data = self.report(1, "sweep", "first-failure", "leader-crash", "--seeds", "3",
                            "--keep-going")
         self.assertEqual(data["kind"], "sweep")
@@ -176,13 +177,13 @@ class OfManyRuns(Reports):
         self.assertEqual(sorted(row["run"] for row in rows if "run" in row),
                          list(range(len(data["runs"]))))
 
-    def test_explain_marks_what_it_took(self):
+    def test_explain_marks_the_necessary_steps(self):
         data = self.report(0, "explain", "first-failure")
         finding = next(one for one in data["runs"][0]["findings"] if one["needed"])
         self.assertTrue(finding["steps"])
         self.check_run(data["runs"][0])
 
-    def test_what_nobody_has_tried_is_not_marked_as_needed(self):
+    def test_run_marks_no_step_as_necessary(self):
         findings = self.report(1, "run", "first-failure")["runs"][0]["findings"]
         self.assertEqual([finding["needed"] for finding in findings], [[]] * len(findings))
 
@@ -197,7 +198,7 @@ class OfManyRuns(Reports):
         self.assertEqual(fixed["findings"], [])
 
 
-class ForOtherPrograms(Reports):
+class TraceExports(Reports):
     def test_shiviz_is_given_clocks_without_holes(self):
         log = self.path("run.log")
         self.exits(1, "run", "first-failure", "--report", "shiviz=" + log)
@@ -221,6 +222,9 @@ class ForOtherPrograms(Reports):
         self.exits(1, "run", "first-failure", "--report", "perfetto=" + trace)
         with open(trace, "rb") as file:
             packets = [fields(packet) for _, packet in fields(file.read())]
+        # Perfetto's field numbers. TracePacket: 60 track_descriptor, 11 track_event.
+        # TrackEvent: 9 type, 11 track_uuid, 47 flow_ids, 48 terminating_flow_ids.
+        # TrackDescriptor: 1 uuid, 3 process, whose field 6 is process_name.
         described, used, kinds, flows, ends = {}, set(), set(), set(), set()
         for packet in packets:
             packet = dict(packet)

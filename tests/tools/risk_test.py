@@ -28,7 +28,7 @@ class Risk(Case):
         self.assertGreater(risky["loss"]["runs"], safe["loss"]["runs"])
         self.exits(1, *risky["loss"]["repeat"].split()[1:], "-q")
 
-    def test_what_was_never_seen_has_a_bound_that_more_runs_lower(self):
+    def test_more_runs_without_loss_lower_the_upper_confidence_bound(self):
         def high(seeds):
             return self.loads(0, "risk", "quiet.json", "-q", "--set", "/chaos/faults=[]", "--seeds",
                               seeds, "--try", "acks=all", "--format",

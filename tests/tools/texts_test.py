@@ -45,28 +45,28 @@ SCENARIO = {
 }
 
 
-def hidden_in(text):
+def control_characters(text):
     """The characters that a terminal or log viewer would interpret."""
     return [c for c in text
             if (ord(c) < 32 and c not in "\n\t") or 0x7F <= ord(c) < 0xA0 or c == "\u202e"]
 
 
 class Texts(Case):
-    def given(self, text, *arguments):
+    def run_with_stdin(self, text, *arguments):
         return odradek(*arguments, input=text, encoding=None)
 
     def test_a_scenario_comes_through_stdin_as_a_history_does(self):
         with open(os.path.join(HERE, "quiet.json"), "rb") as file:
             text = file.read()
-        done = self.given(text, "run", "-", "-v")
+        done = self.run_with_stdin(text, "run", "-", "-v")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertEqual(done.stdout.decode(), self.exits(0, "run", "quiet.json", "-v").stdout)
         self.assertEqual(done.stderr.decode().splitlines()[-1], "repeat: odradek run - --seed 7")
-        wrong = self.given(b"{", "run", "-")
+        wrong = self.run_with_stdin(b"{", "run", "-")
         self.assertEqual(wrong.returncode, 65)
         self.assertTrue(wrong.stderr.startswith(b"<stdin>:1:1: error: "), wrong.stderr)
 
-    def test_what_somebody_wrote_stays_text_in_every_output_for_people(self):
+    def test_control_characters_are_escaped_in_every_text_output(self):
         text = json.dumps(SCENARIO).encode()
         for arguments in (
             ("run", "-", "--story", "-v"),
@@ -78,11 +78,11 @@ class Texts(Case):
             ("replay", "-", "--until", "5s", "--story"),
             ("sweep", "-", "--seeds", "2", "-v"),
         ):
-            done = self.given(text, *arguments)
+            done = self.run_with_stdin(text, *arguments)
             self.assertNotIn(done.returncode, (64, 65, 70), done.stderr)
-            for said in (done.stdout.decode(), done.stderr.decode()):
-                self.assertEqual(hidden_in(said), [], arguments)
-                for line in said.splitlines():
+            for output in (done.stdout.decode(), done.stderr.decode()):
+                self.assertEqual(control_characters(output), [], arguments)
+                for line in output.splitlines():
                     self.assertFalse(line.startswith("::error::"), arguments)
 
 

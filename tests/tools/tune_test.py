@@ -1,4 +1,4 @@
-"""`odradek tune`, as its users run it: the scenario beside this file with other settings."""
+"""`odradek tune` compares the performance of quiet.json under different settings."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class Tables(Case):
         self.assertIn({"acks": "1"}, [row["settings"] for row in rows])
         self.assertNotIn({"acks": "all"}, [row["settings"] for row in rows])  # The baseline.
 
-    def test_each_host_is_told_and_a_row_can_be_run_alone(self):
+    def test_a_row_lists_its_hosts_and_the_command_that_repeats_it(self):
         row = self.loads(0, *LIGHT, "--try", "partitions=3", "--format", "json")["rows"][0]
         hosts = [host["name"] for host in row["hosts"]]
         self.assertIn("broker-1", hosts)
@@ -52,8 +52,8 @@ class Tables(Case):
 
     def test_a_quota_that_holds_a_client_back_is_the_bottleneck(self):
         quota = '/quotas=[{"clientId": "payments", "config": {"producer_byte_rate": 100}}]'
-        told = self.loads(0, *LIGHT, "--set", quota, "--try", "acks=1", "--format", "json")
-        self.assertEqual(told["rows"][0]["bottleneck"],
+        result = self.loads(0, *LIGHT, "--set", quota, "--try", "acks=1", "--format", "json")
+        self.assertEqual(result["rows"][0]["bottleneck"],
                          "payments: throttled by the quota of client-id payments "
                          "(producer_byte_rate=100): raise the quota")
 
@@ -64,8 +64,8 @@ class Tables(Case):
 
 
 class Mistakes(Case):
-    def test_what_cannot_be_tried_is_said(self):
-        for code, arguments, said in (
+    def test_invalid_arguments_get_a_specific_error(self):
+        for code, arguments, message in (
                 (64, (), "tune needs a scenario file"),
                 (64, ("quiet.json", "--try", "lingerms=5"), "did you mean linger.ms?"),
                 (64, ("quiet.json", "--try", "linger.ms"), "no values given"),
@@ -75,7 +75,7 @@ class Mistakes(Case):
                 (65, ("quiet.json", "--set", "/run/settle=soon", "--quiet"), "/run/settle"),
                 (74, ("nobody.json",), "nobody.json")):
             with self.subTest(arguments):
-                self.assertIn(said, self.exits(code, "tune", *arguments).stderr)
+                self.assertIn(message, self.exits(code, "tune", *arguments).stderr)
 
 
 if __name__ == "__main__":

@@ -61,7 +61,7 @@ def unclean_election(*steps, topic=None, duration=60, **workloads):
                     p=producer(stop="28s", key=KEYS), **workloads)
 
 
-class Account(unittest.TestCase):
+class RecordAccounting(unittest.TestCase):
     def assert_lost(self, given, count):
         result = run(given)
         self.assertEqual(result["records"]["lost"], count)
@@ -105,7 +105,7 @@ class Account(unittest.TestCase):
         risk = show("risk", given, "--seeds", "3", "--try", "acks=all", "--format", "json")
         self.assertEqual(risk["configurations"][0]["loss"]["runs"], 3)
 
-    def test_an_unfinished_run_has_no_account_and_lowers_no_risk(self):
+    def test_an_unfinished_run_has_no_record_counts_and_risk_excludes_it(self):
         given = unclean_election()
         given["run"]["maxEvents"] = 1000
         self.assertNotIn("records", run(given))
