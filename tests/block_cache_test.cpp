@@ -21,7 +21,7 @@ namespace {
 
 using Block = std::vector<std::uint8_t>;
 
-Block drawn_block(sim::Words& words)
+Block random_block(sim::Words& words)
 {
     // Mostly a few small sizes, so that blocks are reused. The rest span the largest cached size.
     std::size_t const size = 1 + (words.below(4) == 0 ? words.below(600) : words.below(24));
@@ -30,7 +30,7 @@ Block drawn_block(sim::Words& words)
     return block;
 }
 
-bool is_as_written(Block const& block)
+bool is_intact(Block const& block)
 {
     return std::all_of(block.begin(), block.end(),
                        [&](std::uint8_t byte) { return byte == block.front(); });
@@ -40,13 +40,13 @@ bool is_as_written(Block const& block)
 int churn(std::vector<Block>& blocks, std::uint64_t seed)
 {
     sim::Words words(seed);
-    int spoilt = 0;
+    int corrupted = 0;
     for (int i = 0; i < 50'000; ++i) {
         Block& block = blocks[words.below(blocks.size())];
-        spoilt += is_as_written(block) ? 0 : 1;
-        block = drawn_block(words);
+        corrupted += is_intact(block) ? 0 : 1;
+        block = random_block(words);
     }
-    return spoilt;
+    return corrupted;
 }
 
 }  // namespace
@@ -57,24 +57,24 @@ TEST_CASE("a small block that was just freed is the next one of its size")
     for (std::size_t const size : {1U, 8U, 9U, 200U, 512U}) {
         CAPTURE(size);
         std::array<void*, 2> blocks{::operator new(size), ::operator new(size)};
-        std::array<void*, 2> const were = blocks;
+        std::array<void*, 2> const freed = blocks;
         for (void* const block : blocks)
             ::operator delete(block, size);
         blocks[1] = ::operator new(size);
         blocks[0] = ::operator new(size);
-        CHECK(blocks == were);
+        CHECK(blocks == freed);
         for (void* const block : blocks)
             ::operator delete(block, size);
     }
 }
 
-TEST_CASE("no block in use is written to, also where threads free what others have asked for")
+TEST_CASE("blocks in use stay intact, even if one thread frees the blocks of another")
 {
     std::vector<Block> blocks(5'000);
     for (std::uint64_t seed = 1; seed <= 3; ++seed) {
-        int spoilt = churn(blocks, seed);
-        std::thread([&] { spoilt += churn(blocks, 100 + seed); }).join();
-        CHECK(spoilt == 0);
+        int corrupted = churn(blocks, seed);
+        std::thread([&] { corrupted += churn(blocks, 100 + seed); }).join();
+        CHECK(corrupted == 0);
         blocks = std::vector<Block>(blocks.size());  // Frees more blocks than the cache holds.
     }
 }

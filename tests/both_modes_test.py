@@ -18,7 +18,7 @@ from launcher import SCENARIOS, call
 FOLDERS = ("controller", "directories", "groups", "producer", "replication", "storage",
            "transactions")
 # The scenarios in which Kafka behaves differently with ZooKeeper, each with the reason.
-OTHERWISE = {
+KNOWN_DIFFERENCES = {
     "controller/alterations-gone-after-a-restart":
         "a broker reads what was altered before it has threads to compare it with",
     "controller/eligible-though-it-was-removed":
@@ -40,21 +40,21 @@ OTHERWISE = {
     "transactions/marker-lost-with-its-leader":
         "the controller is the follower that the leader cannot reach, and stays in the ISR",
 }
-NOT_A_SCENARIO = 65
+EXIT_INVALID_SCENARIO = 65
 SESSION_TIMEOUT = 9000  # KRaft's default, so that both modes detect a failure equally fast.
 SHORTEST_SESSION = 4000  # Two ticks of the ensemble.
 
 
-def of_ensemble(part: object) -> object:
+def retarget_to_zookeeper(part: object) -> object:
     """Redirects the actions on the controllers to the ZooKeeper servers."""
     if isinstance(part, dict):
-        return {key: of_ensemble(value) for key, value in part.items()}
+        return {key: retarget_to_zookeeper(value) for key, value in part.items()}
     if isinstance(part, list):
-        return [of_ensemble(one) for one in part]
+        return [retarget_to_zookeeper(one) for one in part]
     return "zookeepers" if part == "controllers" else part
 
 
-def in_39(scenario: dict) -> dict:
+def on_kafka_3_9(scenario: dict) -> dict:
     """Adapts the scenario to Kafka 3.9, which has neither transaction version 2 nor ELR."""
     changed = {**scenario, "run": {**scenario["run"], "kafka": "3.9"}}
     changed["cluster"] = {key: value for key, value in scenario["cluster"].items()
@@ -66,7 +66,7 @@ def in_39(scenario: dict) -> dict:
 def with_zookeeper(scenario: dict) -> dict:
     config = scenario["cluster"].get("config", {})
     session = max(SHORTEST_SESSION, int(config.get("broker.session.timeout.ms", SESSION_TIMEOUT)))
-    changed = {**scenario, "timeline": of_ensemble(scenario.get("timeline", []))}
+    changed = {**scenario, "timeline": retarget_to_zookeeper(scenario.get("timeline", []))}
     # Fixes the bug that scenarios/zookeeper/written-and-not-heard.json reproduces.
     changed["protocol"] = {"written-isr-recognized": "on", **scenario.get("protocol", {})}
     changed["cluster"] = {**scenario["cluster"], "controllers": {"mode": "zookeeper"},
@@ -79,11 +79,11 @@ def compare(path: pathlib.Path) -> str:
     scenario = json.loads(path.read_text(encoding="utf-8"))
     if "extends" in scenario:
         return "is a part of another"
-    scenario = in_39(scenario)
+    scenario = on_kafka_3_9(scenario)
     code = call("run", with_zookeeper(scenario), "-q").returncode
     if code == 0:
         return ""
-    if code == NOT_A_SCENARIO:
+    if code == EXIT_INVALID_SCENARIO:
         return "names what only KRaft has"
     if call("run", scenario, "-q").returncode != 0:
         return "does not hold in 3.9"
@@ -94,14 +94,14 @@ def main() -> int:
     chosen = sys.argv[1:]
     paths = {f"{folder}/{path.stem}": path for folder in FOLDERS
              for path in sorted((SCENARIOS / folder).glob("*.json"))}
-    names = [name for name in chosen or paths if name not in OTHERWISE]
+    names = [name for name in chosen or paths if name not in KNOWN_DIFFERENCES]
     failed = compared = 0
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         results = pool.map(lambda name: compare(paths[name]), names)
-        for name, said in zip(names, results):
-            failed += said.startswith("FAILS")
-            compared += not said
-            print(f"{name}: {said or 'holds with ZooKeeper'}", flush=True)
+        for name, problem in zip(names, results):
+            failed += problem.startswith("FAILS")
+            compared += not problem
+            print(f"{name}: {problem or 'holds with ZooKeeper'}", flush=True)
     print(f"{compared} hold with ZooKeeper, {failed} fail")
     return 1 if failed or not compared else 0
 

@@ -1,4 +1,7 @@
-"""A sample of the museum for the base program. `odradek museum run --all` checks every exhibit."""
+"""Runs a sample of the bug reproductions (exhibits), using only the commands of odradek-base.
+
+`odradek museum run --all` checks every exhibit.
+"""
 
 import json
 import unittest
@@ -10,7 +13,10 @@ SEEDS = 20  # The museum's default.
 
 
 def switch_exhibits():
-    """Those of small scenarios, which are tests themselves and so show that the fix passes."""
+    """Yields each exhibit that changes a protocol switch in a small scenario, and its first seed.
+
+    These scenarios also run as tests of their own, which shows that they pass with the fix.
+    """
     for folder in ("replication", "kraft", "groups", "transactions", "producer", "storage"):
         for path in sorted((ROOT / "scenarios" / folder).glob("*.json")):
             exhibit = json.loads(path.read_text()).get("exhibit", {})

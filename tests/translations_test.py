@@ -24,7 +24,7 @@ Block = list[str]
 
 
 def parts(page: pathlib.Path) -> tuple[Block, list[Block]]:
-    """(the lines of a page with one fence in place of each fenced block, the fenced blocks)"""
+    """Returns the page's lines with FENCE in place of each fenced block, and those blocks."""
     prose: Block = []
     blocks: list[Block] = []
     fence = ""
@@ -64,7 +64,7 @@ def links(page: pathlib.Path) -> list[tuple[pathlib.Path, str]]:
     return [((page.parent / path).resolve() if path else page, place) for path, place in found]
 
 
-def take_over(page: pathlib.Path, blocks: list[Block]) -> None:
+def replace_blocks(page: pathlib.Path, blocks: list[Block]) -> None:
     """Replaces the page's fenced blocks."""
     prose = parts(page)[0]
     left = iter(blocks)
@@ -86,7 +86,7 @@ class Translations(unittest.TestCase):
             with self.subTest(page.relative_to(ROOT)):
                 wanted, blocks = parts(english)[1], parts(page)[1]
                 if os.environ.get("ODRADEK_UPDATE") == "1" and len(blocks) == len(wanted):
-                    take_over(page, wanted)
+                    replace_blocks(page, wanted)
                     blocks = parts(page)[1]
                 self.assertEqual(wanted, blocks, "ODRADEK_UPDATE=1 takes over the English blocks")
 
@@ -113,7 +113,7 @@ class Translations(unittest.TestCase):
                 )
                 self.assertEqual(wanted, found)
 
-    def test_text_is_as_wide_as_a_page(self) -> None:
+    def test_prose_lines_fit_the_width_limit(self) -> None:
         for page in sorted(COURSE.rglob("*.md")):
             for line in parts(page)[0]:
                 if not line.startswith("|"):

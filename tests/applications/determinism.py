@@ -19,7 +19,7 @@ CHECK_RESTARTS = 'ls "$ODRADEK_DATA/start-0-1" "$ODRADEK_DATA/start-1-1" >/dev/n
 class Relay:
     source: Path
     scenario: str = "at-least-once"
-    required: bool = True
+    required: bool = True  # If False, a failure is printed but does not fail the suite.
 
     def test(self, launcher, arguments):
         scenario = example_scenario(self.scenario)

@@ -17,7 +17,7 @@ def sql(prefix=""):
 
 @dataclass
 class Rows:
-    needs: list
+    needs: list  # One element: the database's service type.
     schema: str
     query: str
 

@@ -1,4 +1,7 @@
-"""The starter on real databases: from a Compose file to a bug, and from a command to its table."""
+"""Tests the starter with real databases.
+
+The starter is `odradek test` without a scenario: it probes the application and writes starter.json.
+"""
 import json
 import os
 import shlex

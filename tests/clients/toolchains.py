@@ -1,6 +1,6 @@
 """Installs the pinned clients and builds the programs, outside of the checkout.
 
-The function of each toolchain returns the beginning of a command line.
+python(), go(), java() and the like each return a command line, to which callers add arguments.
 """
 import functools
 import hashlib

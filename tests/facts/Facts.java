@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 
 // Uses reflection, because some classes moved between releases, and so that linting needs no jars.
 public class Facts {
-    // The scope, and the class and member that define its keys.
+    // The scope, and the class and member that define its keys. The scopes are S (server),
+    // Q (client quota), T (topic), G (group), P (producer) and R (consumer).
     private static final String[][] DEFINITIONS = {
         {"S", "org.apache.kafka.server.config.AbstractKafkaConfig", "CONFIG_DEF"},
         {"S", "org.apache.kafka.server.config.QuotaConfig", "brokerQuotaConfigs"},

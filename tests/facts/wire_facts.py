@@ -20,7 +20,7 @@ RemoveRaftVoter AlterReplicaLogDirs ShareGroupHeartbeat ShareGroupDescribe Share
 ShareAcknowledge DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets
 SaslHandshake SaslAuthenticate DescribeAcls CreateAcls DeleteAcls DescribeUserScramCredentials
 AlterUserScramCredentials""".split()
-OPEN = 32767
+OPEN = 32767  # The upper bound of an open version range, such as "3+".
 HEADER = """\
 # Wire layouts of the served Kafka APIs. tests/facts/wire_facts.py extracts them from the
 # kafka-clients jars of Apache Kafka; do not edit. api_table.py describes the format."""

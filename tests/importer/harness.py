@@ -40,6 +40,7 @@ class Imported:
 
     @property
     def differences(self) -> str:
+        """The report's messages on how the scenario differs from the imported cluster."""
         return "\n".join(entry["message"] for entry in self.report["differences"])
 
     @property

@@ -25,6 +25,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "clients"))
 import toolchains  # noqa: E402
 from target import eventually  # noqa: E402
 
+EXIT_INVALID_INPUT, EXIT_IO_ERROR = 65, 74
 TOPICS = ["orders", "payments", "audit.log", "click_stream"]
 CHANGES = [
     "configs --alter --broker-defaults --add-config message.max.bytes=2000000,"
@@ -40,9 +41,10 @@ CHANGES = [
 ]
 CONSUMERS = 2 * ["orders,payments group.id=billing"] + 3 * [
     "orders group.id=shipping group.protocol=consumer"]
-# The commands that a live import recommends, and those that can replace it.
+# The commands whose output a live import recommends as additional input.
 SUPPLEMENTS = ["features describe", "consumer-groups --describe --all-groups",
                "configs --describe --entity-type clients"]
+# Together with SUPPLEMENTS, the output of these commands can replace a live import.
 DESCRIPTIONS = ["topics --describe", "metadata-quorum describe --status",
                 "configs --describe --entity-type brokers --all",
                 "configs --describe --entity-type topics", "configs --describe --group shipping"]
@@ -50,9 +52,9 @@ TRUST = "ssl.truststore.type=PEM\nssl.truststore.location={folder}/ca.pem\n"
 
 
 def populate(kafka: SecuredKafka, partitions: int) -> None:
-    draw = random.Random(1)
+    rng = random.Random(1)
     for name, factor in zip(TOPICS, [3, 3, 2, 2]):
-        assignment = ",".join(":".join(map(str, draw.sample(NODES, factor)))
+        assignment = ",".join(":".join(map(str, rng.sample(NODES, factor)))
                               for _ in range(partitions // len(TOPICS)))
         kafka.tool(f"topics --create --topic {name} --replica-assignment {assignment}")
     for command in CHANGES:
@@ -138,7 +140,7 @@ class RealCluster(ImportTest):
     def test_the_output_of_the_tools_gives_the_same_cluster(self) -> None:
         self.assert_equal_cluster(self.run_import(self.outputs))
 
-    def test_sasl_plain_with_the_keys_of_either_client(self) -> None:
+    def test_sasl_plain_with_java_or_librdkafka_properties(self) -> None:
         for config in (sasl("PLAIN") + TRUST,
                        "security.protocol=sasl_ssl\nsasl.mechanisms=PLAIN\nsasl.username=admin\n"
                        f"sasl.password={PASSWORD}\nssl.ca.location={{folder}}/ca.pem\n"):
@@ -150,7 +152,7 @@ class RealCluster(ImportTest):
         config = sasl("SCRAM-SHA-512") + TRUST
         result = self.connect("SASL_SSL", config)
         if result.exit_code != 0:
-            self.assert_fails(result, 74, "SCRAM needs librdkafka 2.6.1")
+            self.assert_fails(result, EXIT_IO_ERROR, "SCRAM needs librdkafka 2.6.1")
             packages = Path(toolchains.python("")[1].removeprefix("PYTHONPATH="))
             library = next(packages.glob("*.libs/librdkafka*"))
             with mock.patch.dict(os.environ, LD_PRELOAD=str(library)):
@@ -175,7 +177,7 @@ class RealCluster(ImportTest):
         config = (f"{sasl('PLAIN')}ssl.truststore.password={PASSWORD}\n"
                   "ssl.truststore.location={folder}/trust.jks")
         result = self.connect("SASL_SSL", config)
-        self.assert_fails(result, 65, "client.properties:7")
+        self.assert_fails(result, EXIT_INVALID_INPUT, "client.properties:7")
         subprocess.run(result.stderr.split("`")[1], shell=True, check=True, capture_output=True,
                        input=3 * f"{PASSWORD}\n", text=True)
         self.assert_equal_cluster(self.connect("SASL_SSL", config + ".p12"))
@@ -200,7 +202,7 @@ class RealCluster(ImportTest):
                 ("SASL_SSL", sasl("PLAIN"), "certificate could not be verified"),
                 ("SSL", "security.protocol=SSL\n" + TRUST, "client certificate")]:
             with self.subTest(text):
-                self.assert_fails(self.connect(listener, config), 74, text)
+                self.assert_fails(self.connect(listener, config), EXIT_IO_ERROR, text)
 
 
 def main() -> None:

@@ -43,7 +43,7 @@ class Host:
         return call(*self.as_user(*command), **options)
 
     def require(self, package):
-        """tools/test has installed it."""
+        """Does nothing: tools/test has already installed the package on the host."""
 
     def install_deb(self, name):
         self.run("dpkg-deb", "--extract", name, ".")

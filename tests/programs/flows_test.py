@@ -80,7 +80,7 @@ class RelayTest(FlowCase):
         self.violates(fixture("relay", "--repeat", 7), "output-duplicated", "^order 7 .* twice")
         self.passes(fixture("relay", "--repeat", 7), delivery="at-least-once")
 
-    def test_a_slow_relay_is_not_accused_but_an_idle_program_is(self):
+    def test_a_slow_relay_is_inconclusive_but_an_idle_program_fails(self):
         self.is_inconclusive(fixture("relay", "--delay", 4), "still behind")
         self.violates("until_sigterm()", "output-missing", "^order 1 was never reached")
 
@@ -119,7 +119,7 @@ class StageTest(FlowCase):
         script = "orders(1); invoices(1); consume(); time.sleep(200); print('billed 1')"
         self.passes(script, output=BILLED)
 
-    def test_a_slow_worker_with_an_inbox_is_not_accused(self):
+    def test_a_slow_worker_with_its_own_queue_is_inconclusive(self):
         script = "orders(*range(20)); consume()\nfor i in range(20): time.sleep(10); invoices(i)"
         self.is_inconclusive(script, "still behind")
 
@@ -239,10 +239,10 @@ class IdTest(FlowCase):
         self.is_inconclusive("orders(1, 1, 1, 1); invoices(1)", "unique ID")
 
 
-class PromiseTest(FlowCase):
+class AcceptedInputTest(FlowCase):
     START = "print('accepted 1', flush=True); "
 
-    def test_a_producer_must_keep_its_promise_during_the_shutdown(self):
+    def test_an_input_accepted_during_the_shutdown_needs_an_output(self):
         script = self.START + "invoices(1); until_sigterm(); print('accepted 2', flush=True)"
         self.violates(script, "output-missing", "^order 2 has no output", input=ACCEPTED)
         self.passes(script + "; invoices(2)", input=ACCEPTED)
@@ -251,19 +251,19 @@ class PromiseTest(FlowCase):
         self.violates("buffer_invoices()", "output-missing", "has no output", input=ACCEPTED)
         self.passes("invoices(*buffer_invoices())", input=ACCEPTED)
 
-    def test_the_topics_of_other_instances_do_not_excuse_a_promise(self):
+    def test_writes_of_other_instances_do_not_excuse_a_missing_output(self):
         self.scenario["workloads"] = {"app": {"type": "program", "count": 2}}
         script = "import os\nif os.environ['ODRADEK_INSTANCE'] == '1': orders(9); sys.exit()\n"
         script += self.START + "invoices(1); until_sigterm(); print('accepted 2')"
         self.violates(script, "output-missing", "^order 2 has no output", input=ACCEPTED)
 
-    def test_nobody_can_consume_an_input_from_the_shutdown(self):
+    def test_an_input_written_to_a_topic_during_the_shutdown_needs_no_output(self):
         script = "orders(1); consume(); invoices(1); until_sigterm(); print('accepted 2'); "
         for source in (ORDERS, ACCEPTED):
             self.passes(self.START + script + "orders(2)", input=source)
             self.assertIn("order 2", self.notices["flow-inputs-late"])
 
-    def test_a_write_need_not_have_been_promised(self):
+    def test_an_output_without_an_accepted_line_is_only_a_notice(self):
         self.passes(self.START + "invoices(1, 2)", input=ACCEPTED)
         self.assertIn("order 2", self.notices["flow-outputs-unmatched"])
 

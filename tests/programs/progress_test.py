@@ -118,7 +118,7 @@ class StuckGroupTest(ProgressCase):
         self.assert_passes("commits-rarely", "group-lag-remains", drain="6m")
         self.assert_passes("closes", "group-lag-remains", drain="6m")
 
-    def test_a_consumer_that_still_prints_outputs_is_not_accused(self):
+    def test_a_consumer_that_still_prints_outputs_is_inconclusive(self):
         self.assertEqual(self.run_client("prints-slowly", flows=FLOWS, seconds=30), 2)
 
     def test_endless_rebalances_are_reported(self):

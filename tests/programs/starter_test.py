@@ -1,4 +1,7 @@
-"""The starter: it reads a repository, follows an example input, and writes a scenario."""
+"""Tests the starter, which is `odradek test` without a scenario.
+
+It reads a repository, traces an example input through the programs, and writes a scenario.
+"""
 
 import base64
 import json

@@ -1,4 +1,4 @@
-"""The stored formats of earlier releases open whole; see tests/released/README.md."""
+"""Files that earlier releases wrote are read without loss; see tests/released/README.md."""
 import json
 import shutil
 import tempfile

@@ -26,7 +26,7 @@ SECOND = 10**9
 
 
 def entry(code, time_ns, payload=b"", connection=0):
-    """Follows the manual, independently of the program's writer."""
+    """Encodes an entry of inputs.bin as the manual describes it, without the program's writer."""
     header = struct.pack(">BqQII", code, time_ns, connection, len(payload), crc32c(payload))
     return header + struct.pack(">I", crc32c(header)) + payload
 

@@ -9,6 +9,7 @@ sys.path.append(str(Path(__file__).resolve().parents[1]))
 from launcher import ROOT, main, odradek
 
 SCENARIO = ROOT / "scenarios/share/rules/share-offsets-administered.json"
+# Times in the scenario, named after the state of the share group at each.
 ACTIVE, REWOUND, CLEARED, DELETED = "10s", "15s", "27s", "43s"
 
 

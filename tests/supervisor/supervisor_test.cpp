@@ -51,7 +51,7 @@ public:
                           {"PATH=/usr/bin:/bin", "SUPERVISOR=" + std::to_string(::getpid())}});
     }
 
-    // Until the program exits, or waits for a later time.
+    // Runs until the program exits or virtual time reaches `until`.
     void run(Time until = 24h)
     {
         while (!status && control.now() < until) {
@@ -62,7 +62,7 @@ public:
         }
     }
 
-    // Returns its output.
+    // Runs the function `name` of a Python file under the supervisor, and returns its output.
     std::string probe(std::string const& name, char const* file = "probes.py")
     {
         start(probe_command(file, name));

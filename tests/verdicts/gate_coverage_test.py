@@ -1,4 +1,4 @@
-"""The gate decides on availability, on operations and on small ZooKeeper clusters."""
+"""The CI commands of gate_test.py cover availability, operations and small ZooKeeper clusters."""
 
 import json
 import os

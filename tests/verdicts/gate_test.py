@@ -75,6 +75,7 @@ def with_seeds(seeds):
 
 
 def gate(command, cluster, *arguments):
+    """Runs a command on the scenario text `cluster`. Returns the exit code and the JSON result."""
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "cluster.json").write_text(cluster)
         done = odradek(*command, *arguments, "--format", "json", cwd=folder)

@@ -44,6 +44,7 @@ def notices(result, name):
 
 
 def errors(result):
+    """Returns (call, error) pairs. The call "attempt" is one try at sending a batch."""
     return {(error["call"], error["error"]) for error in result["clientErrors"]}
 
 
@@ -53,6 +54,7 @@ def per_client(result, field="recordsConsumed"):
 
 class Case(unittest.TestCase):
     def result(self, case, *arguments, code=0):
+        """Runs the scenario, asserts the exit code, and returns the result of its only run."""
         status, output = call_json("run", case, *arguments)
         (result,) = output["variants"][0]["runs"]
         self.assertEqual(status, code, (result["violations"], result["notices"]))
@@ -89,7 +91,7 @@ class Brokers(Case):
         case["run"]["kafka"] = "3.9"
         self.result(case)
 
-    def test_flushes_on_a_replaced_disk_are_forgotten_without_a_leader(self):
+    def test_a_wiped_disk_is_not_reported_as_losing_flushed_records_without_a_leader(self):
         self.result(with_zookeeper(scenario(
             step(10, "disk-wipe", "broker:2", 55), step(40, "crash", "broker:1", 50),
             step(75, "clean-restart", "broker:2"), seconds=100, p={**PRODUCER, "stop": "8s"},
@@ -192,7 +194,7 @@ class Files(Case):
 
 
 class ResumedLeadership(Case):
-    def test_a_damaged_epoch_cache_has_that_cause(self):
+    def test_a_damaged_epoch_cache_is_attributed_to_leadership_before_registration(self):
         # The writeback at 35 s saves a part of epoch 0. Broker 2 then leads a later epoch.
         case = {
             "version": 1, "name": "case", "run": {"kafka": "4.4", "duration": "70s"},
@@ -332,6 +334,7 @@ class Outages(Case):
             case = scenario(step(10, "crash", "brokers", 10), p={**PRODUCER, "config": config},
                             topic={"assignment": {"0": [1]}})
             case["cluster"]["brokers"]["count"] = 1
+            # --check-reckoning also verifies that fast-forwarding does not change the outcome.
             result = self.result(case, "--check-reckoning")
             self.assertEqual(per_client(result, "recordsFailed")["p"] < 10, blocks)
 
@@ -379,7 +382,7 @@ class Bounds(Case):
 
 
 class Differences(Case):
-    def test_only_a_run_that_meets_a_difference_reports_it(self):
+    def test_only_a_run_that_hits_a_known_difference_from_kafka_reports_it(self):
         self.assertFalse(notices(self.result(scenario(c=GROUP)), "model-differs"))
         for case in (
             with_zookeeper(scenario(step(10, "crash", "broker:3", 1))),

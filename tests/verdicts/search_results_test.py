@@ -128,7 +128,7 @@ class SearchResults(unittest.TestCase):
         result = self.explore(1, 2, "replication-cut,lost-disk")
         self.assertIn("metadata-quorum-data-lost", result["causes"])
 
-    def test_every_effect_of_a_stale_quorum_leader_has_that_cause(self):
+    def test_every_effect_of_a_stale_quorum_leader_is_attributed_to_lost_metadata(self):
         def cut(at, broker, seconds):
             others = [f"broker:{other}" for other in (1, 2, 3) if other != broker]
             return {"at": f"{at}s", "do": "partition", "between": [f"broker:{broker}", others],

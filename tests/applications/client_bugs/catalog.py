@@ -13,6 +13,7 @@ FAST_FAILOVER = {"broker.session.timeout.ms": 2000, "broker.heartbeat.interval.m
 FREQUENT_METADATA = "topic.metadata.refresh.interval.ms=200"
 CONFLUENT = "confluent-kafka=="
 FRANZ = "github.com/twmb/franz-go@v"
+# Replica lists that reassignments() cycles through, keeping or moving the leader.
 SAME_LEADER = [[1, 2], [1, 3]]
 NEW_LEADER = [[2, 3], [3, 1], [1, 2]]
 

@@ -122,6 +122,7 @@ class Resources:
         return [{key: name, **fields} for name, _ in self.topics]
 
 
+# Each function below takes a Resources object (`the`), and returns the rows of one API family.
 # A row is: the API with an optional remark, the broker, the ACLs, the fields and, optionally, the
 # bounds of a range of versions.
 def records(the):

@@ -37,6 +37,7 @@ class Probe:
         return APIS[api].releases[self.release]
 
     def connection(self, broker, lane=0):
+        """`lane` is any key. Each lane has its own connection to the broker."""
         if (broker, lane) not in self.connections:
             self.connections[broker, lane] = Connection(self.brokers[broker])
         return self.connections[broker, lane]

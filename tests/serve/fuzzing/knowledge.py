@@ -3,12 +3,13 @@ import uuid
 from collections import Counter
 from dataclasses import dataclass, field, replace
 
-# Output that contains one of these unescaped has let a client's text act.
+# Injection markers that clients send. Odradek's output must never contain them unescaped.
 MARKUP, TERMINAL, NEW_LINE = "</script><img src=fuzz>", "\x1b]0;fuzz\x07", "\nforged-line"
 INVALID_UTF8 = "\xff\xed\xa0\x80\xe0\x80\xbc\xf4\x90\x80\x80"
 HOSTILE = f"{MARKUP}{TERMINAL}{NEW_LINE}{INVALID_UTF8}\xc2\x9b\0\"'{{}}%s"
 TOPICS = ["plain", "compacted", "extra", "other.topic"]
 GROUPS = ["classic", "modern", "mixed", HOSTILE]
+# NOT_LEADER_OR_FOLLOWER, NOT_COORDINATOR, NOT_CONTROLLER and UNKNOWN_TOPIC_ID need a new lookup.
 LOOKUP_AFTER_ERROR = {6: "Metadata", 16: "FindCoordinator", 41: "Metadata", 100: "Metadata"}
 
 
@@ -81,6 +82,7 @@ class Knowledge:
         self.coordinators = {}
         self.fetch_sessions = {}
         self.directories = {}
+        # By resource type: 2 is a topic, 4 a broker and 32 a group.
         self.configs = {2: {"retention.ms": "500", "segment.ms": "100", "compression.type": "lz4",
                             "min.insync.replicas": "2", "cleanup.policy": "compact,delete"},
                         4: {"num.io.threads": "8", "log.retention.ms": "9000", HOSTILE: HOSTILE},

@@ -26,7 +26,7 @@ func equal(got, want any) {
 	}
 }
 
-// The part, and a schema that refers to it by the name.
+// For each format, the schema `whole` refers to the schema `part` as `name`.
 var formats = []struct {
 	kind              sr.SchemaType
 	name, part, whole string

@@ -68,6 +68,7 @@ def case_allow_everyone(probe):
     probe.disconnect()  # A session is short.
     probe.synchronize()
     alice = probe.acting_as("alice", "alice-secret")
+    # The error codes 30 and 31 are GROUP_ and CLUSTER_AUTHORIZATION_FAILED.
     for label in acls:
         probe.record(label, alice.call(1, "FindCoordinator", 3,
                                        key=probe.name(label))["error_code"] != 30)
