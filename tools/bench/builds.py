@@ -8,7 +8,7 @@ import subprocess
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-ASIDE = ROOT / "build" / "speed"
+ASIDE = ROOT / "build" / "speed"  # Has a checkout of each baseline commit.
 
 
 def checkout(commit: str) -> pathlib.Path:
@@ -48,7 +48,7 @@ def odradek_here() -> pathlib.Path:
 
 
 def bench_of(root: pathlib.Path, target: str) -> pathlib.Path:
-    """A benchmark of the bare engine: sim/ alone, so a minute at most."""
+    """Builds an engine benchmark. It needs only sim/, so the build takes a minute at most."""
     folder = root / "build" / "bench"
     script = """root=$1; . "$root/tools/setup.sh"; mkdir -p "$root/build"; need run bench
         [ -f "$2/build.ninja" ] || configure "$2" --buildtype=release -Dtests=disabled \\
@@ -65,6 +65,6 @@ def engine_of(root: pathlib.Path) -> pathlib.Path:
 
 
 def ns3() -> pathlib.Path | None:
-    """PHOLD on ns-3's schedulers, where ns-3 is installed."""
+    """Builds the PHOLD benchmark for ns-3's schedulers. Returns None if ns-3 is not installed."""
     is_there = pathlib.Path("/usr/include/ns3/simulator.h").exists()
     return bench_of(ROOT, "ns3_phold") if is_there else None

@@ -17,7 +17,7 @@ class Cost(NamedTuple):
 
 
 def cost_of(command: list[str]) -> Cost:
-    """Accepts any verdict."""
+    """Runs the command. The exit codes 0 to 2 (pass, fail, inconclusive) are not errors."""
     with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
         output = process.stderr.read().decode()
         _, status, usage = os.wait4(process.pid, 0)
@@ -28,7 +28,7 @@ def cost_of(command: list[str]) -> Cost:
 
 
 def least(costs: Iterable[Cost]) -> Cost:
-    """Other load can only raise the cost of a run."""
+    """Takes the minimum, because other load on the machine can only raise the cost of a run."""
     seconds, megabytes = zip(*costs)
     return Cost(min(seconds), min(megabytes))
 

@@ -26,35 +26,35 @@ struct World {
     std::uint32_t processes{0};
     std::uint32_t handled{0};
     std::uint32_t drawn{0};
-    std::vector<ns3::Time> kept;
+    std::vector<ns3::Time> hold_times;
     std::vector<ns3::Time> latencies;
-    std::vector<std::uint32_t> to;
+    std::vector<std::uint32_t> neighbour_offsets;
 } world;
 
 std::uint32_t draw() { return world.drawn++ % 65'536; }
 
-void pass_on(std::uint32_t self);
+void send_job(std::uint32_t self);
 
-void keep(std::uint32_t self)
+void hold_job(std::uint32_t self)
 {
-    ns3::Simulator::ScheduleWithContext(self, world.kept[draw()], &pass_on, self);
+    ns3::Simulator::ScheduleWithContext(self, world.hold_times[draw()], &send_job, self);
 }
 
-void hear(std::uint32_t) { ++world.handled; }
+void on_ack(std::uint32_t) { ++world.handled; }
 
-void take(std::uint32_t self, std::uint32_t from)
+void on_job(std::uint32_t self, std::uint32_t from)
 {
     ++world.handled;
-    ns3::Simulator::ScheduleWithContext(from, world.latencies[draw()], &hear, from);
-    keep(self);
+    ns3::Simulator::ScheduleWithContext(from, world.latencies[draw()], &on_ack, from);
+    hold_job(self);
 }
 
-void pass_on(std::uint32_t self)
+void send_job(std::uint32_t self)
 {
     if (++world.handled >= events)
         ns3::Simulator::Stop();
-    std::uint32_t const to = (self + 1 + world.to[draw()]) % world.processes;
-    ns3::Simulator::ScheduleWithContext(to, world.latencies[draw()], &take, to, self);
+    std::uint32_t const to = (self + 1 + world.neighbour_offsets[draw()]) % world.processes;
+    ns3::Simulator::ScheduleWithContext(to, world.latencies[draw()], &on_job, to, self);
 }
 
 double cpu_ns()
@@ -71,7 +71,7 @@ double run(std::string const& scheduler)
     ns3::Simulator::SetScheduler(factory);
     world.handled = 0;
     for (std::uint32_t process = 0; process < world.processes; ++process)
-        keep(process);
+        hold_job(process);
     double const begun = cpu_ns();
     ns3::Simulator::Run();
     double const taken = cpu_ns() - begun;
@@ -90,9 +90,9 @@ int main(int argc, char** argv)
     latency->SetAttribute("Mu", ns3::DoubleValue(12.6));  // 300 us; p99 is 1.2 ms.
     latency->SetAttribute("Sigma", ns3::DoubleValue(0.6));
     for (int i = 0; i < 65'536; ++i) {
-        world.kept.push_back(ns3::NanoSeconds(uniform->GetInteger(1'000'000, 3'000'000)));
+        world.hold_times.push_back(ns3::NanoSeconds(uniform->GetInteger(1'000'000, 3'000'000)));
         world.latencies.push_back(ns3::NanoSeconds(latency->GetInteger()));
-        world.to.push_back(uniform->GetInteger(0, neighbours - 1));
+        world.neighbour_offsets.push_back(uniform->GetInteger(0, neighbours - 1));
     }
     for (int i = 1; i < argc; ++i) {
         world.processes = static_cast<std::uint32_t>(std::atoi(argv[i]));

@@ -38,14 +38,14 @@ constexpr std::array<std::string_view, 4> cause_names{
     "setup, final checks, teardown",
 };
 
-struct Heard {
+struct EventClass {
     Cause cause{Cause::no_event};
     bool in_fault{false};
 };
 
 class Times {
 public:
-    void add(Heard event, Clock::duration took)
+    void add(EventClass event, Clock::duration took)
     {
         spent_.at(static_cast<std::size_t>(event.cause)).at(event.in_fault ? 1 : 0) += took;
         all_ += took;
@@ -65,7 +65,7 @@ private:
     Clock::duration all_{};
 };
 
-// By the words of the story; a fetch is of the metadata log if a controller has a part in it.
+// Classifies by the event's trace text. A fetch to or from a controller counts as metadata log.
 Cause cause_of_last_event(kafka::Cluster const& cluster)
 {
     sim::Happening const& last = cluster.engine().last();
@@ -89,7 +89,8 @@ Cause cause_of_last_event(kafka::Cluster const& cluster)
     return Cause::other_events;
 }
 
-// One that has an end, which is yet to come. With the scenario's duration all are over.
+// Whether a fault with a duration has been applied and not yet undone. All faults end at
+// run.duration.
 bool is_fault_in_force(kafka::Cluster const& cluster)
 {
     return cluster.now() < sim::Instant{} + cluster.scenario().run.duration &&
@@ -97,11 +98,11 @@ bool is_fault_in_force(kafka::Cluster const& cluster)
                        [](kafka::Deed const& deed) { return deed.action.lasts && !deed.undone; });
 }
 
-std::vector<Heard> hear(SharedScenario const& scenario, std::uint64_t seed)
+std::vector<EventClass> classify_events(SharedScenario const& scenario, std::uint64_t seed)
 {
     kafka::Cluster cluster(scenario, seed);
     cluster.listen([](sim::StoryEvent const&) {});
-    std::vector<Heard> events;
+    std::vector<EventClass> events;
     while (cluster.step())
         events.push_back({cause_of_last_event(cluster), is_fault_in_force(cluster)});
     return events;
@@ -109,16 +110,16 @@ std::vector<Heard> hear(SharedScenario const& scenario, std::uint64_t seed)
 
 void time_run(SharedScenario const& scenario, std::uint64_t seed, Times& times)
 {
-    std::vector<Heard> const events = hear(scenario, seed);
+    std::vector<EventClass> const events = classify_events(scenario, seed);
     Clock::time_point before = Clock::now();
-    auto const lap = [&](Heard event) {
+    auto const lap = [&](EventClass event) {
         Clock::time_point const now = Clock::now();
         times.add(event, now - before);
         before = now;
     };
     auto cluster = std::make_unique<kafka::Cluster>(scenario, seed);
     lap({});
-    for (Heard const event : events) {
+    for (EventClass const event : events) {
         cluster->step();
         lap(event);
     }
@@ -144,7 +145,7 @@ SharedScenario read_first_variant(std::string const& path)
                                  : std::make_shared<kafka::Scenario const>(read.variants.front());
 }
 
-// 0: it is no number.
+// Returns 0 if the text is not a number.
 std::uint64_t number_of(std::string_view text)
 {
     std::uint64_t number = 0;

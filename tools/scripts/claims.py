@@ -36,8 +36,8 @@ class Bug(NamedTuple):
     found_by: str
     effect: str
     real_version: str  # Empty: not reproduced on real brokers.
-    runs: str = ""  # Of its `--real` command: "2 of 3".
-    controls: str = ""
+    runs: str = ""  # The runs of its `--real` command that showed the bug, such as "2 of 3".
+    controls: str = ""  # The control runs (trigger removed or bug fixed) that did not show it.
 
     @property
     def is_confirmed(self) -> bool:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the pages of the course as a C++ source, so that the program has them wherever it is.
+"""Generates a C++ source that embeds the pages of the course in the program.
 
 usage: embed_course.py COURSE OUTPUT DEPFILE
 """
@@ -21,7 +21,7 @@ def pages_of(root):
 
 
 def main(root, output, depfile):
-    """Writes OUTPUT, and into DEPFILE what makes it stale: each page, and pages to come."""
+    """DEPFILE lists the folders as well as the pages, so that a new page triggers a rebuild."""
     pages, folders = pages_of(root)
     with open(output, "w", encoding="utf-8") as out:
         out.write("// Made by tools/scripts/embed_course.py from scenarios/course/.\n")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the page of reports as a C++ source, so that the program carries it along.
+"""Generates a C++ source that embeds the HTML template of reports in the program.
 
 usage: embed_page.py PAGE OUTPUT
 """
@@ -8,7 +8,7 @@ import sys
 
 from embed_scenarios import literal
 
-# What the program puts its own into (tools/cli/report/page.cpp).
+# The elements that tools/cli/report/page.cpp fills in for each report.
 PLACES = (
     "<title>odradek</title>",
     '<pre id="text"></pre>',
@@ -17,7 +17,7 @@ PLACES = (
 
 
 def main(path, output):
-    """Writes OUTPUT from PAGE, unless PAGE lacks a place for what the program puts in."""
+    """Writes OUTPUT from PAGE. Fails unless each of PLACES occurs exactly once in PAGE."""
     with open(path, encoding="utf-8") as file:
         page = file.read()
     for place in PLACES:

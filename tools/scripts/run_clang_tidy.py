@@ -16,7 +16,8 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
-# The folders of the first line have names that conflict with those of their siblings.
+# Matches the path prefix that names a file's group. The folders in the pattern's first line are
+# groups of their own, because their C++ names conflict with those in sibling folders.
 GROUP = re.compile(r"model/kafka/(zk|metadata)|tests/model/(kafka/)?[^/]+(?=/)"
                    r"|sim|(model|tests|tools/cli)/[^/]+(?=/)|.*(?=/)|")
 DIAGNOSTIC = re.compile(r"^(?=(?:.+:\d+:\d+: )?error: )", re.MULTILINE)

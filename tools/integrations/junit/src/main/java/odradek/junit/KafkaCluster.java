@@ -32,6 +32,7 @@ public final class KafkaCluster
         BeforeEachCallback,
         AfterEachCallback,
         AfterAllCallback {
+  // An entry of `users` that is never released, for keepUntilExit().
   private static final String JVM = "jvm";
 
   private final List<String> arguments = new ArrayList<>();
