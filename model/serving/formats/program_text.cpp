@@ -16,11 +16,8 @@ static std::size_t printable_character_size(std::string_view bytes)
     std::size_t const size = lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
     if (utf8_until(bytes.substr(0, size)) != size)
         return 0;
-    // utf8_until() accepts C1 controls, overlong forms, surrogates and values above U+10FFFF.
-    auto const second = static_cast<unsigned char>(bytes[1]);
-    int const lowest = lead == 0xc2 || lead == 0xe0 ? 0xa0 : lead == 0xf0 ? 0x90 : 0x80;
-    int const highest = lead == 0xed ? 0x9f : lead == 0xf4 ? 0x8f : 0xbf;
-    return second >= lowest && second <= highest ? size : 0;
+    bool const is_c1_control = lead == 0xc2 && static_cast<unsigned char>(bytes[1]) < 0xa0;
+    return is_c1_control ? 0 : size;
 }
 
 std::string exit_status_text(std::int32_t status)

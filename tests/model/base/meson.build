@@ -13,5 +13,6 @@ test_sources += files(
   'spelling_test.cpp',
   'switches_test.cpp',
   'text_template_test.cpp',
+  'utf8_test.cpp',
 )
 subdir('record_bytes')
