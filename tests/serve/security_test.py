@@ -170,6 +170,15 @@ class TlsTest(SecurityCase):
             self.finish(server)
             self.assertFalse(Path(server.ready["security"]["caFile"]).exists())
 
+    def test_the_described_listener_has_the_protocol_of_the_cluster(self):
+        with Server(scenario(), "--tls", *USER) as server:
+            connection = self.connect(server, trusting(server), PASSWORD)
+            [result] = connection.call("DescribeConfigs", 4, resources=[
+                {"resource_type": 4, "resource_name": "1",
+                 "configuration_keys": ["advertised.listeners"]}])["results"]
+            self.assertEqual(result["configs"][0]["value"].partition(":")[0], "SASL_SSL")
+            self.finish(server)
+
     def test_the_broker_announces_the_end_of_a_session(self):
         with Server(scenario(), "--tls") as server:
             context = trusting(server)

@@ -55,8 +55,8 @@ ServerConfigs local_server_configs(Call const& call)
                           call.image().configs("broker "), broker.server, broker.version};
     char const* const roles = broker.combined ? "broker,controller" : "broker";
     configs.add_identity(broker.id.value, broker.zookeeper ? "" : roles, broker.rack);
-    configs.properties["listeners"] = configs.properties["advertised.listeners"] =
-        fmt::format("PLAINTEXT://{}:{}", call.host(), call.port(broker.id));
+    configs.properties["listeners"] = configs.properties["advertised.listeners"] = fmt::format(
+        "{}://{}:{}", call.security().spec.protocol(), call.host(), call.port(broker.id));
     return configs;
 }
 
