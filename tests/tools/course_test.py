@@ -137,6 +137,12 @@ class Lessons(Case):
             page = self.write("deep.md", text)
             self.assertIn("nested", self.exits(65, "course", page, "--terminal").stderr)
 
+    def test_a_deeply_quoted_code_block_is_wrapped(self):
+        page = self.write("quoted.md", "\n".join(
+            "".join(">" * depth + line for line in ("```\n", "%" * 50 + "\n", "```\n"))
+            for depth in range(25, 55)))
+        self.assertEqual(self.exits(0, "course", page, "--terminal").stdout.count("%"), 30 * 50)
+
     def test_large_cookies_and_a_running_simulation_do_not_block_a_page(self):
         page = self.write("slow.md", "```\nodradek run orders.json --set /run/duration=9s\n```")
         with Served(page) as served:

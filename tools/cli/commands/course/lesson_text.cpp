@@ -83,6 +83,7 @@ public:
 
     void add(Node const& node, std::size_t margin)
     {
+        margin = std::min(margin, width_ / 2);  // Deep nesting must leave room for the text.
         switch (node.kind) {
         case Kind::heading:
             add_heading(node);
