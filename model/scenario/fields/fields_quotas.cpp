@@ -69,7 +69,8 @@ ConfigMap read_quota_config(Decoder& decoder, Node const& node)
     return quotas;
 }
 
-// A quota for a user or client ID that no workload has is probably misspelt.
+// A quota for a user or client ID that no workload has is probably misspelt. The names of real
+// clients are not known in advance.
 void Decoder::check_quotas()
 {
     std::vector<std::string> users;
@@ -82,6 +83,7 @@ void Decoder::check_quotas()
     auto const warn_if_unknown = [&](std::string const& pointer, std::string_view noun,
                                      std::string const& name, std::vector<std::string> known) {
         if (name.empty() || name == default_quota_entity || known.empty() ||
+            scenario_.has_external_workload() ||
             std::find(known.begin(), known.end(), name) != known.end())
             return;
         std::sort(known.begin(), known.end());
