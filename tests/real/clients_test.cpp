@@ -210,7 +210,7 @@ TEST_CASE("a rejected admin command returns Kafka's error name")
     CHECK(shop.request(*admin_command(gone))["error"] == "GROUP_ID_NOT_FOUND");
 }
 
-TEST_CASE("real clients and their reports keep up with 5000 records a second")
+TEST_CASE("real clients report every record at 5000 records a second")
 {
     RealSetup shop(R"({"shop": {"type": "producer", "topic": "orders", "rate": "1000/s", "count": 5,
                            "records": 10000},

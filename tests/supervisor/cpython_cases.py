@@ -24,7 +24,7 @@ def is_local(host):
     try:
         return host in (None, "", "localhost") or ipaddress.ip_address(host).is_loopback
     except ValueError:
-        return host == "0.0.0.0"
+        return False
 
 
 def refuse_other_hosts(event, arguments):

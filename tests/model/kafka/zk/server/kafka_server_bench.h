@@ -86,7 +86,6 @@ struct KafkaServerBench : Bench {
 
 private:
     static KafkaServer make(Options const& options);
-    void hear();
     bool step();
 
     std::int32_t correlation_{0};

@@ -152,6 +152,7 @@ TEST_CASE("an isolated, deposed controller resigns without overwriting newer sta
     world.heal(deposed);
     world.until("it has resigned", [&] { return !world.broker(deposed).controller.is_active(); });
     world.settle();
+    CHECK(world.state_text("orders", 0) == before);
     CHECK(world.state("orders", 0)->controller_epoch == Epoch{2});
     CHECK(world.broker(deposed).controller.active_controller() == BrokerId{world.controller()});
     CHECK(world.broker(deposed).live.size() == 3);

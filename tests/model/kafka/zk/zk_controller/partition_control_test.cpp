@@ -139,15 +139,12 @@ TEST_CASE("a reassignment ends when all targets are in sync, and deletes the rem
 TEST_CASE("preferred leaders come back when an operator asks, and every five minutes")
 {
     Orders world;
-    int const controller = world.controller();
-    if (controller == 1)
-        return;  // Crashing the first replica would also crash the controller.
     world.crash(1);
     world.until("another one leads",
                 [&] { return world.state("orders", 0)->leader != BrokerId{1}; });
     world.start(1);
     world.until("it is back", [&] { return world.broker(1).hosted.size() == 1; });
-    world.settle();
+    world.run_for(10_s);  // A new controller checks the leader balance after 5 s.
     LeaderAndIsrPartition const now = world.broker(1).hosted.at(orders_0);
     CHECK(
         world
