@@ -11,26 +11,28 @@ constexpr bool base = true;
 constexpr bool complete = ODRADEK_COMPLETE;
 
 // A command that is not linked still has its name and summary, for the help.
-Verb listed_command(Verb (*make)(), char const* group, char const* name, char const* summary)
+Subcommand listed_command(Subcommand (*make)(), char const* group, char const* name,
+                          char const* summary)
 {
-    Verb verb = make != nullptr ? make() : Verb([](Options&) { return Verb::Deed{}; });
-    verb.group = group;
-    verb.name = name;
-    verb.doc = summary;
-    verb.prepare = make != nullptr ? nullptr : require_complete_program;
-    return verb;
+    Subcommand command =
+        make != nullptr ? make() : Subcommand([](Options&) { return Subcommand::Deed{}; });
+    command.group = group;
+    command.name = name;
+    command.doc = summary;
+    command.prepare = make != nullptr ? nullptr : require_complete_program;
+    return command;
 }
 
 }  // namespace
 
 // Also declares the function that the command's folder defines, so a command needs no header.
 #define COMMAND(program, function, name, summary)                                                  \
-    extern Verb function();                                                                        \
+    extern Subcommand function();                                                                  \
     all.push_back(listed_command((program) ? (function) : nullptr, group, name, summary))
 
-std::vector<Verb> verbs()
+std::vector<Subcommand> verbs()
 {
-    std::vector<Verb> all;
+    std::vector<Subcommand> all;
     char const* group = "Write and run scenarios";
     COMMAND(base, examples_verb, "examples", "List, show or copy the built-in scenarios.");
     COMMAND(complete, new_verb, "new", "Generate a scenario, or import your cluster.");

@@ -201,7 +201,7 @@ static void course_options(Options& options, CourseArguments& a)
                   "Limit each simulation started from the page to N seconds (default: 60).");
 }
 
-Verb course_verb()
+Subcommand course_verb()
 {
     return {course_options, course,
             "Examples:\n  odradek course\n  odradek course 3 --terminal\n\nTo write your own "

@@ -130,6 +130,6 @@ void ctl_options(Options& options, CtlArguments& a)
 
 }  // namespace
 
-Verb ctl_verb() { return {ctl_options, control_server}; }
+Subcommand ctl_verb() { return {ctl_options, control_server}; }
 
 }  // namespace odradek::cli

@@ -243,6 +243,6 @@ void explore_options(Options& options, ExploreArguments& a)
 
 namespace odradek::cli {
 
-Verb explore_verb() { return {explore::explore_options, explore::explore_command}; }
+Subcommand explore_verb() { return {explore::explore_options, explore::explore_command}; }
 
 }  // namespace odradek::cli

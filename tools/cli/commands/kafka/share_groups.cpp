@@ -343,7 +343,7 @@ ExitCode kafka_share_groups(Arguments const& arguments)
 
 namespace odradek::cli {
 
-Verb kafka_share_groups_verb()
+Subcommand kafka_share_groups_verb()
 {
     return {kafka_share_groups_options, share_groups::kafka_share_groups};
 }

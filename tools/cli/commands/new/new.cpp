@@ -305,6 +305,6 @@ static void new_options(Options& options, NewArguments& a)
     options.color(a);
 }
 
-Verb new_verb() { return {new_options, write_new}; }
+Subcommand new_verb() { return {new_options, write_new}; }
 
 }  // namespace odradek::cli

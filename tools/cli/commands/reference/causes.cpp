@@ -102,7 +102,7 @@ void causes_options(Options& options, CausesArguments& arguments)
 
 }  // namespace
 
-Verb causes_verb()
+Subcommand causes_verb()
 {
     return {causes_options, print_causes,
             "Examples:\n"

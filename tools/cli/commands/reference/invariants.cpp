@@ -181,7 +181,7 @@ void invariants_options(Options& options, InvariantsArguments& a)
 
 }  // namespace
 
-Verb invariants_verb()
+Subcommand invariants_verb()
 {
     return {invariants_options, print_invariants,
             "Examples:\n"

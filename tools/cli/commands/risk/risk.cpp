@@ -215,6 +215,6 @@ static void risk_options(Options& options, RiskArguments& a)
     options.color(a);
 }
 
-Verb risk_verb() { return {risk_options, risk}; }
+Subcommand risk_verb() { return {risk_options, risk}; }
 
 }  // namespace odradek::cli

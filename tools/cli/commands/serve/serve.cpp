@@ -196,6 +196,6 @@ ExitCode serve_cluster(ServeArguments const& arguments)
 
 }  // namespace
 
-Verb serve_verb() { return {serve_options, serve_cluster}; }
+Subcommand serve_verb() { return {serve_options, serve_cluster}; }
 
 }  // namespace odradek::cli

@@ -177,7 +177,7 @@ void test_options(Options& options, TestArguments& a)
 
 }  // namespace
 
-Verb test_verb()
+Subcommand test_verb()
 {
     return {test_options, test_programs,
             "Examples:\n"

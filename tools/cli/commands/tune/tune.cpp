@@ -128,6 +128,6 @@ static void tune_options(Options& options, TuneArguments& a)
     options.color(a);
 }
 
-Verb tune_verb() { return {tune_options, tune}; }
+Subcommand tune_verb() { return {tune_options, tune}; }
 
 }  // namespace odradek::cli

@@ -12,13 +12,13 @@
 
 namespace odradek::cli {
 
-struct Verb {
+struct Subcommand {
     // The action that executes the command with its parsed arguments.
     using Deed = std::function<ExitCode()>;
 
     template <class Arguments>
-    Verb(void (*options)(Options&, Arguments&), ExitCode (*perform)(Arguments const&),
-         char const* usage = "")
+    Subcommand(void (*options)(Options&, Arguments&), ExitCode (*perform)(Arguments const&),
+               char const* usage = "")
         : examples(usage), declare([options, perform](Options& parser) -> Deed {
               auto const arguments = std::make_shared<Arguments>();
               options(parser, *arguments);
@@ -27,7 +27,7 @@ struct Verb {
     {
     }
 
-    explicit Verb(std::function<Deed(Options&)> options) : declare(std::move(options)) {}
+    explicit Subcommand(std::function<Deed(Options&)> options) : declare(std::move(options)) {}
 
     char const* name{""};
     char const* doc{""};
@@ -36,5 +36,7 @@ struct Verb {
     void (*prepare)(){nullptr};  // Called before its arguments are parsed.
     std::function<Deed(Options&)> declare;
 };
+
+using Verb = Subcommand;  // Its name in older files.
 
 }  // namespace odradek::cli

@@ -74,7 +74,7 @@ RunArguments run_arguments_of(std::vector<std::string> const& words)
     for (std::string const& word : words)
         pointers.push_back(word.c_str());
     RunArguments arguments;
-    Verb run_command([&arguments](Options& options) -> Verb::Deed {
+    Subcommand run_command([&arguments](Options& options) -> Subcommand::Deed {
         run_options(options, arguments);
         return {};
     });
