@@ -15,18 +15,21 @@ namespace odradek::kafka::guided {
 class Branch {
 public:
     struct Context {
-        Scenario const& searched;
+        Scenario const& searched;  // The user's scenario, without moves.
         Window window;
         DataLossLimit const& limit;
         Random& random;
         std::function<bool()> const& stop;
     };
 
+    // Continues from a copy of `start`, a snapshot from before the plan's first move.
     Branch(Context context, Plan const& plan, Cluster const& start);
 
-    // Call these two in this order. They return false if the run was stopped.
+    // Call these two in this order: they run up to Plan::start, and from there to the end. They
+    // return false if Context::stop interrupted the run.
     bool run_to_start();
     bool finish();
+    // The run passed, and was ended once the cluster had recovered.
     bool ended_early() const { return early_result_.has_value(); }
     RunResult result();
 
@@ -41,6 +44,7 @@ public:
 private:
     bool step();
     void schedule(Move move);
+    // Performs the next move or disk repair. False if none is due before the next event.
     bool act();
     bool has_nothing_left() const;
     bool end_early();

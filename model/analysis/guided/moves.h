@@ -40,6 +40,7 @@ enum class MoveKind : std::uint8_t {
 };
 constexpr std::size_t index_of(MoveKind kind) { return static_cast<std::size_t>(kind); }
 
+// Selects a set of weights. `rapid` is for bursts of short faults (Plan::is_rapid).
 enum class Pace : std::uint8_t { usual, rapid };
 
 // The relative frequency of each kind of move.

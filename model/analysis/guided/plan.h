@@ -25,9 +25,9 @@ struct Plan {
     std::uint64_t episode_size{1};         // The maximum number of moves in an episode.
     std::vector<std::uint64_t> weights{};  // By kind of move.
     sim::Duration longest_fault{};
-    bool awaits_recovery{false};
-    bool is_rapid{false};  // Each episode is a burst of short faults around one partition.
-    bool uses_sequences{false};
+    bool awaits_recovery{false};  // The next episode waits until the cluster has recovered.
+    bool is_rapid{false};         // Each episode is a burst of short faults around one partition.
+    bool uses_sequences{false};   // Episodes begin with related moves (sequences.h).
 };
 
 // The results of a search's earlier runs.
