@@ -13,9 +13,9 @@ namespace odradek::kafka::explain {
 // True if the run has a failure whose cause must be reported or counted.
 bool needs_causes(Expect const& expect, RunResult const& result);
 
-// Finds the causes of the result's violations, and of the failed final states that follow from
-// them. Accepts a failure only if all of its causes are known and allowed, and updates the verdict.
-// `partitions` has the partition_name() of each violation. Call it once for a result.
+// Finds the causes of the result's violations, and of the failed `expect.final` checks that follow
+// from them. Accepts a failure only if all of its causes are known and allowed, and updates the
+// verdict. `partitions` has the partition_name() of each violation. Call it once for a result.
 std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
                                                 std::vector<std::string> const& partitions,
                                                 RunResult& result,

@@ -1,6 +1,7 @@
-// Names the causes of a run's violations. A cause needs evidence: an incident in the run's facts
-// (incidents.h), or a hit of a bug (hit_log.h) whose fix removes the violation in a rerun of the
-// same seed (suspects.h). A violation without evidence gets no cause.
+// Names the causes of a run's violations. A cause needs one of two kinds of evidence:
+// - The run contains an incident: a pattern that is known to break the invariant (incidents.h).
+// - The faulty branch of a known bug ran (hit_log.h), and the violation disappears when the same
+//   seed is rerun with the fix (suspects.h).
 #pragma once
 
 #include <functional>
@@ -16,21 +17,24 @@ namespace odradek::kafka::explain {
 
 struct Detection;
 
+// The inputs for repeating a run.
 struct FailedRun {
     std::shared_ptr<Scenario const> scenario;
     std::uint64_t seed{0};
-    std::optional<sim::Instant> until{};
-    std::shared_ptr<Detection const> detection{};  // If an IncidentWatch has observed the run.
+    std::optional<sim::Instant> until{};  // The time at which to stop it early.
+    // Its violations and incidents, if they were collected while it ran.
+    std::shared_ptr<Detection const> detection{};
 };
 
 // "orders-0", or empty if the violation concerns no topic.
 std::string partition_name(check::Violation const& violation, Names const& names);
 
-// False for a served run without its recorded inputs.
+// False for a run with real clients whose requests were not recorded.
 bool is_repeatable(Scenario const& scenario);
 
-// `invariants` can include final states, which an incident of a group can prevent.
-// Costs one replay unless the run has a detection, and one rerun for each suspect that is tried.
+// Finds the causes of the failed checks that `invariants` names. These can include `expect.final`
+// checks, which can fail because of an incident in a consumer group. Costs one replay unless
+// `run.detection` is set, and one rerun for each fix that is tried.
 std::vector<Attribution> attribute_violations(FailedRun const& run,
                                               std::vector<std::string> const& invariants,
                                               std::function<bool()> const& interrupted);

@@ -35,8 +35,8 @@ struct Cause {
     // An occurrence of the violation that this cause explains.
     std::shared_ptr<check::Violation const> example{};
     // Set if the cause was found by reverting a setting. `expect.allow` cannot accept such a cause,
-    // but can name the violation or notice given here. The string is empty for a bound or final
-    // state.
+    // but can name the violation or notice given here. The string is empty for a metric bound or an
+    // `expect.final` check.
     std::optional<std::string> reverted_for{};
 };
 
@@ -54,11 +54,12 @@ inline std::string_view category_name(Cause const& cause)
 // Links a failure to its causes. A run has at most one violation for each invariant and partition,
 // which can have several causes.
 struct Attribution {
-    std::string invariant;  // Or the name of a final state, bound or notice.
+    std::string invariant;  // Or the name of an `expect.final` check, metric bound or notice.
     std::string partition;  // "orders-0"; empty: the violation concerns no topic.
     Cause cause;  // The main cause: one that the scenario does not accept, if there is any.
     std::vector<Cause> other_causes{};
-    // The group of the violation, or of an incident that prevents a final state.
+    // The consumer group of the violation, or the one whose problem made an `expect.final` check
+    // fail.
     std::string group{};
     // The count and time tell whether a run has the same violation as its replay.
     std::uint64_t count{1};

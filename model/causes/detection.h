@@ -1,4 +1,5 @@
-// Repeats a run to find its violations, and the incidents that can explain them.
+// Repeats a run to find its violations, and the incidents that can explain them: patterns that are
+// known to break invariants (incidents.h).
 #pragma once
 
 #include <memory>
@@ -16,7 +17,7 @@ class Cluster;
 
 namespace odradek::kafka::explain {
 
-// A violation. A failed final state, bound or recovery has the same form.
+// A violation. A failed `expect.final` check, metric bound or recovery has the same form.
 struct LocatedViolation {
     check::Violation violation;
     std::string partition;  // Topic ids can differ in a rerun; names cannot.
@@ -33,19 +34,22 @@ struct ExplainedCases {
     bool has_pattern() const { return incident != nullptr && incident->cause; }
 };
 
+// The violations of one run, and the evidence of their causes.
 struct Detection {
     std::vector<LocatedViolation> violations;
     bool cut_short{false};  // A missing violation then proves nothing.
     Evidence evidence{};
 
-    // The violation of that invariant with the partition and owner of `like`.
+    // The violation of that invariant with the partition, group and workload of `like`.
     LocatedViolation const* find(std::string_view invariant, LocatedViolation const& like) const;
-    // In the order of their first cases, and the closest incident first.
+    // Groups the cases of `found` by the incidents that explain them. The groups are in the order
+    // of their first cases, and the closest incident first.
     std::vector<ExplainedCases> explain(LocatedViolation const& found) const;
 };
 
 // Finds the incidents of a run while it proceeds, which saves the replay if the run fails. It
-// collects the hits of its thread, so no other cluster may run there before finish().
+// collects every known bug that is triggered on its thread (hit_log.h), so no other cluster may run
+// there before finish().
 class IncidentWatch {
 public:
     explicit IncidentWatch(Cluster& cluster);  // Before the cluster's first step.
@@ -62,10 +66,11 @@ private:
     std::unique_ptr<Detectors> detectors_;
 };
 
-// The names of the failed final states and bounds, and of the notice `not-recovered`.
+// The names of the failed `expect.final` checks and metric bounds, and of the notice
+// `not-recovered`.
 std::vector<std::string> unreached_states(RunResult const& result);
 
-// Finds no incidents, and only the first case of each violation.
+// Both replay the run. The first finds no incidents, and only the first case of each violation.
 Detection detect_violations(FailedRun const& run, std::function<bool()> const& interrupted);
 Detection detect_incidents(FailedRun const& run, std::function<bool()> const& interrupted);
 

@@ -40,11 +40,11 @@ struct Incident {
 // The findings of all detectors.
 struct Evidence {
     std::vector<Incident> incidents;
-    HitLog hits;
+    HitLog hits;                                 // The known bugs whose faulty branches ran.
     std::set<TopicPartition> transactional;      // Partitions with records of transactions.
     std::set<TopicPartition> elected_uncleanly;  // Excludes elections of the last known leader.
 
-    // Null if no loss has a known cause.
+    // The first incident in which the topic lost records for a known cause, or null.
     Incident const* first_loss(std::string const& topic) const;
     // If a setting made `topic` lose records earlier, makes that setting the cause of
     // `consequence`.

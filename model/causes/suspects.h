@@ -19,7 +19,7 @@ struct Suspect {
     // and for a released fix that the scenario switches off.
     bool needs_hit{false};
 
-    // `failure` is an invariant, a final state, a notice or a metric.
+    // `failure` names an invariant, an `expect.final` check, a notice or a metric.
     bool can_cause(std::string_view failure) const;
 };
 
