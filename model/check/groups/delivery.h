@@ -30,7 +30,8 @@ inline constexpr std::array skip_reason_keys{"beforeStart", "seek",        "dele
                                              "compaction",  "retention",   "lostCommit",
                                              "offsetReset", "earlyCommit", "logDiverged"};
 
-// Acknowledged records that Kafka has not lost. The remaining ones are unread.
+// Counts the records that a group processed or skipped, among the acknowledged ones that Kafka has
+// not lost. The remaining ones are unread.
 struct GroupAccount {
     std::uint64_t processed{0};
     std::array<std::uint64_t, skip_reason_keys.size()> skipped{};  // By SkipReason.

@@ -8,20 +8,24 @@
 
 namespace odradek::kafka::check {
 
-// `fact` reports the completion of the move.
+// Checks that the promoted future log has the data of the log that it replaces. `fact` reports the
+// completion of the move.
 void check_promotion(Fact const& fact, ReplicaMoveChanged const& move, Moment started,
                      Names const& names, Verdicts& verdicts);
 
-// A move at the end of a run.
+// The state of a move, finished or not, when the run ends.
 struct MoveEnd {
     BrokerId broker;
     TopicPartition partition;
-    std::string to;
+    std::string to;  // The target directory.
     Moment started;
-    // The time without progress, fault, throttle or backoff. Zero unless the move can continue.
+    // How long the move has stalled with no fault, throttle or backoff to explain it. Zero if it is
+    // over or cannot continue.
     sim::Duration idle{};
+    // It or another move of its thread waits for the controller, so it gets a longer timeout.
     bool needs_controller{false};
 };
+// Reports a move that has stalled for too long.
 void check_progress(MoveEnd const& move, Names const& names, Verdicts& verdicts);
 
 }  // namespace odradek::kafka::check

@@ -1,6 +1,6 @@
-// Assigns a final state to each record that was sent to one partition, and reports the acknowledged
-// records that are lost or unreadable. Reads by consumers play no part in it: a record that was
-// read and then truncated is lost.
+// Classifies each record that was sent to one partition (in the log, removed, failed, lost; see
+// record_account.h), and reports the acknowledged records that are lost or unreadable. Reads by
+// consumers play no part in it: a record that was read and then truncated is lost.
 #pragma once
 
 #include <cstdint>
@@ -31,7 +31,8 @@ public:
         Offset highest_read;
         ClusterEnd const& cluster;
     };
-    // Call it once, after the final logs have been marked in `sends`.
+    // Counts the records by state, and adds them to their producers' `outcomes`. Call it once,
+    // after the final logs have been marked in `sends`.
     RecordAccount close(Ending const& end, SendOutcomes& outcomes, Ledger& ledger,
                         Names const& names, Verdicts& verdicts);
 

@@ -17,7 +17,7 @@ struct BatchSend {
     BatchIdentity identity;
     BatchRef batch;
     Moment sent;
-    Moment settled;            // Event 0: no result yet.
+    Moment settled;            // When the producer got its result. Event 0: no result yet.
     Offset offset{no_offset};  // As acknowledged.
     Offset place{no_offset};   // The base offset at which a log first had it.
     std::int16_t acks{-1};
@@ -78,7 +78,8 @@ public:
             }
         }
     }
-    // Invalidates pointers to sends; see sim::LongList.
+    // Frees memory: each client's sim::LongList keeps only `packs` blocks decoded. Invalidates
+    // pointers to sends.
     void let_go(std::size_t packs) const;
 
 private:

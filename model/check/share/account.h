@@ -79,7 +79,8 @@ public:
     void on_truncation(Offset log_end);
     // The group must receive all records from `offset` on, unless it already has a start.
     void expect_from(Offset offset, check::Proof reason);
-    // `leader` is null if the partition is offline or deleted.
+    // Assigns each record its Fate at the end of the run. `leader` is null if the partition is
+    // offline or deleted. `members_are_idle`: members are running, but have no records to work on.
     void finish(Scope const& scope, check::ReplicaEnd const* leader, bool members_are_idle);
 
     bool has_start() const { return first_offset_.has_value(); }
@@ -89,6 +90,8 @@ public:
     auto const& redeliveries() const { return redeliveries_; }
     // After finish().
     std::vector<FinalRange> const& final_ranges() const { return final_ranges_; }
+    // Records that reached the delivery limit, though no application released them or crashed on
+    // them.
     std::int64_t exhausted_without_fault() const { return exhausted_without_fault_; }
 
 private:

@@ -56,6 +56,7 @@ public:
 
     std::map<SharePartitionKey, PartitionChecks> const& partitions() const { return partitions_; }
     std::map<std::uint32_t, Member> const& members() const { return members_; }
+    // The latency of the acknowledgement whose completion has just been observed.
     sim::Duration last_commit_time() const { return last_commit_time_; }
     Offset high_watermark(TopicPartition id) const;
     // The records in the group's dead-letter topic.

@@ -18,6 +18,7 @@ public:
     explicit LeaderChecker(Window window) : window_(window) {}
 
     void observe(Scope const& scope, SharePartitionChanged const& event);
+    // Reports the locks that should have expired. `healed` is the time at which all faults ended.
     void finish(Scope const& scope, sim::Instant healed) const;
     void unload() { loaded_ = false; }
 

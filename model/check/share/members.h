@@ -30,6 +30,7 @@ struct Member {
 
     // Returns the time that a completed acknowledgement took.
     sim::Duration observe(ShareConsumerEvent const& event, Stamp now);
+    // Reports acknowledgements whose outcome is overdue. `healed`: when all faults ended.
     void check_outcomes(Reporter const& reporter, std::uint32_t client, sim::Instant healed) const;
 };
 

@@ -12,6 +12,8 @@ namespace odradek::kafka::share_check {
 
 class StateChecker {
 public:
+    // `ignored`: the state is outdated or not committed. `reset`: it was deleted or validly
+    // reinitialized, so it need not follow from the previous state.
     enum class Result : std::uint8_t { ignored, stored, reset };
 
     Result observe(Scope const& scope, ShareStateStored const& event);

@@ -28,10 +28,10 @@ struct ReplicaView {
     TopicConfig const& topic;
     BrokerConfig const& config;
     RemoteLogManager const* manager;  // Null if this broker has no tiered storage.
-    sim::Instant wall;
+    sim::Instant wall;                // The broker's wall-clock time.
 
-    bool uploads() const;
-    bool is_ready() const;
+    bool uploads() const;   // The partition is tiered, and remote.log.copy.disable is off.
+    bool is_ready() const;  // The broker has loaded the partition's remote log metadata.
     CopyStatus copy_status() const;
     // The closed segments that the replica does not count as uploaded.
     SegmentTotals copy_lag() const;
