@@ -39,7 +39,8 @@ public:
         return true;
     }
 
-    // Called whenever the settle phase would end. `state` reads every log, so it is costly.
+    // Adds unfinished work, which can extend the settle phase: the fault-free end of a run. Called
+    // whenever that phase would end. `state` reads every log, so it is costly.
     using LazyState = std::function<check::ClusterEnd const&()>;
     virtual void add_pending_work(Situation const& cluster, LazyState const& state,
                                   std::vector<PendingWork>& work) const = 0;
@@ -48,7 +49,8 @@ public:
     // Runs after the core checkers' final checks, unless the run was cut short.
     virtual void finish(check::ClusterEnd const& end, Situation const& cluster,
                         check::Judges& checkers) = 0;
-    // Adds sections, notices and receipts, before the scenario's expectations are evaluated.
+    // Adds result tables, notices and counts of received records, before the scenario's
+    // expectations are evaluated.
     virtual void report(check::ClusterEnd const& end, Situation const& cluster,
                         check::Judges const& checkers, RunResult& result) const = 0;
 };

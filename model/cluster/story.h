@@ -79,7 +79,7 @@ struct StepEffectEnded {
 sim::Note words_of(StepEffectEnded const& event, sim::Who const& who);
 
 struct AllHealed {
-    sim::Duration settle;
+    sim::Duration settle;  // The time that the cluster now gets to recover.
 };
 sim::Note words_of(AllHealed const& event, sim::Who const& who);
 

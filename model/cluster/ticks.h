@@ -11,7 +11,7 @@ namespace odradek::kafka {
 enum class TickKind : std::uint8_t {
     start_client,  // [client index]
     stop_client,
-    settle,
+    settle,   // Begins the final phase, in which the cluster recovers without faults.
     recheck,  // A metric condition may now have held for long enough.
     rotate,   // Enables another subset of the chaos faults.
     restart,  // [node]

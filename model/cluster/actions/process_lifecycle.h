@@ -16,6 +16,7 @@ public:
 
     bool is_running(NodeId node) const { return driver_.is_running(node); }
     bool is_stopping(NodeId node) const { return states_[node].stopping; }
+    // Not part of the cluster now, such as a spare or removed broker.
     bool is_excluded(NodeId node) const { return states_[node].excluded; }
     void before_change() { driver_.before_change(); }
 
@@ -23,12 +24,14 @@ public:
     void keep_down(NodeId node) { ++states_[node].down_faults; }
     void crash(NodeId node);
     void release(NodeId node);
+    // Reports a crash that no fault will undo, so that a supervisor can restart the process.
     void left_down(NodeId node) { driver_.left_down(node); }
     void set_excluded(NodeId node, bool excluded) { states_[node].excluded = excluded; }
     void shut_down(NodeId node);
     // Does nothing while a fault keeps the process down. Waits for a shutdown in progress.
     void start(NodeId node);
     void start_later(NodeId node, sim::Duration delay);
+    // Crashes the process if `kill`, or else shuts it down. Starts it again after `down`.
     void bounce(NodeId node, bool kill, sim::Duration down);
 
     void pause(NodeId node);

@@ -1,4 +1,4 @@
-// Accounts for the time of records. It only reads the cluster, so it cannot change a run.
+// Explains the latency of records. It only reads the cluster, so it cannot change a run.
 //
 // Observations move the first and last record of each batch from queue to queue, which gives the
 // exact time of each stage. Samples record why a queue stands still. A record that leaves a queue

@@ -16,7 +16,8 @@ class OutcomeReasons {
 public:
     void observe(Observation const& observation, RecentEvents const& recent,
                  Situation const& cluster);
-    // Where `accounts` has a count for an outcome, it replaces the count made here.
+    // The main reason for each outcome of each workload or group. `accounts` has the checkers'
+    // record counts; where it has one for an outcome, that replaces the count made here.
     std::vector<OutcomeReason> results(std::vector<check::Account> const& accounts) const;
 
 private:

@@ -33,9 +33,11 @@ public:
     // Enables the per-record measurement of consumed records.
     void measure_reading(sim::Instant start_date) { reading_.emplace(start_date); }
 
-    // Starts the periodic sampling of group lag. Samples are taken between events.
+    // Starts the periodic sampling of group lag for a run of this length. Samples are taken between
+    // events.
     void begin_looks(sim::Duration length);
-    // The interval starts at 1 s and doubles as the run grows, which bounds the number of samples.
+    // The same for a run of unknown length. The interval starts at 1 s and doubles as the run
+    // grows, which bounds the number of samples.
     void begin_open_ended_looks();
     std::optional<sim::Instant> next_sample() const { return next_sample_; }
     void sample(sim::Instant time, Situation const& cluster);

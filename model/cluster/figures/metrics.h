@@ -39,11 +39,13 @@ bool is_latency(MetricBound const& bound);
 bool is_outage(MetricBound const& bound);
 // Whether the scenario needs the end-to-end latency of records.
 bool measures_reading(Scenario const& scenario);
+// The current value, or the latencies so far, of the bound's metric.
 Measure::Reading reading(MetricBound const& bound, Situation const& cluster,
                          Figures const& figures);
-// At the end of the run, the outcome of pending records is unknown too.
+// Like reading(), for the end of the run: the outcome of pending records then counts as unknown.
 Measure::Reading final_reading(MetricBound const& bound, Situation const& cluster,
                                Figures const& figures, std::vector<ClientResult> const& clients);
+// Counts the clients or topics that the bound's labels have selected so far.
 Measure::Subjects subjects_of(MetricBound const& bound, Situation const& cluster,
                               Figures const& figures);
 std::optional<std::int64_t> latency_statistic(LatencyHistogram const& latency, Statistic statistic);

@@ -23,9 +23,10 @@ public:
     using Reader = check::ReaderName;
     // The current state of an acknowledged record.
     enum class RecordStatus : std::uint8_t { present, deleted, compacted };
-    // Returns nullopt if the record was received.
+    // Why the reader never received the record; nullopt if it did.
     std::optional<ReceiptResult::Why> missed(Reader const& reader, TopicPartition partition,
                                              std::int64_t offset, RecordStatus status) const;
+    // The number of offsets in [from, to) that the reader received.
     std::int64_t received(Reader const& reader, TopicPartition partition, std::int64_t from,
                           std::int64_t to) const;
 

@@ -33,7 +33,7 @@ struct TopicLimitFigures {
     std::map<TopicId, std::size_t> smallest_isrs;    // Of the partitions that had a leader.
     std::set<std::pair<Error, TopicId>> rejections;  // By brokers.
     std::set<std::pair<Error, TopicId>> failures;    // Failed sends.
-    bool counts_writes{false};
+    bool counts_writes{false};  // Enables `writes`. Set if the scenario limits disk space.
     std::map<TopicPartition, Writes> writes;
 };
 

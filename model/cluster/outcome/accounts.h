@@ -1,4 +1,5 @@
-// Collects the accounts of a run's workloads (model/check/records/account.h), and checks them.
+// Collects and checks the accounts of a run's workloads. An account counts the inputs of one
+// workload by outcome, such as done, rejected or lost (model/check/records/account.h).
 #pragma once
 
 #include "model/check/judges.h"

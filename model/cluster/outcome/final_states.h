@@ -1,4 +1,5 @@
-// Checks the entries of `expect.final`, for simulated and real clusters.
+// Checks the entries of `expect.final`, for simulated and real clusters. Each names a final state:
+// a condition that must hold when the run ends, such as `isr-full` or `lag-zero`.
 #pragma once
 
 #include <cstdint>

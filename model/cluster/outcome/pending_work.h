@@ -15,15 +15,15 @@ struct PendingWork {
     enum class Kind : std::uint8_t {
         outage,      // No.
         backlog,     // Yes, unless its timeout has expired.
-        background,  // Yes. Invariants, final states or other notices report it.
+        background,  // Yes. Invariants, `expect.final` checks or other notices report it.
     };
 
     Kind kind{};
     std::string subject;  // Identifies the work from one inspection to the next.
     std::string description;
-    sim::Duration timeout;     // The longest time that Kafka may need to make progress.
-    std::int64_t progress{0};  // A new maximum restarts the timeout.
-    ExpectationResult::Shortfall place{};
+    sim::Duration timeout;                 // The longest time that Kafka may need to make progress.
+    std::int64_t progress{0};              // A new maximum restarts the timeout.
+    ExpectationResult::Shortfall place{};  // The affected partition or group, if any.
 };
 
 // Controllers, brokers, replicas, coordinators and transactions.

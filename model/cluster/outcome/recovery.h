@@ -1,4 +1,5 @@
-// Decides when a run with Run::ends_when_recovered can skip the rest of its settle phase.
+// Decides when a run with Run::ends_when_recovered can skip the rest of its settle phase, the time
+// that the cluster gets to recover after all faults have ended.
 #pragma once
 
 #include <optional>
@@ -12,8 +13,8 @@ namespace odradek::kafka {
 class RecoveryWatch {
 public:
     sim::Duration next_inspection() const { return next_; }  // From the start of the settle phase.
-    // True if the cluster was idle at the previous inspection too, and no election is due before
-    // `end`, the regular end of the run.
+    // True if the cluster is idle (has no PendingWork), was idle at the previous inspection too,
+    // and has no preferred leader election due before `end`, the regular end of the run.
     bool inspect(Situation const& cluster, bool is_idle, sim::Instant end);
     // Whether every server has applied the metadata of the previous inspection.
     bool has_metadata_arrived(check::ClusterEnd const& state) const;

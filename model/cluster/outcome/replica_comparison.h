@@ -1,4 +1,4 @@
-// Compares the final logs of a partition for the final state `replicas-identical`.
+// Compares the final logs of a partition for the `expect.final` check `replicas-identical`.
 #pragma once
 
 #include <optional>

@@ -19,7 +19,8 @@ public:
     void announce_exit(NodeId node, std::string reason);
     void forget_exit(NodeId node) { exit_reasons_.erase(node); }
     void halted(NodeId node, Situation const& cluster);
-    // After a step had asked for it. That is an incident only if the server gave a reason.
+    // The server exited after a timeline step had asked it to. That is reported only if the server
+    // gave a reason.
     void stopped(NodeId node, Situation const& cluster);
     void ran_out_of_memory(NodeId node, Situation const& cluster);
     void lost_directory(NodeId node, std::string const& directory, Situation const& cluster);

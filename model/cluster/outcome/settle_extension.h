@@ -1,5 +1,5 @@
-// Extends the settle phase while pending work is within its timeout
-// (tools/manual/reference/judging.md).
+// Extends the settle phase, in which the cluster recovers after all faults have ended, while
+// pending work is within its timeout (tools/manual/reference/judging.md).
 #pragma once
 
 #include <cstdint>

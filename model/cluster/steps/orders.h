@@ -18,8 +18,8 @@ namespace odradek::kafka {
 
 // A command to a consumer application. `processing` and `paused` persist; `seek` applies once.
 struct ConsumerCommand {
-    std::optional<DurationSpec> processing;
-    bool per_record{false};
+    std::optional<DurationSpec> processing;  // The time that the application takes for each poll,
+    bool per_record{false};                  // or for each record.
     bool paused{false};
     std::optional<SeekDetails> seek;
 };

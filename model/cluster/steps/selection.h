@@ -15,7 +15,8 @@ namespace odradek::kafka {
 class Selection {
 public:
     Selection() = default;  // Before the first step.
-    // `trigger_node` is the node on which the step's trigger occurred.
+    // `trigger_node` is the node on which the step's trigger occurred. `requester` is the index of
+    // the client whose request fired it.
     Selection(std::uint32_t step, std::optional<NodeId> trigger_node,
               std::optional<std::uint32_t> requester = {})
         : step_(step), trigger_node_(trigger_node), requester_(requester)
@@ -28,6 +29,7 @@ public:
 private:
     std::vector<NodeId> resolve_term(SelectorTerm const& term, Situation const& cluster,
                                      sim::Chance& chance);
+    // `third`: the minority gets a third of the brokers instead of just under half.
     void split_servers(bool third, Situation const& cluster, sim::Chance& chance);
 
     std::uint32_t step_{0};

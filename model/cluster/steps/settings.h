@@ -17,7 +17,7 @@ public:
     // Returns the affected workload.
     std::uint32_t unset(std::uint32_t setting);
 
-    // The effective values.
+    // The effective values. Without an override, the scenario's apply: `declared` or `count`.
     std::optional<Rate> rate(std::uint32_t workload, ProducerWorkload const& declared) const;
     std::int32_t members(std::uint32_t workload, std::int32_t count) const;
     ConsumerCommand work(std::uint32_t workload, std::int32_t member,

@@ -36,7 +36,7 @@ ResultTable local_segment_table(MonitoredPartitions const& partitions, Situation
 ResultTable outage_tolerance_table(MonitoredPartitions const& partitions, Situation const& cluster);
 
 // -- tier_results.cpp
-// Empty if the tasks have nothing left to do.
+// Describes an unfinished replica rebuild, upload or remote deletion; empty if there is none.
 std::string pending_work(MonitoredPartition const& partition,
                          std::optional<ReplicaView> const& leader);
 void add_tier_results(MonitoredPartitions const& partitions, ResultTable local_segments,

@@ -28,6 +28,7 @@ public:
 
     // Kills the process if it runs, and starts it even if a fault keeps it down.
     void restart(NodeId node);
+    // Lets a producer send its overdue records, and plan its next ones by the new clock.
     void before_clock_change(NodeId node);
     bool any_needs_repair();
     ServerSupervisor supervisor() { return {context_, states_}; }
