@@ -28,13 +28,15 @@ enum class SchemaFormat : std::uint8_t { avro, protobuf, json };
 using FileContents = std::map<std::string, std::string>;
 
 struct SchemaSpec {
+    // The prefix of each record: the schema's ID in the built-in or an external registry, or
+    // nothing.
     enum class Framing : std::uint8_t { registry, external, none };
 
     std::string name;
     std::string subject;
     std::string file;
     std::optional<SchemaFormat> format;  // Never empty after reading.
-    std::string message;
+    std::string message;                 // The Protobuf message type. Empty: the file's first.
     std::vector<std::string> references;
     std::vector<std::string> import_paths;
     Framing framing{Framing::registry};

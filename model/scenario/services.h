@@ -36,7 +36,7 @@ struct ServiceSpec {
 
     Type type{Type::command};
     std::string ready;  // Part of a printed line. Empty: it is ready once its port listens.
-    std::string files;
+    std::string files;  // A directory that is copied to {files} for each run.
     // The rest applies only to databases.
     std::vector<std::string> schema;  // Files and migration folders, in order.
     std::string database{"app"};

@@ -100,12 +100,13 @@ void report_value_problems(Decoder& decoder, Node const& config,
 // The names that a verdict can report: anomalies, invariants and notices.
 std::vector<Word> const& known_violations();
 std::vector<Word> const& metric_words();
-// The names of all checks: invariants, anomalies, final states and metric bounds.
+// The names of all checks: invariants, anomalies, `expect.final` checks and metric bounds.
 std::vector<Word> const& known_judges();
 
-// Implements ReadOptions::served.
+// For `odradek serve` (ReadOptions::served): defaults to an unlimited run with external clients.
 void add_serve_defaults(Node& root);
-// Implements ReadOptions::with_programs.
+// Adds the default program workload if the file refers to programs, or for `odradek test` (see
+// ReadOptions::with_programs).
 void add_program_defaults(Node& root, bool with_programs);
 // Adds the built-in registry for the framed schemas of a scenario with real clients.
 void add_registry_defaults(Node& root, bool has_clients);
