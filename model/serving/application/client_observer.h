@@ -47,7 +47,7 @@ public:
     // These two do not use `context.origin`. forward() appends the observation of a simulated
     // process to `context.observations`, followed by those that it implies.
     void forward(Context const& context, Observation observation);
-    void on_settle(Context const& context);
+    void on_settle(Context const& context);  // All clients are disconnected for the end of the run.
 
     // Only in runs with programs. The instance is `context.origin.client`.
     void on_program_started(Context const& context);
@@ -55,6 +55,7 @@ public:
     void on_program_ended(Context const& context);
     void on_http_call(HttpCall const& call);
     void on_query_result(Context const& context, ExternalInput const& input);
+    // The drain phase begins: the faults have ended, and the programs get time to catch up.
     void on_drain(Context const& context);
     // Called repeatedly while recovery inputs (input_history.h) are being sent.
     void on_recovery_inputs(sim::Instant now);
@@ -76,6 +77,7 @@ public:
     // Runs the final checks.
     void check_end(check::ClusterEnd const& end, Names const& names,
                    check::Verdicts& verdicts) const;
+    // Adds the results and notices of these checks.
     void describe(ExternalResult& external, std::vector<Notice>& notices) const;
     // Call after check_end(). Empty unless the run shows too little of its programs to pass.
     std::string inconclusive_reason() const;

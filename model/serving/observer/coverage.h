@@ -1,5 +1,5 @@
-// Lists the invariants, metrics and final states that do not fully apply to real (external)
-// clients.
+// Lists the invariants, metrics and `expect.final` checks that do not fully apply to real
+// (external) clients.
 #pragma once
 
 #include <cstdint>
@@ -8,6 +8,7 @@
 
 namespace odradek::kafka::serving {
 
+// Clients that connect to `odradek serve`, or programs that `odradek test` starts.
 enum class ExternalKind : std::uint8_t { served_clients, programs };
 
 // Adds the list to the result, and a notice that summarizes it.

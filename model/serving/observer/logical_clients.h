@@ -22,7 +22,8 @@ public:
 
 private:
     std::map<std::pair<std::uint32_t, std::string>, LogicalClient> named_;  // By endpoint and ID.
-    std::map<std::uint32_t, LogicalClient> others_;                         // By endpoint.
+    // By endpoint: the clients without an ID, and those beyond the size limit of `named_`.
+    std::map<std::uint32_t, LogicalClient> others_;
 };
 
 }  // namespace odradek::kafka::serving

@@ -29,11 +29,13 @@ public:
         Findings& findings;
     };
 
+    // Sets `client` and `first_number` of the batch. A retry gets those of its original.
     void identify(Context const& context, LogicalClient& sender, std::string const& topic,
                   std::int32_t partition, std::int16_t acks, ClientBatch& parsed);
     void on_dispatched(Context const& context, kafka::ProduceRequest const& request);
     void on_appended(Context const& context, RecordsAppended const& appended);
     void on_elected(BecameLeader const& leader);
+    // `refused`: the response comes from the wire handler, as in on_refused().
     void on_response(Context const& context, kafka::ProduceRequest const& request,
                      kafka::ProduceResponse const& response, bool refused);
     void on_abandoned(Context const& context, kafka::ProduceRequest const& request);

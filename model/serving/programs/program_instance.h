@@ -16,6 +16,8 @@ namespace odradek::kafka::serving {
 
 class ProgramInstance {
 public:
+    // An instance that fails while it starts during a fault is restarted, whatever its restart
+    // policy.
     enum class ExitTime : std::uint8_t { ordinary, start_during_outage };
 
     ProgramInstance(Situation const& cluster, std::uint32_t client, std::int32_t index_in_workload);

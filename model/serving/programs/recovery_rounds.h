@@ -25,7 +25,8 @@ public:
     void advance(ProgramContext const& context, Instances const& instances,
                  std::vector<HttpCaller>& callers);
 
-    // Returns a reason if the run is inconclusive.
+    // Adds notices for the recoveries that were not tested. Returns a reason if the run is
+    // inconclusive.
     std::string describe(std::vector<InputAssessment> const& assessments,
                          std::vector<Notice>& notices) const;
     bool is_active() const { return is_active_; }

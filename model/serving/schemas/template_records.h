@@ -34,7 +34,7 @@ struct RecordPattern {
     std::optional<JsonTemplate> key;
     std::optional<JsonTemplate> value;  // Empty for a tombstone.
     std::vector<std::pair<std::string, std::optional<JsonTemplate>>> headers;
-    std::size_t probes{1};  // As TextTemplate::probes().
+    std::size_t probes{1};  // The trial records needed to cover every choice and bound.
 };
 
 // One pattern, or one for each sample. Throws a FormatError.

@@ -30,7 +30,7 @@ struct Authorizer {
     bool may_write_any_topic() const;
     // False if no decision can deny or be reported.
     bool is_consulted() const { return state->spec.has_authorizer || state->spec.print_acls; }
-    bool is_unrestricted() const;
+    bool is_unrestricted() const;  // The cluster has no authorizer, or this is a super user.
 
 private:
     bool applies_to_client(Acl const& acl) const;

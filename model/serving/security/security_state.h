@@ -14,7 +14,8 @@
 
 namespace odradek::kafka::serving {
 
-// The scenario sets its users and ACLs again at every start, so only those of clients are saved.
+// The scenario sets its users and ACLs again at every start, so only those that clients created are
+// saved.
 enum class CreatedBy : std::uint8_t { scenario, client };
 
 inline constexpr std::int32_t min_scram_iterations = 4096;
@@ -33,7 +34,7 @@ struct Credential {
 struct SecurityState {
     using CredentialKey = std::pair<std::string, SaslMechanism>;
 
-    // Unlike Kafka, these bound the memory and the time of a request.
+    // Kafka has no such limits. They cap memory use and the processing time of a request.
     static constexpr std::size_t max_acls = 10'000;
     static constexpr std::size_t max_credentials = 10'000;
 

@@ -41,6 +41,8 @@ private:
     Sample late_sample() const;
     bool exceeds_a_baseline(std::int64_t min_z_score_squared) const;
     bool began_without_failures() const;
+    // Whether the latest streak of successes has a chance below 1 in n at the preceding failure
+    // rate.
     bool have_failures_stopped(std::int64_t one_in_n) const;
 
     // One cumulative sample of fault-free inputs before each fault, because any fault may have done

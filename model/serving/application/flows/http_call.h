@@ -20,10 +20,10 @@ struct HttpCall {
     std::optional<std::uint32_t> server{};  // An index into Cluster::clients().
     unsigned status{0};                     // 0 without a response.
     std::string response{};
-    std::string outcome{};  // "got HTTP 201"
-    std::string uuid{};
-    std::map<std::string, std::string> captured{};
-    bool is_complete{false};  // It has reached its last step.
+    std::string outcome{};                          // "got HTTP 201"
+    std::string uuid{};                             // Derived from the call's {id}.
+    std::map<std::string, std::string> captured{};  // Values taken from responses, by name.
+    bool is_complete{false};                        // It has reached its last step.
 
     bool has_succeeded() const { return is_complete && status / 100 == 2; }
 };

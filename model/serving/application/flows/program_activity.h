@@ -48,6 +48,7 @@ struct ProgramActivity {
     GroupCommits commits;
     std::set<std::uint32_t> consumers;  // The instances that have sent a Fetch request.
     std::map<std::string, std::set<std::uint32_t>> writers;  // The instances, by topic.
+    // In the drain phase, the faults have ended and the programs get time to catch up.
     sim::Instant drain_start{sim::Instant::never()};
     sim::Instant drain_end{sim::Instant::never()};       // Never, if the run was cut short.
     sim::Instant recovery_start{sim::Instant::never()};  // When the first recovery input was sent.

@@ -105,7 +105,8 @@ public:
     void on_started(ObserverContext const& context);
     void on_ended(ObserverContext const& context);
     void observe(Observation const& observation, sim::Instant now);
-    // These three require that the sender is a program.
+    // These three require that the sender is a program. `tries_to_commit`: the request is
+    // OffsetCommit, TxnOffsetCommit or FindCoordinator.
     void on_received(ObserverContext const& context, bool tries_to_commit);
     void on_dispatched(ObserverContext const& context, Message const& request);
     void on_response(ObserverContext const& context, Message const& request,
@@ -122,7 +123,7 @@ public:
                                    check::OffsetRanges offsets) const;
     // The number of records that an instance has fetched for the first time, written or committed.
     std::int64_t records_handled(std::uint32_t client) const;
-    // By any workload of the group.
+    // Whether any workload of the group has written to the topic.
     bool is_written_by(ConsumingGroup const& group, TopicId topic) const;
     // A member reads its changelog only to restore its state, and never commits it.
     bool is_changelog(ConsumingGroup const& group, TopicId topic) const;

@@ -30,7 +30,7 @@ public:
         Consumption const& consumption;
         ExpectedOutputs const& outputs;
         check::ClusterEnd const& cluster;
-        sim::Instant not_before;
+        sim::Instant not_before;  // The quiet time counts from here at the earliest.
         sim::Instant now;
     };
 

@@ -42,8 +42,8 @@ struct FlowProgress {
     bool is_complete{false};
 };
 
-// Call at the end of the drain phase. If a stall has no provable cause, returns why that leaves the
-// run inconclusive.
+// Call at the end of the drain phase, the time that programs get to catch up after the faults. If a
+// stall has no provable cause, returns why that leaves the run inconclusive.
 std::string check_stuck_groups(Consumption const& consumption, sim::Instant drain_start,
                                FlowProgress flows, ObserverContext const& context,
                                Findings& findings);

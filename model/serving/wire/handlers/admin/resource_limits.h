@@ -29,7 +29,8 @@ private:
     std::int64_t total_{0};
 };
 
-// Clients can invent any number of groups, quota entities and broker keys.
+// Limits the stored configs, because clients can invent any number of groups, quota entities and
+// broker keys.
 class ConfigLimit {
 public:
     explicit ConfigLimit(MetadataImage const& image);
@@ -44,7 +45,8 @@ private:
     std::size_t name_bytes_{0};
 };
 
-// For a value that Kafka accepts. Returns an empty string if the server can apply it.
+// The error for a broker config value that Kafka accepts but Odradek cannot simulate, or an empty
+// string.
 std::string check_served_broker_config(KafkaVersion version, std::string const& name,
                                        std::string const& value);
 

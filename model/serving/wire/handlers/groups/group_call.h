@@ -60,7 +60,8 @@ bool repeats_too_often(Call& call, std::vector<Key> keys)
     }
     return exceeds_limit(call, most, max_repetitions, "entries for the same group or partition");
 }
-// Version 0 of OffsetCommit and OffsetFetch.
+// Rejects the call and returns true for version 0 of OffsetCommit and OffsetFetch in ZooKeeper
+// mode. That version keeps offsets in ZooKeeper, which is not simulated.
 bool needs_zookeeper_offsets(Call& call);
 
 // Java's String.trim().
