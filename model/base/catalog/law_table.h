@@ -1,5 +1,6 @@
 // Every invariant is declared here, once. Its checker names it: law("hw-monotonic"). Include this
 // header only from the source files of checkers, so that a new invariant recompiles little else.
+// The "settle phase" ends a run: all faults are healed, and the cluster must recover.
 #pragma once
 
 #include <array>

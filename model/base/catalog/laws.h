@@ -30,7 +30,7 @@ struct Law {
     };
 
     std::string_view name;
-    std::string_view sentence;
+    std::string_view sentence;        // The property that must hold, as users read it.
     std::string_view counts{"time"};  // The unit in which violations are counted.
     Seen seen{Seen::inside};
     sim::PropertyKind kind{sim::PropertyKind::always};

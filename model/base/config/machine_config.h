@@ -1,5 +1,5 @@
-// Settings that affect only a process with a machine model: threads, queues, socket buffers and
-// connection limits.
+// Settings that affect only a process with a machine model (simulated CPU time and heap): threads,
+// queues, socket buffers and connection limits.
 #pragma once
 
 #include <cstdint>

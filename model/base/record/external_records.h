@@ -26,7 +26,7 @@ class BatchPayload : public sim::Shared {
 public:
     virtual void write(RecordBatch const& batch, std::string& bytes) const = 0;
     // Re-encodes `batch` with its current codec and delete horizon, without the records at the
-    // `dropped` places (ascending).
+    // `dropped` places (ascending). A place is a record's index in the batch.
     virtual BatchRef rewrite(RecordBatch const& batch,
                              std::vector<std::int32_t> const& dropped) const = 0;
 };

@@ -18,7 +18,8 @@ public:
     virtual std::string key(TextTemplate::Facts const& facts) const = 0;
     virtual std::optional<std::string> value(TextTemplate::Facts const& facts) const = 0;
     virtual std::vector<RecordHeader> headers(TextTemplate::Facts const& facts) const = 0;
-    // Some samples may have a key, and others none. key() is not called for the latter.
+    // Some samples may have a key, and others none. key() is not called for the latter. `number` is
+    // the record's number, as in `facts`.
     virtual bool has_mixed_keys() const = 0;
     virtual bool omits_key(std::uint64_t number) const = 0;
 };

@@ -39,7 +39,8 @@ BatchRef encode_client_batch(BatchInFile header, std::string_view records);
 void append_encoded_record(std::int32_t offset_delta, std::int64_t timestamp_delta,
                            std::string_view fields, std::string& records);
 
-// Updates the attribute, the timestamp and the checksum of the batch at the end of `bytes`.
+// Updates the attribute, the timestamp and the checksum of the batch that extends from `begin` to
+// the end of `bytes`.
 void set_max_timestamp(std::string& bytes, std::size_t begin, TimestampType type, std::int64_t ms);
 
 // The uncompressed records of a valid batch.

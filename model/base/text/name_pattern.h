@@ -19,7 +19,8 @@ namespace odradek::kafka {
 
 class NamePattern {
 public:
-    // `wire`: like `broker`, with a lower size limit for the pattern of an external client.
+    // The side that evaluates the pattern, which determines its syntax. `wire` is like `broker`,
+    // with a lower size limit for the pattern of an external client.
     enum class ReadBy : std::uint8_t { broker, client, wire };
 
     explicit NamePattern(std::string_view text, ReadBy by = ReadBy::broker);

@@ -257,6 +257,8 @@ struct Seeks {
 };
 sim::Note words_of(Seeks const& event, sim::Who const& node_names);
 
+// In order: the workload has ended, a close was requested, the consumer is no longer a member of
+// its group, poll() threw, or the application restarts.
 enum class StopReason : std::uint8_t { time_over, asked, no_member, throws, begins_anew };
 struct ConsumerStops {
     StopReason reason{};

@@ -44,6 +44,7 @@ struct Truncates {
         // Truncation based on the leader's response:
         logs_part,   // The logs diverge at that offset.
         epoch_ends,  // The last epoch that may be common ends there; another request follows.
+        // The fetch offset is out of range, and the leader's log ends or starts at that offset.
         leader_ends,
         leader_starts,
         first_batch_begins,
@@ -149,6 +150,8 @@ struct DirectoryFailed {
     sim::DiskError error{};               // With disk_error.
     std::vector<std::string> partitions;  // The replicas in the directory.
 };
+// A directory is unreadable and goes offline, or it gets no clean shutdown marker, because its logs
+// were not flushed or never loaded.
 struct DirectoryFinding {
     enum class What : std::uint8_t { unreadable, not_flushed, never_loaded };
     What kind;

@@ -86,13 +86,14 @@ sim::Note words_of(BatchFails const& event, sim::Who const& node_names);
 struct BatchSplit {
     Partition partition;
     std::uint32_t bytes{0};
-    bool in_halves{false};
+    bool in_halves{false};  // Otherwise into batches of batch.size.
 };
 sim::Note words_of(BatchSplit const& event, sim::Who const& node_names);
 
 // -- Producer id
 
-// The producer receives a producer id, fails to get one, or bumps its epoch.
+// The producer receives a producer id, fails to get one, bumps its epoch, or has used up its epochs
+// and needs a new id.
 struct ProducerIdNews {
     enum class Kind : std::uint8_t { given, refused, bumped, used_up };
     Kind kind{};

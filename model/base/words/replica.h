@@ -37,8 +37,8 @@ struct Follows {
 struct StopsFollowing {
     enum class Why : std::uint8_t {
         newer_epoch,
-        log_starts_later,
-        batch_begins_before,
+        log_starts_later,     // The leader's log starts above the local high watermark.
+        batch_begins_before,  // The leader's batch starts before the local log end offset.
         told_to_stop,
         shuts_down,
     };
@@ -54,7 +54,7 @@ struct StopsFollowing {
 struct FellBehind {
     std::string const& partition;
     BrokerId broker;
-    bool is_replica{true};
+    bool is_replica{true};  // False if the broker is no longer an assigned replica.
     std::optional<sim::Duration> caught_up_ago{};  // Empty if it never caught up in this epoch.
     sim::Duration lag_max;
     Offset its_end{};  // The follower's log end offset.

@@ -62,6 +62,7 @@ sim::Note words_of(TransactionLogFailed const& event, sim::Who const& node_names
 
 // -- Clients
 
+// A client's session changes its state. `silent`: the server timed out, so another one is tried.
 struct ZooKeeperSession {
     enum class Now : std::uint8_t { begun, resumed, disconnected, silent, expired } state{};
     sim::NodeId server;

@@ -16,7 +16,8 @@ enum class CauseCategory : std::uint8_t { known_bug, design, setting };
 // Lists of names are separated by spaces. If a protocol switch has the same name, it supplies the
 // summary, ticket and version that the row omits.
 struct CauseRow {
-    // Part of the public interface, so it is kept even if it describes the fix, not the bug.
+    // The name is part of the public interface, so it is kept even if it describes the fix, not the
+    // bug.
     std::string_view name;
     CauseCategory category{CauseCategory::known_bug};
     std::string_view title{};
@@ -24,8 +25,9 @@ struct CauseRow {
     std::string_view ticket{};
     std::string_view fixed_in{};
     std::string_view pattern{};  // The observations that identify it without a rerun.
-    // The invariants, final states and metrics that it can break. If one fails, the run is repeated
-    // with the fix. For a bug, its faulty branch must also have run (model/base/switches/hits.h).
+    // The invariants, end-of-run checks (`expect.final`) and metrics that it can break. If one
+    // fails, the run is repeated with the fix. For a bug, its faulty branch must also have run
+    // (model/base/switches/hits.h).
     std::string_view breaks{};
     std::string_view also_breaks{};  // More of them, usually a set from invariant_sets.h.
     std::string_view companion{};    // A switch of another name that the fix needs.

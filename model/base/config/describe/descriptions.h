@@ -50,13 +50,14 @@ struct ServerConfigs {
 
     // Adds the properties that a scenario sets through its own fields. ZooKeeper mode has no roles.
     void add_identity(std::int32_t id, std::string_view roles, std::string const& rack);
+    // Kafka's default for the key, if it has one.
     std::optional<std::string> built_in(std::string_view name) const;
 };
 
 // The broker or controller key, if that version has it.
 ConfigKey const* find_server_key(std::string_view name, KafkaVersion version);
 
-// All lists are sorted by name.
+// `own` has the overrides of the topic or group. All lists are sorted by name.
 std::vector<DescribedConfig> describe_topic_configs(ServerConfigs const& server,
                                                     ConfigMap const& own);
 std::vector<DescribedConfig> describe_group_configs(ServerConfigs const& server,

@@ -26,6 +26,8 @@ struct MoveRejected {
 };
 sim::Note words_of(MoveRejected const& event, sim::Who const& node_names);
 
+// An event of a future log, which is the copy in the target directory. `stray`: it belongs to no
+// move, and is deleted. `duplicate`: the partition has two logs at startup, and one is deleted.
 struct FutureLogEvent {
     enum class What : std::uint8_t { truncated, restarted, corrupt, fenced, stray, duplicate };
     std::string partition;
