@@ -24,8 +24,8 @@ public:
         std::string name;
         ConsumerConfig config;
         ReaderWorkload workload;
-        Instant stop;
-        Instant settle;  // The end of `run.duration`.
+        Instant stop;    // The time at which the application closes the consumer.
+        Instant settle;  // The end of `run.duration`, when open-ended holds and renewals end.
         std::vector<NodeId> bootstrap;
         KafkaVersion version;
         ProtocolSwitches switches;

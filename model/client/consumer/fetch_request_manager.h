@@ -34,6 +34,7 @@ public:
     // (KAFKA-17182).
     explicit FetchRequestManager(bool awaits_buffered) : awaits_buffered_(awaits_buffered) {}
 
+    // Drops the buffered records and the fetch sessions, for a restart of the consumer.
     void forget();
 
     enum class Polled : std::uint8_t { nothing, records, throws };

@@ -50,6 +50,7 @@ public:
 
     // Emits RecordsProcessed for each range.
     void tell_done(std::vector<GivenOut> const& ranges, Out& out) const;
+    // Drops all unfinished work, for a restart of the consumer.
     void forget();
 
 private:

@@ -48,7 +48,8 @@ public:
         ++changes_;
         return partitions_;
     }
-    // Moves the position past a returned range. `behind_record` is no_offset if it had no records.
+    // Moves the position past a returned range. `behind_record` is the last record's offset + 1, or
+    // no_offset if the range had no records.
     void advance(Place place, Offset to, Epoch epoch, Offset behind_record);
     // The partition must not be assigned yet.
     AssignedPartition& add(TopicPartition partition);
@@ -65,6 +66,7 @@ public:
     void apply_leader(ReaderTurn const& context, TopicPartition partition);
     // Stops reading from a preferred replica until a leader suggests it again.
     void forget_replica(BrokerId replica);
+    // `to` is an offset, -1 for the end of the log, or -2 for its beginning.
     void seek(ReaderTurn const& context, AssignedPartition& assigned, std::int64_t to);
     // Resumes at the group's committed offset.
     void go_on_at(ReaderTurn const& context, AssignedPartition& assigned, Offset offset,

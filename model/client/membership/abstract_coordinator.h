@@ -72,6 +72,7 @@ private:
     void send_heartbeat(GroupTurn const& context);
     void leave_group(GroupTurn const& context, Reason reason);
     void request_rejoin(GroupTurn const& context, Reason reason);
+    // Forgets the generation and requests a rejoin. `keep_member` retains the member ID.
     void reset_generation(GroupTurn const& context, Reason reason, bool keep_member);
 
     // -- abstract_coordinator_joins.cpp: rebalancing

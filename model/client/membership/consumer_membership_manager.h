@@ -64,6 +64,7 @@ private:
     void signal_lost(GroupTurn const& context);
     void release_assignment(GroupTurn const& context);
     void join_group(GroupTurn const& context, Reason reason);
+    // Sets `round_at_`. An idle application's repeated poll() calls are skipped until then.
     void schedule_round(GroupTurn const& context);
     // -- Reconciliation
     void begin_reconciliation(GroupTurn const& context, bool in_poll);

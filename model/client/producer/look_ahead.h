@@ -58,10 +58,12 @@ private:
         std::int64_t base_ms{0};
     };
 
+    // `asks_metadata`: a record for a partition without a leader would trigger a metadata request.
     bool can_resume(Now const& now, bool asks_metadata) const;
     static bool all_find_room(Now const& now, bool asks_metadata);
     void begin(Now const& now);
     Tail& tail_of(Now const& now, std::uint32_t queue);
+    // These advance the scan over records that only join an open batch.
     void skip_appends(Now const& now, Instant horizon, Arrivals::Record record,
                       std::uint32_t queue);
     void skip_unkeyed_appends(Now const& now, Instant horizon, Arrivals::Record const& like,

@@ -152,6 +152,7 @@ private:
     bool may_drain(std::uint32_t queue, ProducerBatch const& first) const;
     void send(Turn const& at, NodeId node, std::vector<BatchId> const& batches);
     bool expire(Turn const& at);
+    // Also bumps the epoch, or requests an ID, if needed.
     bool has_producer_id(Turn const& at);
     void on_producer_id(Turn const& at, InitProducerIdResponse const& response);
     // True if a transactional request is in flight or due, which blocks other sends (runOnce).
@@ -164,7 +165,8 @@ private:
     void on_produce_lost(Turn const& at, std::vector<BatchId> const& sent, Error error);
     void conclude(Turn const& at, BatchId id, ProducePartitionResponse const& answer);
     void succeed(Turn const& at, BatchId id, Offset base_offset);
-    // `adjust` means that the broker has definitely rejected the batch, so its sequence is unused.
+    // Fails the batch. `expired` means that delivery.timeout.ms has passed, and `adjust` that the
+    // broker has definitely rejected the batch, so its sequence is unused.
     void fail(Turn const& at, BatchId id, Error error, bool adjust, bool expired = false);
     void report_failure(Turn const& at, BatchId id, Error error);
     void split(Turn const& at, BatchId id);

@@ -56,7 +56,7 @@ private:
         RecordRanges in_fetch;        // Acknowledgements in the pending ShareFetch.
         std::vector<Commit> commits;  // Only the first can be pending.
         Pending pending{Pending::nothing};
-        int fruitless_fetches{0};
+        int fruitless_fetches{0};  // Consecutive fetches without records; they delay `next_fetch`.
         Instant next_fetch;
         // The pending request, while it waits for a connection.
         std::variant<std::monostate, ShareFetchRequest, ShareAcknowledgeRequest> unsent;
@@ -87,6 +87,7 @@ private:
     bool in_backoff(Context const& context, NodeId node) const;
     std::optional<NodeId> leader_of(Context const& context, TopicPartition id);
     bool leader_changed(Context const& context, RecordRange const& range);
+    // Fails acknowledgements whose session is gone. `before_fix` is the error before KAFKA-20330.
     void fail_unsent(Context const& context, RecordRanges const& ranges, Error before_fix);
     // responses.cpp
     void on_fetch(Context const& context, NodeId node, ShareFetchResponse const& response);
@@ -94,13 +95,14 @@ private:
                         ShareAcknowledgeResponse const& response);
     void on_failure(Context const& context, NodeId node);
     Session& end_request(NodeId node, Error error);
+    // If `error` means that the broker is not the leader, updates `leaders_` and returns true.
     bool follow_leader(Context const& context, TopicPartition id, Error error,
                        std::optional<LeaderHint> hint);
     void complete(Context const& context, RecordRanges const& ranges, Error error);
 
     std::string member_id_;
-    // Since 4.4, a partition stays in its session until that broker rejects it or disappears from
-    // the metadata, and an empty session is closed.
+    // True since 4.4: leaders are cached, so a partition stays in its session until that broker
+    // rejects it or disappears from the metadata, and an empty session is closed.
     bool caches_leaders_;
     NetworkClient network_;
     UnderWay<Metadata::Asked, Fetch, Acknowledge> requests_;

@@ -22,11 +22,13 @@ public:
     Outcome advance(Context const& context, RecordRanges& acknowledged);
     // In implicit mode, a commit or the next poll() accepts all records. close() does not.
     void accept_implicitly(Context const& context, RecordRanges& acknowledged);
+    // Stops the work on records whose lock could not be renewed.
     void abandon(RecordRanges const& records);
 
     Instant next_step() const;
     // False once the processing time has passed, even if records are still held or renewed.
     bool is_processing() const { return processing_; }
+    // Whether a rule with the action `hold` keeps some records unacknowledged.
     bool is_holding() const;
 
 private:
