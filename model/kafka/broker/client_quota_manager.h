@@ -96,7 +96,7 @@ private:
     std::int32_t samples_;
     Duration sample_;
     sim::Ref<ClientDirectory> clients_;
-    bool uses_token_bucket_;  // shared-quota-is-owed
+    bool uses_token_bucket_;  // For produce quotas, with the proposed fix shared-quota-is-owed.
     bool removal_stops_metering_;
     bool enabled_{false};
     // By type, a bit for each entity level with a quota; 0: not metered (quotaTypesEnabled).

@@ -1,4 +1,4 @@
-// Validates the config values of admin requests, with Kafka's messages. The functions
+// Validates the config values of admin requests, with Kafka's messages. The validate_* functions
 // return an empty string for valid input. Source: ConfigDef, LogConfig, GroupConfig.
 #pragma once
 

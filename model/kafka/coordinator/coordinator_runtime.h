@@ -67,7 +67,7 @@ protected:
         Instant at;
         std::int32_t partition{0};
         std::uint8_t kind{0};
-        std::string of;
+        std::string of;  // The ID of the group that it concerns, if any.
         std::string member;
 
         auto operator<=>(Due const&) const = default;

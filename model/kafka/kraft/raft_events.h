@@ -73,6 +73,7 @@ public:
     // `epoch_start` is set if this node leads. It claims the epoch only after all earlier records
     // are delivered.
     void change_leader(RaftLeaderChanged const& change, std::optional<Offset> epoch_start);
+    // Queues RaftAppended if this node has claimed its epoch.
     void append(BatchRef const& batch);
     void resign(Epoch epoch);
 

@@ -89,6 +89,8 @@ private:
 
     Instant take_request(Instant now, Arriving const& input);
     bool is_out_of_memory(Instant now, std::size_t network_thread) const;
+    // Allocates the buffer of a message that began to arrive at `begun` and is read at `read`.
+    // Returns false for an OutOfMemoryError.
     bool try_allocate(Instant now, Instant begun, Instant read, std::uint64_t bytes);
     Instant take_fetched(Instant now, Peer leader, FetchResponse const& response,
                          std::uint64_t bytes);

@@ -57,12 +57,14 @@ public:
                   std::uint32_t directory, std::optional<Log> old);
     // Takes back the log at this path if it is scheduled for deletion.
     std::optional<Log> take_leaving(std::string_view path);
-    // Marks the log as deleted after the current input, unless it is reused before then.
+    // Marks the log as deleted after the current input, unless it is reused before then. `delay` is
+    // file.delete.delay.ms.
     void leave(Log log, Duration delay, Out& out);
     // These two count a log that was added to its directory or removed from it.
     void came(Log const& log) { ++hosted_[log.files().directory]; }
     void went(Log const& log) { --hosted_[log.files().directory]; }
-    // KIP-858: with several directories the controller cannot know where a replica went.
+    // Queues an entry for take_assignments() if the metadata does not name the log's directory.
+    // With several directories, the controller cannot know where a replica went (KIP-858).
     void note_directory(PartitionState const& state, Log const& log);
     std::vector<AssignedReplica> take_assignments() { return std::exchange(assignments_, {}); }
 

@@ -1,5 +1,6 @@
-// Maps a partition to its replica's slot on a broker. Memory grows with the partitions ever hosted,
-// not with the size of their topics: one of 1,000 brokers may host 15 partitions of 5,000.
+// Maps a partition to its replica's slot (its index in the broker's PartitionTable). Memory grows
+// with the partitions ever hosted, not with the size of their topics: one of 1,000 brokers may host
+// 15 partitions of 5,000.
 #pragma once
 
 #include <cstddef>

@@ -15,8 +15,9 @@ namespace odradek::kafka {
 
 class TransactionVerification {
 public:
-    // Returns false if no verification is needed. `errors` then has the final error of each
-    // partition, or is empty.
+    // Starts verifying a Produce request, or a coordinator's append if `ticket` is set. Returns
+    // false if no verification is needed. `errors` then has the final error of each partition, or
+    // is empty.
     bool begin(ReplicaContext const& at, PartitionTable& partitions, RequestId request,
                ProduceRequest const& message, std::vector<Error>& errors,
                std::optional<AppendTicket> ticket = std::nullopt);

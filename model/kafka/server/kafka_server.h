@@ -102,6 +102,7 @@ private:
     void attempt_controlled_shutdown(Env const& env, Out& out);
     // -- kafka_server_migration.cpp
     void follow_quorum(Env const& env, Out& out);
+    // Whether a KRaft controller has taken over, so that a write to ZooKeeper would be lost.
     bool is_taken_over() const;
     bool is_for_quorum(ChannelEvent const& event) const;
     void close_session(Env const& env, Out& out);

@@ -21,6 +21,7 @@ public:
     DirectoryId open(Env const& env, Out& out);
     // Registers, with the log directories that are online.
     void start(Env const& env, std::vector<DirectoryId> directories, Out& out);
+    // `place` is the directory's index in log.dirs.
     void on_log_dir_failed(DirectoryId directory, std::uint32_t place, Out& out)
     {
         lifecycle_.on_log_dir_failed(directory, place, out);
@@ -31,6 +32,7 @@ public:
     bool may_stop() const { return may_stop_; }
 
     bool owns(sim::FileId file) const { return raft_.owns(file); }
+    // Whether the node is a configured voter of the KRaft quorum.
     bool is_quorum(NodeId node) const;
     bool is_quorum(BrokerId controller) const;
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);
@@ -43,6 +45,7 @@ public:
     BrokerLifecycle const& lifecycle() const { return lifecycle_; }
 
 private:
+    // Consumes the Raft client's events, and passes a new quorum leader to `lifecycle_`.
     void settle(Env const& env, Out& out);
     void on_progress(BrokerLifecycle::Progress const& progress)
     {

@@ -28,7 +28,8 @@ public:
     void on_request(Env const& env, RequestId request, Message const& message, Out& out) override;
     void on_timer(Env const& env, Timer which, Out& out) override;
 
-    // Affects the calls of `brokers`. Returns the fault's number.
+    // Adds a fault that affects the calls of `brokers`. `step` is the number of the scenario step
+    // that injects it. Returns the fault's number.
     std::uint32_t add_fault(RemoteStoreDetails const& details, std::vector<NodeId> brokers,
                             std::uint32_t step);
     void end_fault(std::uint32_t number) { faults_.erase(number); }

@@ -32,7 +32,7 @@ public:
         Epoch leader_epoch{};
         MoveState state{MoveState::started};  // Or queued, or accepted.
         bool at_end{false};                   // The last fetch reached the log end.
-        bool fenced{false};                   // Only before KAFKA-9654.
+        bool fenced{false};                   // A new leader epoch stopped it (before KAFKA-9654).
         bool corrupt{false};
         Instant delayed_until{};
         StateDownload download{};
@@ -69,11 +69,13 @@ private:
     static FutureLogs logs(ServiceContext const& at) { return {at.replicas, at.env, at.out}; }
     static ReplicaMoveChanged describe(ServiceContext const& at, Move const& move, MoveState state);
     static void report(ServiceContext const& at, Move const& move, ReplicaMoveChanged change);
+    // Tells the controller the replica's directory (AssignReplicasToDirs).
     static void assign(ServiceContext const& at, TopicPartition id, std::uint32_t directory);
 
     Error alter(ServiceContext const& at, ReplicaLogDir const& requested);
     void begin(ServiceContext const& at, TopicPartition id, MoveState state);
     void end(ServiceContext const& at, TopicPartition id, MoveState state);
+    // Ends the moves whose replica was deleted or whose directory is offline. True if any ended.
     bool end_lost_moves(ServiceContext const& at);
     void check_move(ServiceContext const& at, Move const& move) const;
 

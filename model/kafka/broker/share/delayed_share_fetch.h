@@ -18,13 +18,14 @@ public:
     using Results = std::map<TopicPartition, ShareFetchPartitionResponse>;
     struct Target {
         TopicPartition partition;
-        std::uint32_t instance{0};
+        std::uint32_t instance{0};  // The share partition's number in SharePartitionManager.
     };
 
     // The byte limits of `request` must already include the broker's limits.
     DelayedShareFetch(ShareFetchRequest request, std::vector<Target> targets, Instant now);
 
     Instant deadline() const { return deadline_; }
+    // Whether to call try_complete(). `woken` lists the instances whose fetches must try again.
     bool needs_attempt(Instant now, std::set<std::uint32_t> const& woken) const;
     // If the fetch is over, adds its records and errors to `results` and returns true.
     bool try_complete(ServiceContext const& at, SharePartitionManager& manager, Results& results);

@@ -1,4 +1,5 @@
 // Creates, loads and unloads the share partitions that a broker leads, and collects their writes.
+// Each load of a share partition creates a numbered "instance".
 // Source: SharePartitionManager, ShareFetchUtils.
 #pragma once
 
@@ -90,6 +91,7 @@ private:
     void collect(ServiceContext const& at, Instance& instance);
     std::optional<Error> continue_load(ServiceContext const& at, Instance& instance,
                                        Persister::Call const& result);
+    // If the stored state covers offsets that the log has lost, starts a reset and returns true.
     bool resets_truncated_state(ServiceContext const& at, Instance const& instance,
                                 ShareState const& stored);
     void unload(ServiceContext const& at, SharePartitionKey const& key, Error reason);

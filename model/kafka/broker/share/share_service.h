@@ -34,7 +34,9 @@ private:
     Persister persister_;
     DeadLetterWriter dead_letters_;
     Instant armed_{Instant::never()};
-    bool in_use_{false};  // Most served clusters never have a share group.
+    // after_input() skips its work until this is set, because most clusters that serve external
+    // clients never have a share group.
+    bool in_use_{false};
 };
 
 }  // namespace odradek::kafka::share

@@ -10,7 +10,9 @@
 
 namespace odradek::kafka::tiered {
 
-// The current activity of a copy task, or the outcome of its last run.
+// The current activity of a copy task, or the outcome of its last run. `none`: there is no task.
+// `not_ready`: the remote log metadata is not loaded. `delayed`: remote.copy.lag.* defers the
+// upload.
 enum class CopyStatus : std::uint8_t {
     none,
     idle,
@@ -26,7 +28,7 @@ enum class CopyStatus : std::uint8_t {
 // Shared by the copy tasks of a broker.
 struct CopyResources {
     ReplicationQuota quota;
-    std::uint32_t attempts{0};
+    std::uint32_t attempts{0};  // Counts the uploads, to give each a unique segment ID.
 };
 
 class CopyTask {

@@ -11,12 +11,14 @@ namespace odradek::kafka::tiered {
 
 class ExpirationTask {
 public:
-    // Starts a run, which poll() continues until it returns false. `uploading` may be null.
+    // Starts a run, which poll() continues until it returns false. `uploading` is the segment that
+    // is being uploaded, or null. Retention stops before it.
     void begin(TaskContext const& at, Partition& partition, RemoteSegmentRef const& uploading);
     bool poll(TaskContext const& at, Partition const& partition);
     void cancel(TaskContext const& at);
 
 private:
+    // Expires the segments whose epochs all precede the leader epoch cache.
     void add_unreferenced(TaskContext const& at, Partition const& partition);
 
     std::vector<RemoteSegmentRef> expired_;

@@ -20,6 +20,7 @@ namespace odradek::kafka::tiered {
 
 class RemoteLogManager final : public RemoteLogReader {
 public:
+    // With `creates_topic`, the broker creates __remote_log_metadata; otherwise the scenario does.
     RemoteLogManager(NodeId store, BrokerConfig const& config, bool creates_topic)
         : store_(store), metadata_(creates_topic), tasks_(config), readers_(config)
     {
@@ -59,6 +60,7 @@ private:
     void update_partition(TaskContext const& at, TopicPartition id);
     void stop_partition(TaskContext const& at, TopicPartition id);
     void adopt_deleted_topics(TaskContext const& at, MetadataDelta const& delta);
+    // Whether the metadata change must wait in `deferred_` for a remote deletion or a rebuild.
     bool blocks(ServiceContext const& at, MetadataImage const& image,
                 MetadataDelta const& delta) const;
     bool apply_deferred(ServiceContext const& at);

@@ -46,7 +46,7 @@ private:
     RebuildRequest request_;
     Stage stage_{Stage::none};
     CallId call_{no_call};
-    bool skips_uploaded_{false};
+    bool skips_uploaded_{false};  // Skips all records that are in the remote store (KIP-1023).
     Offset log_start_;
     Offset first_fetched_;  // The rebuild needs the segment with the offset before this one.
     Epoch epoch_;

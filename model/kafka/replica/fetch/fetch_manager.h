@@ -39,8 +39,8 @@ public:
     // the response is sent.
     struct Arrival {
         FetchSessions::Index session{FetchSessions::none};
-        bool full{false};
-        bool urgent{false};
+        bool full{false};    // A full fetch, not an incremental one.
+        bool urgent{false};  // Needs an immediate response.
         std::uint64_t bytes{0};
     };
     // The result of updating a follower's position in one partition.
@@ -62,7 +62,7 @@ public:
     void answer_or_wait(ReplicaContext const& at, PartitionTable& partitions, RequestId request,
                         FetchRequest const& message, Arrival const& arrival);
 
-    // -- Partition changes
+    // -- Partition changes. A slot is a replica's index in the PartitionTable.
     // Marks the slot as changed in its sessions. Fetches that this satisfies get their responses at
     // the next wake().
     void touch(ReplicaContext const& at, PartitionTable& partitions, std::uint32_t slot);
@@ -115,7 +115,7 @@ private:
         FetchRequest const& fetch;
         Listener const* listener{nullptr};       // Set only for the read on arrival.
         BrokerEntry const* registered{nullptr};  // The follower; set only on arrival.
-        std::uint64_t left{0};
+        std::uint64_t left{0};                   // The bytes that still fit in the response.
         std::uint64_t bytes{0};
         bool urgent{false};  // An error or a diverging epoch needs an immediate response.
     };
@@ -159,6 +159,7 @@ private:
                       FetchSessions::Watch const& watch);
     // Responds to the delayed fetches whose session has ended.
     void answer_orphans(ReplicaContext const& at, PartitionTable& partitions);
+    // Whether the delayed fetch can complete after a change of the session's partition `part`.
     bool enough(ReplicaContext const& at, PartitionTable const& partitions,
                 FetchSession const& session, std::uint32_t part,
                 FetchPurgatory::Waiting const& waiting);

@@ -1,5 +1,5 @@
 // Assigns followed partitions to fetchers. A fetcher corresponds to Kafka's AbstractFetcherThread,
-// and the model has one per leader.
+// and the model has one per leader. A slot is a replica's index in the PartitionTable.
 #pragma once
 
 #include <cstddef>

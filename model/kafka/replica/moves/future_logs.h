@@ -52,7 +52,8 @@ public:
     }
     // No write is stalled or has failed, and flush.messages is satisfied.
     bool is_written(TopicPartition id) const;
-    // Must come before all other file operations of its input.
+    // Replaces the current log with the future log. Must come before all other file operations of
+    // its input.
     void promote(TopicPartition id);
     // Deletes the future log, or only forgets it if its directory is offline.
     void discard(TopicPartition id);

@@ -33,6 +33,7 @@ public:
     }
 
     void apply(CoordinatorRecord const& record, Offset offset);
+    // `end` is the offset after the batch's last record.
     void apply(RecordBatch const& batch, Offset end);
 
     std::map<SharePartitionKey, StoredState> const& all() const { return states_; }

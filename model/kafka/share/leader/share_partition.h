@@ -79,7 +79,8 @@ public:
     void report_read_error(LeaderContext const& at, Offset offset, Error error);
 
     // -- acquisition.cpp
-    // Empty if the window is full and no record awaits redelivery.
+    // The offset at which the next fetch reads the log. Empty if the window of in-flight records is
+    // full (share.partition.max.record.locks) and no record awaits redelivery.
     std::optional<Offset> fetch_offset(LeaderContext const& at);
     Acquired acquire(LeaderContext const& at, ShareFetchRequest const& request,
                      std::int64_t max_records, Offset offset, FetchPartitionResponse const& read);
@@ -120,6 +121,7 @@ private:
     RecordState discarded_state() const;
     RecordState released_state(InFlightState const& records) const;
     void lock(LeaderContext const& at, InFlightState& records);
+    // Archives the records that are in state `from`, only in memory, and returns them.
     Batches archive(Offset first, Offset last, RecordState from);
     void skip_compacted(LeaderContext const& at, Offset first, Offset last);
     Offset lowest_available(LeaderContext const& at) const;

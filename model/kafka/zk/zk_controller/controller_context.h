@@ -46,7 +46,8 @@ public:
     Epoch epoch{0};                  // 0: this broker is not the controller.
     std::int32_t epoch_version{0};   // The version of /controller_epoch, which fences writes.
 
-    // The state that remains after the controller resigns.
+    // The state that remains after the controller resigns. Without `forget_reassignments`, the
+    // reassignments in progress remain in `former_reassignments`.
     ControllerContext after_resignation(bool forget_reassignments) const;
 
     // -- Brokers: those registered in ZooKeeper; a broker that shuts down is not live -------------

@@ -43,7 +43,7 @@ private:
         kafka::Message message;
     };
     struct Connection {
-        kafka::RequestId handle;  // Any request of the connection, used to address it.
+        kafka::RequestId handle;  // Any request from this client; identifies its connection.
         SessionId session{no_session};
         bool is_granted{false};
         std::deque<PendingRequest> waiting;

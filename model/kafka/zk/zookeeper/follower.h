@@ -42,6 +42,7 @@ private:
     void lose_leader(Out& out);
     void synchronize(Env const& env, Replica& replica, Synchronization const& history, Out& out);
     void commit(Env const& env, Replica& replica, Zxid end, Out& out);
+    // Schedules the next check of the leader's timeout.
     void watch_leader(Env const& env, Out& out) const;
 
     ServerConfig config_;

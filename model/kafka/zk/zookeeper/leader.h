@@ -47,7 +47,7 @@ private:
             synchronizing,
             following
         } phase{};
-        kafka::RequestId handle;  // Any request of the connection, used to address it.
+        kafka::RequestId handle;  // Any request from this follower; identifies its connection.
         Zxid last{0};             // Its last zxid when it connected.
         Zxid acknowledged{0};
         sim::Instant last_contact;
@@ -64,7 +64,8 @@ private:
     void on_expiry(Env const& env, Replica& replica, Out& out);
     void wait_for_expiry(Env const& env, Out& out) const;
 
-    std::size_t count(Follower::Phase from) const;  // Includes the leader.
+    // The number of followers in phase `from` or a later one, plus one for the leader.
+    std::size_t count(Follower::Phase from) const;
     void on_follower_info(Env const& env, Replica& replica, kafka::RequestId request,
                           FollowerInfo const& info, Out& out);
     void on_epoch_acknowledged(Env const& env, Replica& replica, kafka::RequestId request,
@@ -73,6 +74,7 @@ private:
     void on_proposal_acknowledged(Env const& env, Replica& replica, kafka::RequestId request,
                                   Zxid zxid, Out& out);
     void establish(Env const& env, Replica& replica, Out& out);
+    // Schedules the next check_quorum().
     void watch_quorum(Env const& env, Out& out) const;
     sim::Instant timeout_at(Follower const& follower) const;
     void check_quorum(Env const& env, Out& out);
