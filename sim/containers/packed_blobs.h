@@ -17,8 +17,8 @@ namespace odradek::sim {
 
 class PackedBlobs final : public Shared {
 public:
-    // Blobs may be null. Returns null for an empty span. `previous` is another pack of the list, or
-    // null.
+    // Packs the blobs, or returns an existing pack of them. Blobs may be null. Returns null for an
+    // empty span. `previous` is another pack of the list, whose delta base is reused, or null.
     static Ref<PackedBlobs> of(std::span<Blob const* const> blobs, PackedBlobs const* previous);
 
     std::size_t size() const { return count_; }

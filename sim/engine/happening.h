@@ -8,7 +8,8 @@
 
 namespace odradek::sim {
 
-// Describes the last step for traces, checkers and reports. Text is built only for listeners.
+// Describes the last step for traces, checkers and reports. Text is built only when "listening",
+// that is, while the trace is on.
 struct Happening {
     Event event;
     bool to_process{false};  // A process was given an input.

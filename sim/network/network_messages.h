@@ -1,5 +1,7 @@
 // The fast path for messages that no fault affects; part of network.h. It is most of the network's
-// work, so it is inlined into the engine. The other paths are in network.cpp and tcp.cpp.
+// work, so it is inlined into the engine. The other paths are in network.cpp and tcp.cpp. A
+// `handle` identifies a message that the engine stores, and `earliest` is the time at which it may
+// leave.
 #pragma once
 
 #include <algorithm>
