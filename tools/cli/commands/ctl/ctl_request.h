@@ -15,8 +15,8 @@ struct CtlArguments : OutputArguments {
     std::string url;
     std::string timeout;
     std::string members;
-    // The fields of a step in the short form.
-    std::string lasts;
+    // The fields of a timeline step that is given as options instead of JSON.
+    std::string lasts;  // --for
     std::string id;
     std::string when;
     std::vector<std::string> with;

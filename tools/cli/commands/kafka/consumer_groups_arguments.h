@@ -50,7 +50,8 @@ ExitCode change_consumer_groups(ConsumerGroupsArguments const& arguments);
 kafka::GroupReset reset_share_group(kafka::Cluster& cluster,
                                     ConsumerGroupsArguments const& arguments);
 
-// Like ask(), but waits longer than the admin client's timeout, and throws if there is no result.
+// Sends an admin request, and runs the cluster until its result arrives. Unlike ask(), it waits
+// longer than the admin client's timeout, and throws if there is no result.
 kafka::AdminResult const& answer_of(kafka::Cluster& cluster, kafka::AdminRequest request);
 std::vector<kafka::BrokerAnswer> list_groups(kafka::Cluster& cluster);  // From each live broker.
 

@@ -10,8 +10,8 @@ namespace odradek::cli {
 
 struct PerfArguments : ScenarioArguments {
     std::string topic;
-    std::string kafka;
-    std::string at;
+    std::string kafka;  // The Kafka version of the default cluster.
+    std::string at;     // The simulated time at which the client starts.
     std::vector<std::string> groups;
     std::string transactional_id;
     std::string cluster;  // A scenario.

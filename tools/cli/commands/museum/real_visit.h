@@ -1,5 +1,5 @@
-// Runs an exhibit on real Kafka brokers, along with a control that differs in one respect and
-// should lose nothing.
+// Runs an exhibit (the reproduction of a known bug) on real Kafka brokers, along with a control
+// that differs in one respect and should lose nothing. A visit is the set of these runs.
 #pragma once
 
 #include <cstdint>
@@ -36,13 +36,13 @@ struct RealVisitOptions {
     ScenarioArguments arguments;
     Format format{Format::text};
     std::optional<SeedRange> seeds;
-    std::optional<std::uint64_t> fix_seeds;
+    std::optional<std::uint64_t> fix_seeds;  // The number of control runs.
     std::string out{};
 };
 
 struct RealVisitPlan {
     std::uint64_t first_seed{1};
-    std::uint64_t times{1};
+    std::uint64_t times{1};  // The number of runs with the bug.
     std::uint64_t controls{1};
     std::string out{};  // Keeps the run folders below bug-SEED/ and control-SEED/, if not empty.
     bool virtual_time{false};

@@ -1,5 +1,5 @@
-// Observes the guided searches of a tournament, and determines why they missed a bug. Nothing
-// flows back into a search.
+// Observes the guided fault searches that try to find a known bug (an exhibit) in a tournament, and
+// determines why they missed it. Nothing flows back into a search.
 #pragma once
 
 #include <atomic>
@@ -28,6 +28,7 @@ public:
 
     void add(std::uint64_t seed, kafka::guided::Trial const& trial,
              std::vector<kafka::Hit> const& hits);
+    // Counts a run that failed the exhibit's checks with the fix too.
     void add_failed_control() { ++failed_controls_; }
 
     std::uint64_t runs_with_hits() const { return runs_with_hits_; }

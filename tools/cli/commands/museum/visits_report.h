@@ -9,7 +9,7 @@
 
 namespace odradek::cli {
 
-// `text` is the terminal output.
+// Each visit has the runs of one bug. `text` is the terminal output.
 void write_visits(std::vector<ReportFile> const& files, std::vector<Visit> const& visits,
                   std::string const& text);
 

@@ -1,4 +1,5 @@
-// A recording cannot show how programs would react to a change, but `odradek test` can.
+// Refuses changes to a recorded run of the user's programs. A recording cannot show how they would
+// react, but `odradek test` can.
 #pragma once
 
 #include <string>
@@ -8,8 +9,8 @@
 
 namespace odradek::cli {
 
-// Throws a UserError with the `odradek test` command that applies the choice and the steps to a
-// saved run. `at` is the time of steps without a trigger.
+// Throws a UserError with the `odradek test` command that applies --set and --seed (`choice`) and
+// the new timeline steps to a saved run. `at` is the time of steps without a trigger.
 [[noreturn]] void refuse_change_of_program_run(NamedRun const& run, RunChoice const& choice,
                                                std::vector<std::string> const& steps,
                                                sim::Instant at);

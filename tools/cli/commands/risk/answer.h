@@ -66,7 +66,7 @@ struct Risks {
     std::string settings;          // The shell-quoted " --set ..." options common to all rows.
     std::string explore_settings;  // The same without the default chaos.
     FaultSummary faults;
-    sim::Duration bound;
+    sim::Duration bound;  // Only a longer write outage counts.
     Grid grid;
     std::vector<RiskRow> rows;
 
@@ -77,7 +77,7 @@ struct Risks {
 
 // Parts of risks_text() that also go to stderr.
 std::string risk_faults_text(Risks const& risks);
-std::string risk_ties_text(Risks const& risks);  // Empty if there is no tie.
+std::string risk_ties_text(Risks const& risks);  // Empty if there is no tie (ties.h).
 
 std::string risks_text(Risks const& risks, bool verbose, Paint const& paint);
 std::string risks_markdown(Risks const& risks);

@@ -1,4 +1,5 @@
-// Runs a served cluster in real time, with its TCP ports and its control API.
+// Runs the simulated cluster of `odradek serve` in real time, with its TCP ports and its control
+// API.
 #pragma once
 
 #include <cstdint>
@@ -22,8 +23,8 @@ public:
     LiveServer(Sweep const& sweep, ServeArguments const& arguments, ServeSettings const& settings,
                TestFixture* fixture = nullptr);
 
-    // Serves until a stop, and then settles. `announce` gets the addresses when clients can
-    // connect. The report refers to this object.
+    // Serves until a stop, and then lets the cluster recover and checks it. `announce` gets the
+    // addresses when clients can connect. The report refers to this object.
     Report run(std::function<void(ControlJson const&)> const& announce);
 
 private:
@@ -34,6 +35,7 @@ private:
         sim::Instant start_date;
     };
 
+    // Boots a throwaway cluster, to learn its ports and the virtual time at which it is ready.
     Boot rehearse_boot(Variant const& run, kafka::ExternalSetup setup) const;
     Sweep with_addresses(Sweep sweep) const;
     std::unique_ptr<RegistryTransport> open_registry(kafka::Scenario const& scenario);
@@ -45,7 +47,7 @@ private:
     void update() override;
 
     void boot();
-    bool catch_up();
+    bool catch_up();  // Advances the cluster to clock(). False if that takes too long.
     void before_input();
     void wake_at(sim::Instant time);
 

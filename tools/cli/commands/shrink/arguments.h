@@ -11,7 +11,7 @@ namespace odradek::cli {
 struct ShrinkArguments : ScenarioArguments {
     std::string violation;  // A number from 1, or the name of an invariant, bound or end state.
     std::string output;
-    std::string doctest;
+    std::string doctest;  // The file for a generated C++ regression test.
     // Only writes the run's faults as explicit steps, without shrinking.
     bool as_it_was{false};
     std::string budget;  // Wall-clock time.

@@ -12,8 +12,8 @@ namespace odradek::cli::explore {
 // Writes the scenarios of all findings, and records their paths.
 void save_findings(Exploration& all, std::string const& folder);
 
-std::string exploration_json(Exploration const& all,
-                             bool with_cost);  // Schema "odradek/explore/1".
+// Schema "odradek/explore/1". `with_cost` adds the search's total numbers of runs and events.
+std::string exploration_json(Exploration const& all, bool with_cost);
 std::string exploration_junit(Exploration const& all);
 
 // Shows the full run of each confirmed finding.

@@ -1,4 +1,5 @@
-// Breadth-first search of one reduced scenario, by the number of faults.
+// Searches one class of equivalent partitions (space/classes.h), breadth-first by the number of
+// faults. It runs a reduced scenario: one partition with little traffic.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +19,7 @@ inline constexpr unsigned roll_samples = 8;
 struct Coverage {
     unsigned faults{0};  // All combinations of up to this many were run or pruned.
     std::uint64_t runs{0};
-    std::uint64_t pruned{0};
+    std::uint64_t pruned{0};  // Combinations skipped as equivalent to an earlier one.
     std::set<Category> seen;
     // Some symptom makes `explore` fail. Symptoms of internal topics do not count, as all classes
     // share them.
@@ -48,7 +49,7 @@ private:
     struct Branch {
         Faults faults;
         std::vector<Symptom> symptoms{};
-        std::vector<State> moments{};
+        std::vector<State> moments{};  // The states in which a further fault could begin.
         std::string gap{};
         AcceptedFailures accepted{};
     };

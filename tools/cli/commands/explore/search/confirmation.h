@@ -1,4 +1,5 @@
-// Repeats a finding of a reduced scenario on the full one.
+// Confirms a failure that was found in a reduced scenario (one partition with little traffic), by
+// repeating its faults on the user's full scenario.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +13,8 @@ namespace odradek::cli::explore {
 
 inline constexpr std::uint64_t max_candidate_seeds = 256;
 
-// Faults name their servers, so another seed must not move the replicas.
+// Pins the replicas to `placement`. Faults name their servers, so another seed must not move the
+// replicas.
 Subject with_fixed_placement(Subject full, Placement const& placement);
 // The index of the server that is the active controller when the faults can begin.
 std::optional<std::size_t> initial_controller(Subject const& subject, Context const& context);

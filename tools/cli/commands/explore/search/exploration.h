@@ -1,4 +1,5 @@
-// Searches all partition classes of a scenario, and confirms the findings on the full scenario.
+// Searches each class of equivalent partitions in a reduced scenario (one partition with little
+// traffic), and confirms the findings on the user's full scenario.
 #pragma once
 
 #include <cstddef>
@@ -17,6 +18,7 @@
 
 namespace odradek::cli::explore {
 
+// A change of settings that prevents a finding.
 struct Remedy {
     // Whether another combination of the same number of faults has the symptom despite the change.
     enum class Others : std::uint8_t { not_searched, none_found, found };

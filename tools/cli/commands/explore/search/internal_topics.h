@@ -5,7 +5,8 @@
 
 namespace odradek::cli::explore {
 
-// Adds a class for each weak partition of a coordinator, and a gap for other weak topics.
+// A topic is weak if it tolerates too few faults. Adds the weak partitions of coordinators to the
+// classes to search, and reports other weak topics in `all.gaps`, which rules out a pass.
 void add_internal_topics(Exploration& all);
 
 // Whether the partition tolerates too few faults, so that a search would aim at it.

@@ -7,8 +7,9 @@
 
 namespace odradek::cli::explore {
 
-// Runs these steps without faults, and records their failures and gaps. Returns a scenario that
-// starts with the resulting brokers and replicas, unless there is no such step or one failed.
+// Runs these steps without faults, and records their failures and any gaps in the coverage. Returns
+// a scenario that starts with the resulting brokers and replicas, unless there is no such step or
+// one failed.
 std::optional<kafka::Scenario> run_operations(Exploration& all);
 
 // Adds the results of the search of that scenario.

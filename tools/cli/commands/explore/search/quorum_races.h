@@ -22,13 +22,15 @@ struct RaceResult {
 // Runs the faults with one seed and timing after another, until one fails or loses metadata.
 RaceResult run_race(Subject const& reduced, Faults const& faults, Context const& context);
 
-// Adds a gap if a single fault can destroy the quorum.
+// Adds to `all.gaps`, which rules out a pass, if a single fault can destroy the quorum.
 void check_quorum_placement(Exploration& all);
 
-// Empty if the selected faults cannot leave a majority of the voters without committed metadata.
+// Builds faults that leave a majority of the voters without committed metadata: they lag or lose
+// their disks. Empty if the selected faults cannot do that.
 Faults quorum_race(FaultSpace const& space, unsigned max_faults, sim::Instant start);
 
-// Does nothing if the search has already failed, except with --keep-going.
+// Runs those faults, and adds a failure to the findings. Does nothing if the search has already
+// failed, except with --keep-going.
 void search_quorum_races(Exploration& all);
 
 }  // namespace odradek::cli::explore

@@ -1,4 +1,5 @@
-// A run that records the moments at which another fault could begin. A copy runs independently.
+// A run that records the moments (events such as an election or an ISR change) at which another
+// fault could begin. A copy runs independently.
 #pragma once
 
 #include <atomic>
@@ -43,6 +44,7 @@ struct Context {
     bool keep_going{false};
     bool quiet{false};
     std::shared_ptr<CampaignRunner> runner;
+    // False with --no-shortcuts: no run ends early, and no class or remedy is skipped.
     bool shortcuts{true};
     std::shared_ptr<SearchCost> cost{std::make_shared<SearchCost>()};
     std::function<void(Finding const&)> on_confirmed;
@@ -74,8 +76,9 @@ public:
     void advance_to(sim::Instant time);
     // The scenario must differ only in additional steps.
     void extend(kafka::Scenario longer);
+    // Runs until the moment occurs, and returns the state there. Empty if it does not occur.
     std::optional<State> await(Moment moment, sim::Instant until = sim::Instant::never());
-    // For the first fault, in a new trial of open_ended().
+    // The same for the first fault, in a new trial of open_ended().
     std::optional<State> await_first(Moment moment);
     RunRecord finish();
 

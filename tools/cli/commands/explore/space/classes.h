@@ -39,9 +39,9 @@ struct PartitionClass {
     std::string settings;  // "3 replicas in 3 racks, min.insync.replicas=2, acks=all"
     std::set<std::string> topics;
     std::size_t partitions{0};
-    Subject full;  // Its partition represents the class.
-    Subject reduced;
-    bool assumes_producer{false};
+    Subject full;                     // Its partition represents the class.
+    Subject reduced;                  // Only that partition, with little traffic.
+    bool assumes_producer{false};     // The topic has no producer, so a default one was added.
     bool is_after_operations{false};  // It belongs to the cluster that the timeline leaves.
 
     bool is_internal() const { return !full.client_topic.empty(); }

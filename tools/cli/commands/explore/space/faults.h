@@ -51,13 +51,14 @@ struct Server {
 };
 using ServerSet = std::vector<std::size_t>;  // Indices into FaultSpace::servers.
 
+// The servers, fault kinds and durations that the search chooses from.
 struct FaultSpace {
     std::vector<Server> servers;
     std::vector<FaultKind> kinds;
     sim::Duration duration;
     sim::Duration partial_cut_duration;
     sim::Duration longest_duration;  // It outlasts every timeout.
-    bool prune{true};
+    bool prune{true};                // Skips placements and states that appear equivalent.
 
     std::size_t quorum_majority() const;
 };

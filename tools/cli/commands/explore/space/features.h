@@ -13,7 +13,8 @@ class Cluster;
 
 namespace odradek::cli::explore {
 
-// Empty if the scenario can have this kind of fault.
+// Names the feature that this kind of fault needs, such as "tiered storage". Empty if the scenario
+// can have the fault.
 std::string_view missing_feature(FaultKind kind, kafka::Scenario const& scenario);
 
 // Makes the features active within the few seconds before the first fault.

@@ -10,7 +10,8 @@
 
 namespace odradek::cli {
 
-// Empty if no scenario without chaos reproduced the violation.
+// Returns the smallest failing scenario that it found. Empty if no scenario without chaos
+// reproduced the violation.
 std::optional<ProgramTrial> search_faults(FaultSchedule const& schedule, Breach const& violation,
                                           ProgramTrials& trials);
 
