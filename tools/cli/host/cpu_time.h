@@ -13,7 +13,8 @@ inline std::int64_t thread_cpu_us()
     return std::int64_t{now.tv_sec} * 1'000'000 + now.tv_nsec / 1000;
 }
 
-// The children's share is per process, so it is too high while other threads run programs.
+// Also counts the child processes that have ended. The children's share is per process, so it is
+// too high while other threads run programs.
 std::int64_t thread_and_children_cpu_us();
 
 }  // namespace odradek::cli

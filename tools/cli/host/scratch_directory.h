@@ -36,7 +36,8 @@ void remove_stale_directories(std::string const& parent, std::string const& lock
 // failure.
 std::string create_empty_directory(std::string const& path);
 
-// Skips sockets and pipes, and follows no link. Returns the first error, or an empty string.
+// Copies a directory tree. Skips sockets and pipes, and follows no link. Returns the first error,
+// or an empty string.
 std::string copy_program_files(std::string const& from, std::string const& to);
 
 }  // namespace odradek::cli

@@ -26,7 +26,8 @@ public:
 
     void stamp(FileId file, Time now);
     void set(FileId file, Dates dates) { dates_[file] = dates; }
-    // Reads do not count as accesses, as with the mount option noatime.
+    // The timestamps to show instead of the kernel's `real` ones. Reads do not count as accesses,
+    // as with the mount option noatime.
     Dates visible(FileId file, Dates real) const;
 
 private:

@@ -124,7 +124,8 @@ struct Program {
     }
     Thread* find_thread(pid_t virtual_id);
     Process* find_process(pid_t virtual_id);
-    // Both keep 0, -1 and the sign of a process group. Any other process is out of reach.
+    // Translate between the process IDs that the program sees and the kernel's. Both keep 0, -1 and
+    // the sign of a process group. Any other process is out of reach.
     pid_t to_real(pid_t virtual_id) const;
     pid_t to_virtual(pid_t real_id) const;
 

@@ -1,4 +1,5 @@
-// Chooses the next thread from the seed, and runs it for one slice.
+// Chooses the next thread from the seed, and runs it for one slice: until it blocks or is
+// preempted.
 #pragma once
 
 #include <vector>
@@ -12,7 +13,7 @@ class Scheduler {
 public:
     explicit Scheduler(Machine& machine) : machine_(machine), random_(machine.settings.seed) {}
 
-    bool run_slice();
+    bool run_slice();  // False if no thread is runnable.
     Time next_wakeup() const;
 
 private:
@@ -23,7 +24,7 @@ private:
     Machine& machine_;
     sim::Words random_;
     PollingThrottle throttle_;
-    Time busy_{};
+    Time busy_{};  // Accumulates under high load, and makes virtual time pass faster.
     Time last_slice_end_{};
     std::vector<Thread*> runnable_;
 };

@@ -44,7 +44,8 @@ public:
     // A pending signal may have aborted the call. The kernel then restarts it.
     Outcome result_or_restart() const;
 
-    // These keep the first deadline when a suspended call is repeated.
+    // The deadline for a relative timeout, or for an absolute time on the given clock. Both keep
+    // the first deadline when a suspended call is repeated.
     Time deadline_after(Time timeout) const;
     Time deadline_at(Time reading, int clock_id) const;
     Time timespec_argument(int index) const;  // `never` for a null pointer.

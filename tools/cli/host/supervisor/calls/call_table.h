@@ -65,6 +65,7 @@ std::string translate_path(Call& call, int index);
 std::string host_path(Call const& call, PathArgument path);  // Valid in this process.
 // Reproducible contents for a file such as /proc/stat. Empty if the program may read the real file.
 std::optional<std::string> stable_kernel_file(Call const& call, std::string const& path);
+// These two record that the file has changed at the current virtual time.
 void stamp_file(Call const& call, OpenFile const& file);
 void stamp_path(Call const& call, std::string const& host_path);
 

@@ -17,6 +17,7 @@ namespace odradek::supervisor {
 struct BadAddress {};
 
 Error host_error(std::string_view operation);  // Describes errno.
+// `predicate` says what the program did: "uses the system call chroot".
 Error unsupported(std::string const& predicate);
 Error killed_from_outside();
 
