@@ -60,7 +60,8 @@ void add_assumption(ClientFacts& client, std::string reason);
 // Expands the variables of a value that the scenario needs, or refuses it.
 void resolve_required(Setting& setting, VariableSyntax syntax, VariableLookup const& lookup);
 
-// Like resolve_setting(), but also requires group.id.
+// Expands a setting's variables like resolve_setting(), but also refuses an unresolved group.id.
+// False: the caller must drop the setting.
 bool resolve_java_setting(Setting& setting, VariableSyntax syntax, VariableLookup const& lookup,
                           Facts& facts);
 

@@ -30,9 +30,9 @@ struct Inventory {
     ServerRecord any_controller;
     Settings cluster_settings;
 
-    bool is_deployed{false};    // A manifest lists every server.
-    bool lists_brokers{false};  // A manifest or a running cluster lists every broker.
-    bool lists_replicas{false};
+    bool is_deployed{false};     // A manifest lists every server.
+    bool lists_brokers{false};   // A manifest or a running cluster lists every broker.
+    bool lists_replicas{false};  // An input lists the replicas of some partition.
     bool has_kraft_node{false};
     bool has_empty_roles{false};  // An empty process.roles selects ZooKeeper mode.
     bool has_static_voters{false};

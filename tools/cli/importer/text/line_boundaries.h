@@ -10,7 +10,8 @@
 
 namespace odradek::importer {
 
-// Both return nothing if no run of lines from `first` matches the grammar.
+// These rejoin the wrapped lines of one record or table row. Both return nothing if no run of lines
+// from `first` matches the grammar.
 std::optional<JoinedLines> join_record(WrappedLines const& lines, std::size_t first,
                                        RecordFormat const& format);
 std::optional<JoinedLines> join_row(WrappedLines const& lines, std::size_t first,

@@ -18,6 +18,7 @@ struct ComposeServer {
 // True if the variables assign roles, or connect a listening broker to ZooKeeper.
 bool has_server_environment(YamlNode const& service);
 
+// `mounted_file`: the service mounts a server's properties, which counts like server variables.
 enum class ServerEvidence : std::uint8_t { none, mounted_file };
 
 // False for tools and clients, even if they use a Kafka image or KAFKA_ variables.

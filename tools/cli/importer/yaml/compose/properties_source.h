@@ -16,9 +16,8 @@ struct StartCommand {
     [[nodiscard]] bool copies_or_edits(std::string const& path) const;
 };
 
-// Gives the server the settings of the mounted input file that it reads, and reports the mounted
-// files that it does not read. Returns the host path of the file that it reads, even if that file
-// is not among the inputs.
+// Loads the mounted properties file that the server uses into its settings, and reports unused
+// ones. Returns the file's host path, even if the file was not passed to the importer.
 std::optional<std::string> read_mounted_properties(ComposeServer& server,
                                                    StartCommand const& command,
                                                    FieldReader const& read);
@@ -26,7 +25,8 @@ std::optional<std::string> read_mounted_properties(ComposeServer& server,
 // The host path of a mounted file that configures a Kafka server, or empty.
 std::string mounted_server_file(YamlNode const& service, FieldReader const& read);
 
-// The settings of the file in Kafka's distribution that the command starts; empty for other files.
+// The settings of the stock properties file (from Kafka's distribution) that the command passes to
+// Kafka; empty for other files. `overrides` has the settings that the service sets itself.
 Settings stock_properties(ComposeServer const& server, StartCommand const& command,
                           Settings const& overrides);
 
