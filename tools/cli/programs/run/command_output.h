@@ -29,6 +29,7 @@ struct CommandOutput {
     std::uint64_t omitted_bytes{0};
 };
 
+// With `is_supervised`, the command runs in virtual time, with its system calls intercepted.
 using CommandRunner = std::function<CommandOutput(supervisor::Launch const&, bool is_supervised)>;
 
 // `meanwhile` is called often, to read the output of the servers that the command uses.

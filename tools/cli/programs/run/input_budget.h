@@ -20,7 +20,7 @@ public:
     std::string exceeded(std::uint64_t recorded_bytes) const;
 
 private:
-    bool storm_fails_run_;  // A request storm counts as a failure.
+    bool storm_fails_run_;  // The invariant `request-storm` (repeats without progress) is enforced.
     std::uint64_t requests_{0};
     std::optional<std::uint64_t> requests_before_storm_;
     std::uint64_t lines_{0};

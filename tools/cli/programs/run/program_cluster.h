@@ -66,7 +66,8 @@ public:
     void close_logs();  // Call it when no program runs any more.
 
     // Runs the settle phase (recovery without faults), unless the request ends the run before it,
-    // and fills in the result.
+    // and fills in the result. `results` are the outputs of the final queries and the check
+    // command.
     void finish(std::vector<kafka::ExternalInput> results, RunRecord& record);
 
 private:
@@ -79,7 +80,7 @@ private:
 
     bool must_stop() const { return cluster_.over() || watch_.interrupted; }
     bool collect_outputs();
-    void review_progress();
+    void review_progress();  // Periodically reports progress, and decides whether to stop early.
     void submit_line(std::uint32_t client, OutputStream stream, std::string line);
 
     RunRequest const& request_;

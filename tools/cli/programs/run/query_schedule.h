@@ -11,6 +11,7 @@
 
 namespace odradek::cli {
 
+// Converts a query's output to an input for the cluster. `query` is its index in the scenario.
 kafka::ExternalInput query_result(kafka::Scenario const& scenario, std::uint32_t query,
                                   CommandOutput const& output);
 
