@@ -1,5 +1,5 @@
 // Checks whether a real cluster has recovered and its traffic has drained, so that the settle phase
-// can end early.
+// (the final period without faults) can end early.
 #pragma once
 
 #include <cstdint>

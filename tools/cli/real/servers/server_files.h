@@ -25,7 +25,7 @@ struct PlannedServer {
     bool is_broker{false};
     bool is_controller{false};
     bool is_zookeeper{false};
-    bool is_spare{false};
+    bool is_spare{false};          // A broker that is not started with the cluster.
     bool votes{false};             // It is an initial voter.
     std::uint64_t disk_number{0};  // How often its disk was replaced.
     std::string folder;            // Contains all its files.

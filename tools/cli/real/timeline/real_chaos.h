@@ -16,6 +16,7 @@ public:
 
     void begin();
     void on_event(sim::Event const& event);
+    // Whether the random fault may begin now. `layout` has the processes and their current states.
     bool admits(kafka::ResolvedStep const& step, kafka::Situation const& layout) const;
 
     kafka::Ambushes triggers;

@@ -35,12 +35,13 @@ public:
     void advance_to(sim::Instant now);
     // The next due time, unless an observation triggers a step earlier.
     sim::Instant next() const { return agenda_.next_time(); }
-    // Begins the settle phase.
+    // Ends all faults, which begins the final recovery (the settle phase).
     void heal(sim::Instant now);
 
     // Whether the server has exited although no step stopped it.
     bool exited_unexpectedly(kafka::NodeId server);
     void restart_later(kafka::NodeId server, sim::Duration delay);  // One that has exited.
+    // Absent brokers are not part of the cluster: not yet added, or decommissioned.
     std::vector<kafka::BrokerId> present_brokers() const;
     std::vector<std::string> absent_brokers() const;
     kafka::Scalings const& scalings() const { return state_.scalings; }
