@@ -13,6 +13,7 @@ namespace odradek::report {
 class MessagesAround {
 public:
     // Call after each event. `sent` is the send time of the message that the event delivered.
+    // `importance` ranges from 0 (routine) to 3.
     void observe(kafka::Cluster const& cluster, sim::Instant sent, std::uint8_t importance);
     // Keeps the most important windows, up to the number of messages that a page can show.
     void finish(RecordedRun& run) &&;

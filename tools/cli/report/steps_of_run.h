@@ -22,7 +22,8 @@ std::uint8_t weight_of(kafka::explain::Step const& step);
 kafka::explain::Question question_about(std::vector<cli::Complaint> const& failures);
 
 // Fills in steps and findings. The leader changes in `elections` are always shown. An entry of
-// `found_out` takes precedence over the causes derived here.
+// `found_out` (the result of an analysis such as `explain`) takes precedence over the causes
+// derived here.
 void add_steps(kafka::explain::Chronicle const& chronicle,
                std::vector<cli::Complaint> const& failures, cli::RunRecord const& record,
                std::set<std::uint64_t> const& elections, std::vector<FoundOut> const& found_out,

@@ -9,8 +9,8 @@
 
 namespace odradek::cli {
 
-void add_run_selection(Options& options, SweepArguments& a);
-void add_sweep_control(Options& options, SweepArguments& a);
+void add_run_selection(Options& options, SweepArguments& a);  // --seeds, --variant, --set, ...
+void add_sweep_control(Options& options, SweepArguments& a);  // --keep-going, --shard, ...
 SweepOptions read_sweep_options(SweepArguments const& arguments);
 
 // Reads the scenarios and prints their diagnostics. If one is invalid, returns null and marks any

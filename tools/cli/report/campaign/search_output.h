@@ -1,4 +1,5 @@
-// The parts of a sweep's output that differ for a guided sweep.
+// The parts of a sweep's output that differ with --strategy guided. Each seed is then a search:
+// many runs that add steps, such as faults, to the timeline.
 #pragma once
 
 #include <string>

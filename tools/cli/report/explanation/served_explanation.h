@@ -1,4 +1,4 @@
-// The explanation of a served run, for commands other than `explain`.
+// Explains a run of `odradek serve`, for commands other than `explain`.
 #pragma once
 
 #include "tools/cli/report/explanation/report.h"
