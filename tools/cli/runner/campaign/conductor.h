@@ -1,6 +1,7 @@
-// Distributes the runs of a campaign to worker processes, collects the results and reruns failures.
-// The death of a worker is a failure of the seed that it was running. A run's "position" is its
-// index in the order in which runs are started (Campaign::turn_of).
+// Distributes the runs of a campaign (every scenario variant with every seed) to worker processes,
+// collects the results and reruns failures. The death of a worker is a failure of the seed that it
+// was running. A run's "position" is its index in the order in which runs are started
+// (Campaign::turn_of).
 #pragma once
 
 #include <limits>
@@ -17,8 +18,8 @@
 
 namespace odradek::cli {
 
-// Called in a worker, with the result of a search so far. It is reported if the search is cut
-// short.
+// With --strategy guided, each run is a long search for failures. A worker calls this with the
+// result so far, which is reported if the search is cut short.
 void send_partial_result(std::size_t run, RunRecord record);
 
 class Conductor {

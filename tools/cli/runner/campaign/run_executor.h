@@ -1,4 +1,5 @@
-// The execution of a campaign's runs, which is where `sweep` and `test` differ.
+// The execution of a campaign's runs, which is where `sweep` and `test` differ. A campaign is every
+// scenario variant with every seed, and `run` is an index into it.
 #pragma once
 
 #include <cstddef>

@@ -14,6 +14,7 @@ namespace odradek::cli {
 
 struct TestDetails {
     enum class Repeat : std::uint8_t { not_rerun, exact, same_violation, different };
+    // A flow is a check that each input yields an output with the same ID.
     struct FlowCount {
         std::string name;
         std::uint64_t inputs{0};
@@ -31,7 +32,7 @@ struct TestDetails {
     std::vector<std::string> logs;  // Relative to the folder.
     bool is_recorded{false};
     bool real_time{false};
-    bool has_check{false};
+    bool has_check{false};                  // A check command was given.
     std::set<std::uint16_t> unknown_ports;  // As in ProgramRun.
     sim::Instant programs_finished;
     std::vector<FlowCount> flows;

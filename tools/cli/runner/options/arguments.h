@@ -18,8 +18,8 @@ struct OutputArguments {
 // Selects the scenarios to run, and overrides their values.
 struct ScenarioArguments : OutputArguments {
     std::vector<std::string> files;
-    std::string exhibit;
-    bool with_fix{false};
+    std::string exhibit;   // A known bug to enable (see `odradek museum list`).
+    bool with_fix{false};  // Runs the exhibit's scenario with that bug fixed.
     std::string seed;
     std::string seeds;
     std::string variant;

@@ -1,4 +1,5 @@
-// In a guided sweep, each RunRecord summarizes one search. These are its additional fields.
+// With `sweep --strategy guided`, each RunRecord summarizes one search: many runs of one seed that
+// add steps, such as faults, to the timeline. These are its additional fields.
 #pragma once
 
 #include <cstdint>
@@ -29,7 +30,7 @@ struct SearchCounts {
     std::uint64_t runs{0};
     std::uint64_t failed_runs{0};
     std::uint64_t inconclusive_runs{0};
-    std::uint64_t states{0};
+    std::uint64_t states{0};  // The distinct cluster states that the runs reached.
 };
 
 struct SearchDetails {

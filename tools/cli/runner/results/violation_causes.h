@@ -10,7 +10,7 @@
 
 namespace odradek::cli {
 
-// Null: no cause was found.
+// The cause of a violation, or of a failed `expect.final` check. Null if none was found.
 kafka::explain::Attribution const* find_cause(Attributions const& all, std::string const& invariant,
                                               std::string const& partition);
 kafka::explain::Attribution const* find_cause(RunRecord const& record, std::size_t violation);
@@ -24,6 +24,7 @@ bool is_known_bug(kafka::explain::Attribution const& found);
 std::string cause_title(kafka::explain::Attribution const& found);
 std::string cause_title(kafka::explain::Cause const& cause);
 std::string cause_description(kafka::explain::Cause const& cause);  // With its workaround.
+// True if `expect.allow` could accept the cause, and does not yet.
 bool can_be_allowed(kafka::explain::Cause const& cause);
 // The entry for `expect.allow`, as JSON.
 std::string allow_text(kafka::explain::Attribution const& found);
@@ -34,6 +35,7 @@ std::string other_causes_text(kafka::explain::Attribution const& found);
 std::string failing_causes_text(RunRecord const& record);
 
 // Indented lines below a violation. `repeated`: the cause was described above, so its name will do.
+// `expected`: the scenario expects the violation, so the hint on allowing it is omitted.
 std::string cause_lines(kafka::explain::Attribution const& found, bool expected,
                         bool repeated = false);
 // The same in sentences, for the report.

@@ -9,7 +9,7 @@
 namespace odradek::cli {
 
 struct RunArguments : ScenarioArguments {
-    bool story{false};
+    bool story{false};  // Prints a trace of the run.
     std::string from;   // The start of the trace.
     std::string to;     // The end of the trace.
     std::string about;  // Restricts the trace to this subject.
@@ -21,7 +21,7 @@ struct RunArguments : ScenarioArguments {
     std::vector<std::string> reports;  // "html=FILE"
     // Empty if the option is absent. An empty string selects the default fraction.
     std::vector<std::string> check_determinism;
-    bool check_reckoning{false};
+    bool check_reckoning{false};  // Reruns without fast-forwarding, and compares the outcomes.
 };
 
 void run_options(Options& options, RunArguments& a);

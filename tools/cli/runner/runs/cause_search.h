@@ -1,4 +1,5 @@
-// Finds the causes of violations by repeating the run.
+// Finds the causes of violations by repeating the run. A violation does not fail the run if its
+// cause is "accepted", that is, listed in `expect.allow`.
 #pragma once
 
 #include "model/causes/attribution.h"

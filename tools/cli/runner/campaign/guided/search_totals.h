@@ -1,4 +1,5 @@
-// Accumulates the runs of one search: counts, coverage, and the expectations that span runs.
+// Accumulates the runs of one search (one seed of `sweep --strategy guided`): counts, coverage, and
+// the expectations that span runs.
 #pragma once
 
 #include <cstdint>
@@ -13,6 +14,7 @@ class SearchTotals {
 public:
     SearchTotals(kafka::Scenario const& scenario, std::uint64_t seed);
 
+    // `states` is the number of distinct cluster states that the search has reached so far.
     void add(kafka::guided::Trial const& trial, std::size_t states);
     // Checks the conditions that apply only to a search that has made all of its runs.
     void finish();
@@ -30,7 +32,7 @@ private:
     RunRecord record_;
     SearchCounts counts_;
     sim::Digest digest_;
-    bool tested_steps_{false};
+    bool tested_steps_{false};  // Some conclusive run had steps that the search added.
 };
 
 }  // namespace odradek::cli

@@ -1,4 +1,5 @@
-// The account of delays as text, for every command that prints it.
+// The breakdown of record latencies as text, for every command that prints it. A delay is one
+// record's latency, and each of its parts is the time spent waiting for one reason.
 #pragma once
 
 #include <cstdint>
