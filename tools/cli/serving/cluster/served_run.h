@@ -35,6 +35,7 @@ public:
     // A replay of the run so far, which any thread may run. Empty if the recording is incomplete.
     std::optional<Sweep> snapshot();
 
+    // When finish() saves the run's trace, which costs a replay.
     enum class Trace : std::uint8_t { if_small, always };
     // Lets the cluster recover and checks it, unless `record` has an internal error, and completes
     // the run folder. The report refers to this object. Its scenario has the recording, if that is

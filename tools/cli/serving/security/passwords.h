@@ -13,7 +13,8 @@ namespace odradek::cli {
 
 // Sets kafka::password_hooks().
 void use_password_hashing();
-// Hides a password from now on if it is the text, or a word of it, and only its hash was known.
+// Compares the text and its words with the passwords of which only a hash is known. A match becomes
+// a known password, and is hidden from now on.
 void recognize_passwords(std::string_view text);
 // The known passwords that are long enough to be removed from within a text.
 std::vector<std::string> searched_passwords();
