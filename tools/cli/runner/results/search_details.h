@@ -30,7 +30,7 @@ struct SearchCounts {
     std::uint64_t runs{0};
     std::uint64_t failed_runs{0};
     std::uint64_t inconclusive_runs{0};
-    std::uint64_t states{0};  // The distinct cluster states that the runs reached.
+    std::uint64_t states{0};  // The distinct kinds of event seen, a measure of coverage.
 };
 
 struct SearchDetails {

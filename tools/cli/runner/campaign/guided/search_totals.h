@@ -14,7 +14,7 @@ class SearchTotals {
 public:
     SearchTotals(kafka::Scenario const& scenario, std::uint64_t seed);
 
-    // `states` is the number of distinct cluster states that the search has reached so far.
+    // `states` is the number of distinct kinds of event that the search has seen so far.
     void add(kafka::guided::Trial const& trial, std::size_t states);
     // Checks the conditions that apply only to a search that has made all of its runs.
     void finish();
