@@ -1,0 +1,1 @@
+test_sources += files('share_detector_test.cpp')

@@ -1,0 +1,1 @@
+test_sources += files('tier_detector_test.cpp')

@@ -1,0 +1,1 @@
+test_sources += files('move_checks_test.cpp')

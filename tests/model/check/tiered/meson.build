@@ -1,0 +1,1 @@
+test_sources += files('tier_invariants_test.cpp')
