@@ -29,4 +29,11 @@ test_sources += files(
   'transformations_test.cpp',
   'violation_coverage_test.cpp',
 )
+subdir('clients')
+subdir('groups')
 subdir('history')
+subdir('metadata')
+subdir('records')
+subdir('replication')
+subdir('storage')
+subdir('transactions')

@@ -1,5 +1,7 @@
 test_sources += files(
+  'allowed_kinds_test.cpp',
   'cycles_test.cpp',
+  'history_syntax_test.cpp',
   'jepsen_test.cpp',
   'line_order_test.cpp',
   'messages_test.cpp',

@@ -1,0 +1,1 @@
+test_sources += files('final_read_test.cpp')

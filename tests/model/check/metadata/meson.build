@@ -1,0 +1,1 @@
+test_sources += files('image_comparison_test.cpp')

@@ -1,0 +1,1 @@
+test_sources += files('final_replicas_test.cpp')

@@ -1,0 +1,1 @@
+test_sources += files('removal_limits_test.cpp')
