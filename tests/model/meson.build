@@ -2,6 +2,7 @@
 test_sources = []
 subdir('analysis')
 subdir('base')
+subdir('causes')
 subdir('check')
 subdir('client')
 subdir('cluster')

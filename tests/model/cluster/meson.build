@@ -31,3 +31,4 @@ test_sources += files(
   'upgrade_test.cpp',
   'version_rules_test.cpp',
 )
+subdir('outcome')

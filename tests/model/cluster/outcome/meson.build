@@ -1,0 +1,1 @@
+test_sources += files('accounts_test.cpp')
