@@ -31,18 +31,29 @@ public:
     std::string translate()
     {
         value(0);
-        if (next() != '\0')
+        if (next(0) != '\0')
             throw Malformed{at_, "unexpected text after the end of the operation",
                             "write one operation per line"};
         return std::move(json_);
     }
 
 private:
-    char next()
+    // Skips blanks, and values that #_ discards.
+    char next(int depth)
     {
-        while (at_ < text_.size() && is_blank(text_[at_]))
-            ++at_;
-        return at_ < text_.size() ? text_[at_] : '\0';
+        while (at_ < text_.size()) {
+            if (is_blank(text_[at_])) {
+                ++at_;
+            } else if (text_.substr(at_).starts_with("#_")) {
+                at_ += 2;
+                std::size_t const kept = json_.size();
+                value(depth + 1);
+                json_.resize(kept);
+            } else {
+                return text_[at_];
+            }
+        }
+        return '\0';
     }
 
     [[noreturn]] void fail_at_end() const
@@ -54,7 +65,7 @@ private:
     {
         if (depth > deepest_form)
             throw Malformed{at_, "lists or maps are nested more than 100 levels deep"};
-        switch (next()) {
+        switch (next(depth)) {
         case '\0':
             fail_at_end();
         case '{':
@@ -86,7 +97,7 @@ private:
     {
         ++at_;
         json_ += '[';
-        for (bool first = true; next() != end; first = false) {
+        for (bool first = true; next(depth) != end; first = false) {
             json_ += first ? "" : ",";
             value(depth + 1);
         }
@@ -98,7 +109,7 @@ private:
     {
         ++at_;
         json_ += '{';
-        for (bool first = true; next() != '}'; first = false) {
+        for (bool first = true; next(depth) != '}'; first = false) {
             json_ += first ? "" : ",";
             // JSON's names are texts: 5 becomes "5", and anything that is more its own notation.
             std::size_t const begin = json_.size();
@@ -116,7 +127,7 @@ private:
         json_ += '}';
     }
 
-    // #{1 2}, #_ignored, #"regex", ##Inf, #jepsen.history.Op{...}
+    // #{1 2}, #"regex", ##Inf, #jepsen.history.Op{...}
     void tagged(int depth)
     {
         ++at_;
@@ -128,12 +139,6 @@ private:
         } else if (sign == '#') {
             ++at_;
             scalar(word());
-        } else if (sign == '_') {
-            ++at_;
-            std::size_t const kept = json_.size();
-            value(depth + 1);
-            json_.resize(kept);
-            value(depth + 1);
         } else {
             word();
             value(depth + 1);

@@ -52,6 +52,11 @@ TEST_CASE("EDN is translated to JSON, or rejected at the position of the error")
                             });
 }
 
+TEST_CASE("a discarded EDN value may come last")
+{
+    check_rows(json_of_edn, {{"[1 #_2]", "[1]"}, {"{:a 1 #_#_:b 2} #_3", R"({"a":1})"}});
+}
+
 TEST_CASE("equal JSON strings are read as equal values, and invalid scalars are rejected")
 {
     auto const scalar = [](std::string const& text) {
