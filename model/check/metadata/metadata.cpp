@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 #include <string_view>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -48,6 +49,17 @@ std::string difference(std::string_view a, std::string_view b)
     return text;
 }
 
+std::vector<std::string> resources_other_than_topics(MetadataImage const& image)
+{
+    std::vector<std::string> resources = image.configured_quotas();
+    for (std::string const& group : image.configured_groups())
+        resources.push_back("group " + group);
+    resources.emplace_back("broker ");  // The cluster-wide defaults.
+    for (BrokerRegistration const& broker : image.brokers())
+        resources.push_back(fmt::format("broker {}", broker.id.value));
+    return resources;
+}
+
 std::string difference(MetadataImage const& a, MetadataImage const& b)
 {
     if (a.brokers() != b.brokers())
@@ -59,9 +71,9 @@ std::string difference(MetadataImage const& a, MetadataImage const& b)
     if (a.next_topic_id() != b.next_topic_id() || a.topics().size() != b.topics().size())
         return "topics";
     for (MetadataImage const* image : {&a, &b})
-        for (std::string const& group : image->configured_groups())
-            if (a.configs("group " + group) != b.configs("group " + group))
-                return "configuration of group " + group;
+        for (std::string const& resource : resources_other_than_topics(*image))
+            if (a.configs(resource) != b.configs(resource))
+                return "configuration of " + resource;
     for (TopicView const& topic : a.topics()) {
         std::optional<TopicView> const other = b.topic(topic.id());
         if (!other || other->name() != topic.name() ||

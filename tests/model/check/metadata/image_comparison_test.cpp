@@ -67,6 +67,20 @@ TEST_CASE("metadata-image-agree names the part in which two images differ")
         }
 }
 
+TEST_CASE("metadata-image-agree compares quotas and broker configurations")
+{
+    for (char const* const resource : {"client-id greedy", "broker ", "broker 1"})
+        for (std::string const value : {"1", "2"}) {
+            Court court;
+            court.end.nodes = {node_with(ConfigRecord{resource, "key", "1"}),
+                               node_with(ConfigRecord{resource, "key", value})};
+            for (NodeEnd& node : court.end.nodes)
+                node.image.put_broker({.id = BrokerId{1}});
+            court.finish();
+            CHECK(court.said() == (value == "1" ? "" : "metadata-image-agree 1"));
+        }
+}
+
 TEST_CASE("metadata-image-agree replays the log only if it starts at offset 0")
 {
     for (std::int64_t const start : {0, 1}) {
