@@ -108,6 +108,16 @@ class TopicTest(FlowCase):
         self.violates(script + "(1, 3, 2, 3)", "output-reordered", "3 overtook order 2", **flow)
         self.is_inconclusive("orders(1); invoices(1)", "share a key", **flow)
 
+    def test_key_order_ignores_repeated_inputs_and_records_without_keys(self):
+        self.passes("orders(1, 2, 1, 3); invoices(2, 1, 3)", keyOrder=True)
+        script = "send('orders', 1); send('orders', 2); send('invoices', 2); send('invoices', 1)"
+        self.is_inconclusive(script + "; time.sleep(1)", "share a key", keyOrder=True)
+
+    def test_an_input_behind_an_open_transaction_is_inconclusive(self):
+        script = "orders(1); invoices(1); transact('orders', 2, {}); orders(3); until_sigterm()"
+        self.is_inconclusive(script.format(None), r"unreadable \(order 3\)")
+        self.violates(script.format(False), "output-missing", "^order 3 ")
+
     def test_a_refused_output_names_the_error(self):
         self.scenario["topics"]["invoices"]["config"] = {"max.message.bytes": 100}
         self.violates("orders(1, 2); invoices(1, 2)", "output-missing", "MESSAGE_TOO_LARGE.*2 IDs")
@@ -137,6 +147,13 @@ class StageTest(FlowCase):
         script = "orders(1, 2); invoices(1); print('billed 2')"
         others = [{"name": "bill", "output": BILLED}]
         self.violates(script, "output-missing", "^order 2 .*another flow, bill 1 ", others=others)
+
+    def test_an_output_of_two_flows_may_come_from_either_input(self):
+        self.scenario["topics"]["returns"] = {"partitions": 1}
+        others = [{"name": "return", "input": {**ORDERS, "topic": "returns"}}]
+        script = "orders(1); write('returns', 2); invoices(1, 2, 3)"
+        self.violates(script, "output-without-input", "^order 3 ", others=others)
+        self.assertEqual(self.result["violations"][0]["count"], 1)
 
     def test_an_input_that_misses_two_outputs_counts_once(self):
         script = "orders(1, 2, 3); invoices(1); print('billed 1')"
@@ -197,6 +214,17 @@ class StorageTest(FlowCase):
         self.is_inconclusive(script + "time.sleep(20)", r"deleted .*\(order 1\)")
         self.violates(script + "consume(); time.sleep(20)", "output-missing", "was committed")
 
+    def test_an_input_that_expired_or_lost_its_topic_is_inconclusive(self):
+        script = "orders(1, 2); invoices(2); time.sleep(20)"
+        self.scenario["timeline"] = [
+            {"at": "40s", "do": "delete-topic", "with": {"topic": "orders"}}
+        ]
+        self.is_inconclusive(script, r"deleted .*\(order 1\)")
+        del self.scenario["timeline"]
+        self.scenario["cluster"]["config"]["log.retention.check.interval.ms"] = 5000
+        self.scenario["topics"]["orders"]["config"] = {"retention.ms": 1000}
+        self.is_inconclusive(script, r"deleted .*\(order 1\)")
+
     def test_a_compacted_input_needs_no_output(self):
         self.scenario["topics"]["orders"]["config"] = {
             "cleanup.policy": "compact",
@@ -209,6 +237,29 @@ class StorageTest(FlowCase):
 class IdTest(FlowCase):
     def test_numbers_and_strings_are_the_same_id(self):
         self.passes("orders(412, 'é', 2**70); invoices('412', 'é', str(2**70))")
+
+    def test_escapes_and_quotes_are_not_part_of_an_id(self):
+        script = r"""orders('a\tb', 'c'); invoices(b'a\tb', b'"c"')"""
+        self.passes(script, output={**INVOICES, "id": "value"})
+
+    def test_long_ids_that_differ_at_the_end_are_distinct(self):
+        script = "a, b = 'x' * 200 + 'a', 'x' * 200 + 'b'; orders(a, b); invoices(a)"
+        self.violates(script, "output-missing", "^order xxx")
+        self.assertEqual(self.summary["flows"][0]["missing"], 1)
+
+    def test_a_tombstone_needs_an_output_only_if_its_key_has_the_id(self):
+        records = [(b'{"order": 1}', b'{"order": 1}'), (b'{"order": 2}', None)]
+        script = f"client.produce('orders', 0, {records}); invoices(1)"
+        self.passes(script)
+        self.assertIn("flow-tombstones", self.notices)
+        self.violates(script, "output-missing", "^order 2 ", input={**ORDERS, "id": "key:/order"})
+
+    def test_null_is_no_id(self):
+        self.is_inconclusive("orders(1, None); invoices(1, None)", "finds no ID .* 1 of 2 records")
+
+    def test_ids_that_never_match_get_a_sample(self):
+        self.violates("print('accepted A1'); invoices(1)", "output-missing",
+                      "input IDs look like `A1`, and output IDs like `1`", input=ACCEPTED)
 
     def test_lines_match_anywhere(self):
         lines = [

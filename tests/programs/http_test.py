@@ -64,6 +64,10 @@ return 'HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\n' + [
     f'Transfer-Encoding: chunked\r\n\r\n{len(text):x}\r\n{text}\r\n0\r\n\r\n'][order % 3]"""))
         self.assertIn("3 IDs are affected: order x1, x2, x3", message)
 
+    def test_responses_without_the_id_do_not_pass(self):
+        self.flows({"input": {**CALLS, "id": "response:/id"}, "output": INVOICES})
+        self.assertIn("`response:/id`", self.is_inconclusive(handler("return 201")))
+
     def test_a_run_without_a_success_does_not_pass(self):
         del self.scenario["application"]
         self.assertIn("HTTP 404", self.is_inconclusive(handler("return 404")))

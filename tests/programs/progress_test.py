@@ -10,6 +10,9 @@ CONFIG = {
     "transaction.state.log.num.partitions": 1,
     "transaction.state.log.replication.factor": 1,
     "transaction.state.log.min.isr": 1,
+    "share.coordinator.state.topic.num.partitions": 1,
+    "share.coordinator.state.topic.replication.factor": 1,
+    "share.coordinator.state.topic.min.isr": 1,
     "group.initial.rebalance.delay.ms": 0,
     "message.max.bytes": 2000,
 }
@@ -98,6 +101,25 @@ class StuckGroupTest(ProgressCase):
     def test_a_consumer_that_stops_fetching_is_stuck(self):
         self.assert_violates("hangs", "group-stuck", "no running instance has fetched")
 
+    def test_a_restarted_instance_is_responsible_for_its_group(self):
+        self.assert_violates("hangs-after-restart", "group-stuck", "no running instance",
+                             timeline=[KILL])
+
+    def test_a_kip_848_member_is_responsible_until_it_leaves(self):
+        self.assert_violates("kip-848-hangs", "group-stuck", "no running instance")
+        self.assert_passes("kip-848-leaves", "group-lag-remains")
+
+    def test_commits_that_keep_failing_are_reported(self):
+        self.assert_violates("commits-fail", "group-stuck", "commits keep failing")
+
+    def test_a_stall_without_any_commit_is_inconclusive(self):
+        self.assertEqual((self.run_client("hangs-without-commit"), self.violations), (2, {}))
+        self.assertIn("programs-not-tested", self.notices)
+
+    def test_a_deleted_topic_is_no_backlog(self):
+        step = {"at": "14s", "do": "delete-topic", "with": {"topic": "orders"}}
+        self.assertEqual((self.run_client("hangs", timeline=[step]), self.violations), (0, {}))
+
     def test_a_changelog_is_no_backlog(self):
         self.assert_passes("pauses-own-topic", policy="compact")
         self.assert_violates("pauses-own-topic", "group-stuck", "in state-0", policy="delete")
@@ -145,6 +167,10 @@ class RequestStormTest(ProgressCase):
     def test_a_sustained_storm_is_reported(self):
         self.assert_violates("storm", "request-storm", r"app\[0\] repeated Fetch", feed=False)
 
+    def test_share_fetches_are_a_storm_only_if_they_fail(self):
+        self.assert_violates("share-storm", "request-storm", "repeated ShareFetch", feed=False)
+        self.assert_passes_without_records("share-idle-polls", "share-groups-not-checked")
+
     def test_a_short_burst_is_a_notice(self):
         self.assert_passes_without_records("burst", "request-burst")
 
@@ -189,6 +215,9 @@ class NoticeTest(ProgressCase):
         self.assertIn("nothing-received", self.notices)
         self.assertEqual(self.run_client("only-large-write"), 2)
         self.assertIn("nothing-acknowledged", self.notices)
+
+    def test_acquired_records_count_as_received(self):
+        self.assertEqual(self.run_client("share"), 0, self.notices)
 
     def test_a_program_without_requests_is_inconclusive(self):
         self.assertEqual(self.run_client("silent"), 2)

@@ -93,6 +93,26 @@ class GroupsTest(VerdictCase):
             notices = named(self.finish(server)["notices"])
         self.assertIn("no longer the coordinator", notices["stale-committed-offset"]["what"])
 
+    def test_a_later_commit_replaces_that_of_an_open_transaction(self):
+        with Server(scenario()) as server:
+            client = Client(server)
+            client.commit(1)
+            producer = Transactional(client, "offsets")
+            producer.send_offset(7)
+            client.commit(3)
+            self.assertEqual((producer.end(False), client.committed()), (0, 3))
+            self.assert_exercised(self.finish(server), "committed-offset-monotonic")
+
+    def test_a_lost_commit_for_a_recreated_topic_gets_a_notice(self):
+        with Server(scenario(kafka="4.0")) as server:
+            client = Client(server, kafka="4.0")
+            client.delete_topic()
+            client.create_topic("orders")
+            client.commit(5)
+            server.step("power-loss", "brokers", {"powerLoss": "lose-unsynced"})
+            notices = named(self.finish(server)["notices"])
+        self.assertIn("topic was recreated", notices["stale-committed-offset"]["what"])
+
     def test_offsets_of_transactions_and_recreated_topics_are_checked(self):
         with Server(scenario()) as server:
             client = Client(server)

@@ -40,6 +40,13 @@ class WritesTest(VerdictCase):
             run = self.finish(server, sent=2, inLog=2)
         self.assertEqual(list(named(run["notices"])), ["not-checked"])
 
+    def test_a_retry_is_recognized_after_many_batches(self):
+        with Server(scenario()) as server:
+            client = Client(server)
+            for sequence in (*range(45), 40):
+                self.assertEqual(client.produce(record_batch([b"a"], (7, 0), sequence)), 0)
+            self.finish(server, sent=45, inLog=45)
+
     def test_probable_losses_and_duplicates_get_a_notice(self):
         with Server(scenario()) as server:
             client = Client(server)
