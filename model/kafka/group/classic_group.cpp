@@ -77,6 +77,8 @@ ClassicMember& ClassicGroup::replace_static(std::string const& instance, std::st
     mine.awaiting_join.reset();
     mine.awaiting_sync.reset();
     mine.last_commit = 0;  // Another process counts anew.
+    // The scheduled expiry check names the old ID, so the new ID needs its own.
+    mine.looked_at = Instant::never();
     if (leader_ == old_id)
         leader_ = new_id;
     if (pending_syncs.erase(old_id) != 0)

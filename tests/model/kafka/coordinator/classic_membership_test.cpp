@@ -107,6 +107,21 @@ TEST_CASE_FIXTURE(StaticGroup, "a static member keeps its old ID if the new one 
     CHECK(group().members().at(follower).protocols.size() == 2);
 }
 
+TEST_CASE_FIXTURE(StaticGroup, "the session of a restarted static member expires")
+{
+    stabilize();
+    pass(2_s);
+    join_static("b");
+    replicate();
+    pass(5_s);
+    CHECK(heartbeat(leader, 1) == Error::none);
+    pass(4900_ms);
+    CHECK(heartbeat(leader, 1) == Error::none);
+    pass(100_ms);
+    CHECK(heartbeat(leader, 1) == Error::rebalance_in_progress);
+    CHECK(group().static_member("b").empty());
+}
+
 TEST_CASE_FIXTURE(GroupBench, "a pending JoinGroup fails when its member is removed")
 {
     two_stable();
