@@ -62,6 +62,9 @@ void ClassicGroups::on_loaded(Entry& entry)
             at_.out.observe(GroupStateChanged{at_.self, id, group.generation(), group.state(),
                                               group.state(), group.members().size(),
                                               "it is read in the log"});
+        // KIP-389: the excess members can commit their offsets before they are rejected.
+        if (std::ssize(group.members()) > at_.config.group_max_size)
+            prepare_rebalance(entry, group, "it has more members than group.max.size");
     }
 }
 

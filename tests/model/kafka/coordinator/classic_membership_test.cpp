@@ -150,6 +150,16 @@ TEST_CASE_FIXTURE(GroupBench, "a full classic group admits the first members of 
     CHECK_FALSE(group().has_member(follower));
 }
 
+TEST_CASE_FIXTURE(GroupBench, "a loaded group rebalances if it exceeds group.max.size")
+{
+    std::string const leader = two_stable().first;
+    for (int const limit : {2, 1}) {
+        config.group_max_size = limit;
+        fail_over();
+        CHECK(heartbeat(leader, 1) == (limit == 2 ? Error::none : Error::rebalance_in_progress));
+    }
+}
+
 TEST_CASE_FIXTURE(GroupBench, "ListGroups reports that a partition is still loading")
 {
     CHECK(reply<ListGroupsResponse>(ask(ListGroupsRequest{})).error == Error::none);
