@@ -1,6 +1,7 @@
 #include "model/kafka/group/group_offsets.h"
 
 #include <algorithm>
+#include <set>
 #include <type_traits>
 
 #include <fmt/format.h>
@@ -445,9 +446,14 @@ void GroupOffsets::expire_of(Entry& in, Group const& group)
 
 void GroupOffsets::on_topic_deleted(Entry& in, std::string const& name)
 {
+    std::set<std::string> groups;
+    for (auto const& [group, committed] : in.shard.offsets.all())
+        groups.insert(group);
+    // A group may have offsets only in open transactions. Kafka deletes those too.
+    in.shard.for_each([&groups](Group const& group) { groups.insert(group.id()); });
     std::vector<CoordinatorRecord> records;
-    for (auto const& [group, all] : in.shard.offsets.all())
-        for (auto const& [partition, committed] : all)
+    for (std::string const& group : groups)
+        for (GroupPartition const& partition : in.shard.offsets.partitions_of(group))
             if (partition.topic == name)
                 records.push_back(offset_tombstone(group, name, partition.partition));
     if (!records.empty())

@@ -93,6 +93,17 @@ TEST_CASE_FIXTURE(Offsets, "deleting a group deletes the offsets of its open tra
     CHECK(offset_after_marker() == no_offset);
 }
 
+TEST_CASE("deleting a topic deletes its offsets in open transactions")
+{
+    for (auto const& [topic, offset] : {std::pair{"other", Offset{7}}, {"orders", no_offset}}) {
+        Offsets bench;
+        bench.commit_in_transaction();
+        bench.coordinator.on_topic_deleted(bench.at(), topic);
+        bench.carry_out();
+        CHECK(bench.offset_after_marker() == offset);
+    }
+}
+
 TEST_CASE_FIXTURE(Offsets, "a classic group that differs from its log is reported")
 {
     commit(GroupBench::two_stable().first, 1, 7);
