@@ -209,8 +209,6 @@ void ClassicGroup::begin_next_generation(Instant wall)
 Error ClassicGroup::validate_commit(Commit const& commit,
                                     ProtocolSwitches const& /*switches*/) const
 {
-    if (state_ == GroupState::dead)
-        return Error::coordinator_not_available;
     if (commit.generation < 0 && state_ == GroupState::empty)
         return Error::none;  // Somebody keeps only offsets here.
     if (commit.generation >= 0 || !commit.member.empty() || !commit.instance.empty()) {
@@ -231,8 +229,6 @@ Error ClassicGroup::validate_commit(Commit const& commit,
 // A group that is not of consumers may lose them only when nobody is in it.
 Error ClassicGroup::validate_offset_delete() const
 {
-    if (state_ == GroupState::dead)
-        return Error::group_id_not_found;
     return state_ == GroupState::empty || protocol_type_ == consumer_protocol_type
                ? Error::none
                : Error::non_empty_group;
@@ -240,9 +236,7 @@ Error ClassicGroup::validate_offset_delete() const
 
 Error ClassicGroup::validate_delete() const
 {
-    return state_ == GroupState::dead    ? Error::group_id_not_found
-           : state_ == GroupState::empty ? Error::none
-                                         : Error::non_empty_group;
+    return state_ == GroupState::empty ? Error::none : Error::non_empty_group;
 }
 
 std::int64_t* ClassicGroup::last_commit_of(std::string const& id)

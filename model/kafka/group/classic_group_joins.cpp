@@ -83,7 +83,7 @@ void ClassicGroups::join(RequestId request, JoinGroupRequest const& message)
     bool accepted = true;
     if (group.is(GroupState::preparing_rebalance))
         accepted = (member != nullptr && member->awaiting_join) || group.awaiting_join() < most;
-    else if (!group.is(GroupState::empty) && !group.is(GroupState::dead))
+    else if (!group.is(GroupState::empty))
         accepted = member != nullptr || group.members().size() < most;
     if (!accepted) {
         group.remove(message.member_id);
@@ -106,8 +106,6 @@ void ClassicGroups::join(RequestId request, JoinGroupRequest const& message)
 void ClassicGroups::join_new(Entry& entry, ClassicGroup& group, RequestId request,
                              JoinGroupRequest const& message)
 {
-    if (group.is(GroupState::dead))
-        return refuse_join(request, Error::coordinator_not_available);
     if (!group.supports(message.protocol_type, message.protocols)) {
         at_.out.note(words::JoinRefused{.group = group.id(),
                                         .member = message.client_id,
@@ -133,8 +131,6 @@ void ClassicGroups::join_known(Entry& entry, ClassicGroup& group, RequestId requ
                                JoinGroupRequest const& message)
 {
     std::string const& id = message.member_id;
-    if (group.is(GroupState::dead))
-        return refuse_join(request, Error::coordinator_not_available, id);
     if (!group.supports(message.protocol_type, message.protocols))
         return refuse_join(request, Error::inconsistent_group_protocol, id);
     if (group.is_pending(id) && !message.instance_id.empty())
@@ -310,8 +306,6 @@ void ClassicGroups::sync(RequestId request, SyncGroupRequest const& message)
     ClassicGroup* const group = entry->shard.find(message.group);
     if (group == nullptr || group->is(GroupState::empty))
         return refuse_sync(Error::unknown_member_id);
-    if (group->is(GroupState::dead))
-        return refuse_sync(Error::coordinator_not_available);
     if (Error const why = group->validate(message.member_id, message.instance_id);
         why != Error::none)
         return refuse_sync(why);
@@ -360,8 +354,6 @@ void ClassicGroups::heartbeat(RequestId request, HeartbeatRequest const& message
     ClassicGroup* const group = entry->shard.find(message.group);
     if (group == nullptr || group->is(GroupState::empty))
         response.error = Error::unknown_member_id;
-    else if (group->is(GroupState::dead))
-        response.error = Error::coordinator_not_available;
     else if (Error const why = group->validate(message.member_id, message.instance_id);
              why != Error::none)
         response.error = why;
@@ -395,9 +387,7 @@ void ClassicGroups::leave(RequestId request, LeaveGroupRequest const& message)
     }
     std::string id = message.member_id;
     Error why = Error::none;
-    if (group->is(GroupState::dead))
-        why = Error::coordinator_not_available;
-    else if (id.empty()) {
+    if (id.empty()) {
         id = group->static_member(message.instance_id);
         why = id.empty() ? Error::unknown_member_id : Error::none;
     } else if (!group->is_pending(id)) {

@@ -137,8 +137,6 @@ void ClassicGroups::complete_join(Entry& entry, ClassicGroup& group)
         group.remove(id);
     if (!gone.empty())
         at_.out.note(words::MembersGone{group.id(), clients, "not back in time for the rebalance"});
-    if (group.is(GroupState::dead))
-        return;
     if (!group.elect_joined_leader() && !group.members().empty()) {
         // Only static members are left, and none of them has come. Time must advance even if
         // their rebalance timeouts are zero.
