@@ -116,7 +116,7 @@ bool incident_concerns(Incident const& incident, check::Violation const& violati
     bool const is_precursor = invariant != laws.end() && !invariant->precursor_of.empty();
     if (!lists_name(incident.invariants, is_precursor ? invariant->precursor_of : violation.name))
         return false;
-    if (!incident.group.empty())
+    if (!incident.group.empty() && !incident.partition)
         return true;
     if (!incident.partition)  // A coordinator's failure loses only records of transactions.
         return !lists_name("lost-write unseen", violation.name) ||

@@ -52,7 +52,8 @@ void GroupIncidents::find_late_commit(sim::Instant time, OffsetCommitted const& 
                                      highest.offset.value),
              .time = time,
              .invariants = std::string{broken_by_stale_offset},
-             .partition = commit.partition});
+             .partition = commit.partition,
+             .group = commit.group});
     }
 }
 

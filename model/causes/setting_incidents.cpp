@@ -71,6 +71,7 @@ void SettingIncidents::on_reset(sim::Instant time, OffsetReset const& reset)
         !pipeline_inputs_.contains({group_of_client_[reset.client], reset.partition}))
         return;
     incident.invariants = "lost-processing";
+    incident.group = group_of_client_[reset.client];
     incident.until = sim::Instant::never();
     evidence_.blame_setting("__consumer_offsets", incident);
     evidence_.incidents.push_back(std::move(incident));

@@ -28,6 +28,7 @@ TEST_CASE("a late commit at a new coordinator explains a lower offset until it i
                                     change == "same coordinator" ? 0 : 1);
                       commit_offset(run, change == "repaired" ? 10 : 9, 3, 1);
                       run.wait();
+                      CHECK(run.causes("committed-offset-monotonic", {.group = "audit"}) == "");
                       CHECK(run.causes("committed-offset-monotonic", billing, refunds) == "");
                       return run.causes("committed-offset-monotonic", billing);
                   });
