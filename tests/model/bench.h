@@ -96,6 +96,8 @@ struct Bench {
             case sim::WishKind::rename:
             case sim::WishKind::read:
             case sim::WishKind::load:
+            case sim::WishKind::mute:
+            case sim::WishKind::watch_clients:
             case sim::WishKind::park:
             case sim::WishKind::unpark:
             case sim::WishKind::unpark_request:

@@ -5,10 +5,9 @@
 #include <utility>
 
 #include "model/check/history.h"
+#include "tests/model/orders_partition.h"
 
 namespace odradek::kafka::test {
-
-inline constexpr TopicPartition orders_0{TopicId{1}, 0};
 
 inline Names shop_names()
 {

@@ -19,6 +19,7 @@
 #include "model/kafka/replica/replica_manager.h"
 #include "sim/disk/disk.h"
 #include "sim/random/chance.h"
+#include "tests/model/orders_partition.h"
 
 namespace odradek::kafka::test {
 
@@ -26,7 +27,6 @@ constexpr Duration milliseconds(std::int64_t n) { return {n * 1'000'000}; }
 constexpr Duration seconds(std::int64_t n) { return milliseconds(n * 1000); }
 
 inline constexpr TopicId orders{1};
-inline constexpr TopicPartition orders_0{orders, 0};
 
 inline BrokerConfig broker_config()
 {
@@ -250,7 +250,7 @@ public:
         return produce(acks, {{orders_0, batch(spec)}}, timeout);
     }
     // Under transaction.version 2: the leader adds the partition itself.
-    RequestId produce_in_transaction(std::string id, sim::Ref<RecordBatch> sent)
+    RequestId produce_in_transaction(std::string id, sim::Ref<RecordBatch> records)
     {
         RequestId const request = next_request();
         ProduceRequest message;
@@ -258,7 +258,7 @@ public:
         message.timeout = seconds(30);
         message.transactional_id.value = std::move(id);
         message.adds_partitions.value = true;
-        message.partitions = {{orders_0, std::move(sent)}};
+        message.partitions = {{orders_0, std::move(records)}};
         manager.on_produce(env, request, message, NoLeaders{}, out);
         carry_out();
         return request;
@@ -533,6 +533,8 @@ private:
                 bytes_read += wish.extents;
                 break;
             case sim::WishKind::load:
+            case sim::WishKind::mute:
+            case sim::WishKind::watch_clients:
             case sim::WishKind::park:
             case sim::WishKind::unpark:
             case sim::WishKind::unpark_request:
