@@ -301,6 +301,10 @@ void ClassicGroups::sync(RequestId request, SyncGroupRequest const& message)
 {
     auto const [entry, error] = find(message.group);
     auto const refuse_sync = [&](Error why) { at_.out.reply(request, SyncGroupResponse{why, {}}); };
+    // The state of the rebalance is lost, so the legacy coordinator makes the member rejoin.
+    if (error == Error::coordinator_load_in_progress &&
+        has_legacy_coordinator(at_.version, at_.config))
+        return refuse_sync(Error::rebalance_in_progress);
     if (entry == nullptr)
         return refuse_sync(error);
     ClassicGroup* const group = entry->shard.find(message.group);

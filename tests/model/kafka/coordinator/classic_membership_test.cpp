@@ -160,6 +160,17 @@ TEST_CASE_FIXTURE(GroupBench, "a loaded group rebalances if it exceeds group.max
     }
 }
 
+TEST_CASE_FIXTURE(GroupBench, "a loading legacy coordinator rejects SyncGroup with a rebalance")
+{
+    coordinator.on_resignation(at(), 0);
+    coordinator.on_election(at(), 0, Epoch{4});
+    SyncGroupRequest const request{.group = "g"};
+    CHECK(reply<SyncGroupResponse>(ask(request)).error == Error::coordinator_load_in_progress);
+    release = KafkaVersion{3, 9};
+    config = resolve_broker_config(release, {});
+    CHECK(reply<SyncGroupResponse>(ask(request)).error == Error::rebalance_in_progress);
+}
+
 TEST_CASE_FIXTURE(GroupBench, "ListGroups reports that a partition is still loading")
 {
     CHECK(reply<ListGroupsResponse>(ask(ListGroupsRequest{})).error == Error::none);

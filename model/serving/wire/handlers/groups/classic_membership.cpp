@@ -117,9 +117,6 @@ void handle(Call& call, SyncGroupRequest const& request)
                                  .version = {call.version()}};
     call.ask(std::move(sync), [&request](Call& resumed, kafka::SyncGroupResponse const& result) {
         SyncGroupResponse response{.error_code = result.error};
-        if (result.error == Error::coordinator_load_in_progress &&
-            groups::uses_legacy_coordinator(resumed))
-            response.error_code = Error::rebalance_in_progress;
         if (result.error == Error::none) {
             response.protocol_type = request.protocol_type;
             response.protocol_name = request.protocol_name;
