@@ -151,8 +151,9 @@ std::string GroupShard::difference(std::vector<BatchRef> const& log) const
                     key.topic, key.partition, committed.is.offset.value);
         }
     for (auto const& [group, known] : offsets.all())
-        if (replayed.offsets.of(group) == nullptr)
-            return fmt::format("group {} has committed offsets that are not in the log", group);
+        for (auto const& [key, committed] : known)
+            if (replayed.offsets.find(group, key) == nullptr)
+                return fmt::format("group {} has committed offsets that are not in the log", group);
     for (auto const& [id, group] : replayed.groups) {
         auto const in_memory = groups.find(id);
         if (in_memory == groups.end())

@@ -115,6 +115,10 @@ TEST_CASE_FIXTURE(Offsets, "a classic group that differs from its log is reporte
     {
         memory.offsets.apply("g", {"orders", 0}, {Offset{8}}, 9, no_producer);
     }
+    SUBCASE("additional offset")
+    {
+        memory.offsets.apply("g", {"orders", 1}, {Offset{8}}, 9, no_producer);
+    }
     SUBCASE("unwritten offset") { log.pop_back(); }
     SUBCASE("unwritten generation") { log.erase(log.end() - 2); }
     SUBCASE("missing group") { memory.groups.clear(); }
