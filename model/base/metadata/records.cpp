@@ -43,14 +43,6 @@ KeyAndValue MetadataRecords::record(std::int32_t place) const
     return bytes_of(records[static_cast<std::size_t>(place)]);
 }
 
-std::string MetadataRecords::text() const
-{
-    std::string text;
-    for (MetadataRecord const& record : records)
-        text += to_string(record) + "\n";
-    return text;
-}
-
 BatchRef make_metadata_batch(std::vector<MetadataRecord> records, sim::Instant timestamp)
 {
     auto* batch = new RecordBatch;

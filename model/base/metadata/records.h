@@ -337,7 +337,6 @@ public:
     mutable sim::Ref<sim::Shared> applied;
 
     std::uint64_t size() const override;
-    std::string text() const override;  // One record a line.
     KeyAndValue record(std::int32_t place) const override;
 };
 

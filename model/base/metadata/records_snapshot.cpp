@@ -17,7 +17,6 @@ public:
             bytes += record_bytes_of(records_[i], static_cast<std::int32_t>(i));
         return bytes;
     }
-    std::string text() const override { return "control records\n"; }
     KeyAndValue record(std::int32_t place) const override
     {
         return records_[static_cast<std::size_t>(place)];

@@ -38,7 +38,6 @@ public:
     ~ExternalRecords() override;
 
     std::uint64_t size() const override { return uncompressed_bytes; }
-    std::string text() const override { return "records from an external client"; }
     std::optional<std::string> key_at(std::int32_t place) const
     {
         return keys ? keys->key(place) : std::nullopt;

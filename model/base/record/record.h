@@ -33,7 +33,6 @@ struct KeyAndValue {
 class BatchContents : public sim::Shared {
 public:
     virtual std::uint64_t size() const = 0;  // Bytes behind the header of a batch that has all.
-    virtual std::string text() const = 0;    // For the story and for dumps.
     virtual KeyAndValue record(std::int32_t offset_delta) const;
     virtual std::vector<RecordHeader> headers(std::int32_t /*offset_delta*/) const { return {}; }
     // The same without making bytes of the value, for the cleaner.

@@ -1,7 +1,5 @@
 #include "model/base/record_bytes/control_record.h"
 
-#include <fmt/format.h>
-
 #include "model/base/record_bytes/big_endian.h"
 #include "model/base/record_bytes/byte_reader.h"
 
@@ -56,12 +54,6 @@ std::optional<ControlType> control_type_of(std::string_view key)
 std::uint64_t EndTransactionMarker::size() const
 {
     return record_bytes(0, 0, key_bytes, marker_value_bytes);
-}
-
-std::string EndTransactionMarker::text() const
-{
-    return fmt::format("{} coordinator epoch {}\n", committed_ ? "COMMIT" : "ABORT",
-                       coordinator_epoch_);
 }
 
 KeyAndValue EndTransactionMarker::record(std::int32_t) const

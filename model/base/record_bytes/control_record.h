@@ -38,7 +38,6 @@ public:
     std::int32_t coordinator_epoch() const { return coordinator_epoch_; }
 
     std::uint64_t size() const override;
-    std::string text() const override;
     KeyAndValue record(std::int32_t place) const override;
 
 private:

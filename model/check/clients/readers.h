@@ -44,7 +44,6 @@ public:
         auto const entry = numbers_.find(name);
         return entry == numbers_.end() ? nullptr : &readers_[entry->second].state;
     }
-    bool empty() const { return readers_.empty(); }
 
     // Calls visit(ReaderName const&, State&) in the order of names.
     template <class Visit>

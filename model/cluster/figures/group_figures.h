@@ -34,7 +34,6 @@ public:
     // The committed offset of each partition for which the group has one.
     std::map<TopicPartition, std::int64_t> committed_offsets(std::string const& group) const;
 
-    bool empty() const { return groups_.empty(); }
     // As of now: what is not over counts up to here.
     std::vector<GroupResult> results(sim::Instant now) const;
 

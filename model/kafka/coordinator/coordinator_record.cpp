@@ -17,14 +17,6 @@ CoordinatorRecords::CoordinatorRecords(std::vector<CoordinatorRecord> list,
     }
 }
 
-std::string CoordinatorRecords::text() const
-{
-    std::string text;
-    for (CoordinatorRecord const& record : records)
-        text += record.name + ": " + (record.value ? record.value->text() : "tombstone") + "\n";
-    return text;
-}
-
 KeyAndValue CoordinatorRecords::record(std::int32_t offset_delta) const
 {
     CoordinatorRecord const& one = records[static_cast<std::size_t>(offset_delta)];

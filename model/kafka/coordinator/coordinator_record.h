@@ -17,7 +17,6 @@ namespace odradek::kafka {
 class CoordinatorValue : public sim::Shared {
 public:
     virtual std::string bytes() const = 0;
-    virtual std::string text() const = 0;  // For the story and for dumps.
 };
 
 struct CoordinatorRecord {
@@ -33,7 +32,6 @@ public:
     std::vector<CoordinatorRecord> records;
 
     std::uint64_t size() const override { return size_; }
-    std::string text() const override;  // One record a line.
     KeyAndValue record(std::int32_t offset_delta) const override;
     std::optional<std::string> key(std::int32_t offset_delta) const override;
     bool tombstone(std::int32_t offset_delta) const override;

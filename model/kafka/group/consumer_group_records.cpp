@@ -2,9 +2,6 @@
 
 #include <utility>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "model/base/protocol/topic_uuid.h"
 #include "model/base/record_bytes/byte_reader.h"
 #include "model/base/record_bytes/flexible_fields.h"
@@ -151,31 +148,6 @@ void put_tagged(std::string& bytes, AssignmentEpoch const& is)
 }
 void put_tagged(std::string& bytes, auto const&) { put_no_tagged_fields(bytes); }
 
-// -- Values in words.
-std::string text_of(GroupEpoch const& is) { return fmt::format("group epoch {}", is.epoch); }
-std::string text_of(AssignmentEpoch const& is)
-{
-    return fmt::format("assignment epoch {}", is.epoch);
-}
-std::string text_of(GroupTopics const& is) { return fmt::format("{} topics", is.topics.size()); }
-std::string text_of(Target const& is)
-{
-    return fmt::format("target assignment of {} partitions", is.partitions.size());
-}
-std::string text_of(MemberProgress const& is)
-{
-    return fmt::format("epoch {}, {} partitions assigned, {} pending revocation", is.epoch,
-                       is.assigned.size(), is.revoking.size());
-}
-std::string text_of(Subscription const& is)
-{
-    return fmt::format("subscribes to {}", fmt::join(is.wants.topics, ", "));
-}
-std::string text_of(ResolvedRegex const& is)
-{
-    return fmt::format("matches {} topics", is.topics.size());
-}
-
 template <class Is>
 class ValueOf final : public CoordinatorValue {
 public:
@@ -190,7 +162,6 @@ public:
         put_tagged(bytes, is);
         return bytes;
     }
-    std::string text() const override { return text_of(is); }
 };
 
 template <class Is>

@@ -1,7 +1,5 @@
 #include "model/kafka/group/group_records.h"
 
-#include <fmt/format.h>
-
 #include "model/base/messages/groups/join_group.h"
 #include "model/base/record_bytes/big_endian.h"
 #include "model/base/record_bytes/flexible_fields.h"
@@ -139,11 +137,6 @@ std::string OffsetCommitValue::bytes() const
     return bytes;
 }
 
-std::string OffsetCommitValue::text() const
-{
-    return fmt::format("offset {}, leader epoch {}", is.offset.value, is.leader_epoch.value);
-}
-
 std::string GroupMetadataValue::bytes() const
 {
     std::string bytes;
@@ -172,12 +165,6 @@ std::string GroupMetadataValue::bytes() const
             put_content(bytes, assignment_bytes(member.assignment, names, assignment_version));
     }
     return bytes;
-}
-
-std::string GroupMetadataValue::text() const
-{
-    return fmt::format("generation {}, {} members, assignor {}", is.generation, is.members.size(),
-                       is.protocol.empty() ? "-" : is.protocol);
 }
 
 CoordinatorRecord offset_record(std::string const& group, std::string const& topic,

@@ -42,7 +42,6 @@ public:
     OffsetAndMetadata is;
 
     std::string bytes() const override;
-    std::string text() const override;
 
 private:
     bool flexible_;
@@ -60,7 +59,6 @@ public:
     TopicNames names;  // Of what is assigned.
 
     std::string bytes() const override;
-    std::string text() const override;
 };
 
 inline constexpr std::int16_t consumer_protocol_version = 3;

@@ -1,7 +1,5 @@
 #include "model/kafka/metadata/image_snapshot.h"
 
-#include <fmt/format.h>
-
 #include "model/base/metadata/records_bytes.h"
 #include "model/kafka/metadata/image_records.h"
 
@@ -78,19 +76,6 @@ Offset ImageSnapshot::write_snapshot(Offset base, Epoch epoch, sim::Instant time
     SnapshotBatches batches(base, epoch, timestamp, bytes);
     visit_records(image_, batches);
     return batches.end_batch();
-}
-
-std::string ImageSnapshot::text() const
-{
-    std::string text;
-    for (BrokerRegistration const& broker : image_.brokers())
-        text += sim::print(broker) + "\n";
-    for (TopicView const& topic : image_.topics()) {
-        text += fmt::format("topic {} {}\n", topic.id().value, topic.name());
-        for (std::int32_t i = 0; i < topic.partition_count(); ++i)
-            text += fmt::format("partition {} {}\n", i, sim::print(topic.partition(i)));
-    }
-    return text;
 }
 
 }  // namespace odradek::kafka

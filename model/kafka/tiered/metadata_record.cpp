@@ -1,7 +1,5 @@
 #include "model/kafka/tiered/metadata_record.h"
 
-#include <fmt/format.h>
-
 #include "model/base/protocol/topic_uuid.h"
 #include "model/base/record/record_size.h"
 #include "model/base/record_bytes/flexible_fields.h"
@@ -76,16 +74,6 @@ std::uint64_t MetadataRecords::size() const
         bytes += record_bytes(offset_delta++, 0, -1,
                               static_cast<std::int32_t>(serialize(record).size()));
     return bytes;
-}
-
-std::string MetadataRecords::text() const
-{
-    std::string all;
-    for (MetadataRecord const& record : records)
-        all += fmt::format("{}{} {}-{} {}..{}", all.empty() ? "" : ", ", state_name(record.state),
-                           record.topic, record.segment->partition.partition,
-                           record.segment->from.value, record.segment->to.value - 1);
-    return all;
 }
 
 }  // namespace odradek::kafka::tiered

@@ -26,7 +26,6 @@ class MetadataRecords final : public BatchContents {
 public:
     explicit MetadataRecords(std::vector<MetadataRecord> all) : records(std::move(all)) {}
     std::uint64_t size() const override;
-    std::string text() const override;
     KeyAndValue record(std::int32_t offset_delta) const override;
 
     std::vector<MetadataRecord> records;

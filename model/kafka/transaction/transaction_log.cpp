@@ -107,16 +107,6 @@ std::string TransactionLogValue::bytes() const
     return bytes + tagged;
 }
 
-std::string TransactionLogValue::text() const
-{
-    std::string list;
-    for (TopicPartition const partition : is.partitions)
-        list += fmt::format("{}{}-{}", list.empty() ? "" : ",", name_of(partition.topic),
-                            partition.partition);
-    return fmt::format("{} producer {} epoch {} partitions [{}]", to_string(is.state),
-                       is.producer_id.value, is.producer_epoch, list);
-}
-
 std::string transaction_log_key(std::string const& transactional_id)
 {
     std::string key;

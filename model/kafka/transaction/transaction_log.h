@@ -30,7 +30,6 @@ public:
     std::vector<std::pair<TopicId, std::string>> names;
 
     std::string bytes() const override;
-    std::string text() const override;
 
 private:
     std::string name_of(TopicId topic) const;

@@ -17,7 +17,6 @@ public:
     BatchRef to_batch(sim::Instant timestamp) const;
 
     std::uint64_t size() const override { return bytes_; }
-    std::string text() const override { return "dead letters of a share group"; }
     KeyAndValue record(std::int32_t offset_delta) const override;
     std::vector<RecordHeader> headers(std::int32_t offset_delta) const override;
 

@@ -1,6 +1,4 @@
 // The serialization and replay of a share group's records.
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "model/base/protocol/topic_uuid.h"
 #include "model/base/record_bytes/field_readers.h"
@@ -75,33 +73,6 @@ struct GroupValueWriter {
     }
 };
 
-std::string group_value_text(PartitionIds const& fields)
-{
-    return fmt::format("target assignment of {} partitions", fields.size());
-}
-std::string group_value_text(ShareGroup::Subscription const& fields)
-{
-    return fmt::format("subscribes to {}", fmt::join(fields.topics, ", "));
-}
-std::string group_value_text(ShareGroup::Metadata const& fields)
-{
-    return fmt::format("share group epoch {}", fields.epoch);
-}
-std::string group_value_text(ShareGroup::TargetMetadata const& fields)
-{
-    return fmt::format("assignment epoch {}", fields.epoch);
-}
-std::string group_value_text(ShareGroup::CurrentAssignment const& fields)
-{
-    return fmt::format("epoch {}, {} partitions assigned", fields.epoch, fields.partitions.size());
-}
-std::string group_value_text(ShareGroup::StatePartitions const& fields)
-{
-    return fmt::format("{} partitions initializing, {} initialized, {} topics being deleted",
-                       fields.initializing.size(), fields.initialized.size(),
-                       fields.deleting.size());
-}
-
 template <class Fields>
 class ShareGroupValue final : public CoordinatorValue {
 public:
@@ -116,7 +87,6 @@ public:
         writer.tagged.write_to(writer.bytes);
         return writer.bytes;
     }
-    std::string text() const override { return group_value_text(fields); }
 };
 
 struct GroupRecordList {

@@ -4,7 +4,6 @@
 
 #include "model/base/record_bytes/field_readers.h"
 #include "model/base/record_bytes/flexible_fields.h"
-#include "model/base/words/share/coordinator.h"
 
 namespace odradek::kafka::share {
 
@@ -44,10 +43,6 @@ public:
                 0, [&](FieldWriter& field) { field.int32(record.state.delivery_complete_count); });
         tagged.write_to(bytes);
         return bytes;
-    }
-    std::string text() const override
-    {
-        return (record.is_snapshot ? "snapshot: " : "update: ") + words::text_of(record.state);
     }
 };
 

@@ -23,7 +23,6 @@ struct Number final : CoordinatorValue {
     std::int64_t is;
 
     std::string bytes() const override { return std::to_string(is); }
-    std::string text() const override { return bytes(); }
 };
 
 using Counts = std::map<std::string, std::int64_t>;

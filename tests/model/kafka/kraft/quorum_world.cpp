@@ -27,7 +27,6 @@ public:
     explicit Count(std::int64_t count) : value(count) {}
     std::int64_t value;
     std::uint64_t size() const override { return 200; }
-    std::string text() const override { return std::to_string(value); }
 };
 
 }  // namespace

@@ -228,7 +228,6 @@ public:
     explicit Number(int value) : is(value) {}
     int is;
     std::string bytes() const override { return std::to_string(is); }
-    std::string text() const override { return std::to_string(is); }
 };
 
 // A record for each name; 0 is a tombstone.

@@ -18,7 +18,6 @@ class ForeignRecord final : public kafka::BatchContents {
 public:
     explicit ForeignRecord(kafka::KeyAndValue bytes) : bytes_(std::move(bytes)) {}
     std::uint64_t size() const override;
-    std::string text() const override { return "a record"; }
     kafka::KeyAndValue record(std::int32_t) const override { return bytes_; }
 
 private:

@@ -29,7 +29,6 @@ public:
             bytes += kafka::record_bytes_of(records_[i], static_cast<std::int32_t>(i));
         return bytes;
     }
-    std::string text() const override { return "control records\n"; }
     KeyAndValue record(std::int32_t index) const override
     {
         return records_.at(static_cast<std::size_t>(index));
