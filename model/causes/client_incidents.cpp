@@ -1,6 +1,7 @@
 #include "model/causes/incidents.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -62,6 +63,16 @@ void ClientIncidents::track_groups(check::Fact const& fact)
     }
 }
 
+void ClientIncidents::add_for_transactional_id(std::string const& id, Incident incident)
+{
+    // Requests do not show which consumer feeds an external producer.
+    if (!names_.has_external_clients())
+        incident.affects = [id](HitLog const& links, check::Violation const& violation) {
+            return links.transactions_affect(id, violation);
+        };
+    evidence_.incidents.push_back(std::move(incident));
+}
+
 void ClientIncidents::on_state(sim::Instant time, TransactionStateChanged const& change)
 {
     Transaction& transaction = transactions_[change.transactional_id];
@@ -73,7 +84,8 @@ void ClientIncidents::on_state(sim::Instant time, TransactionStateChanged const&
         change.producer_epoch == transaction.state.producer_epoch) {
         transaction.keeps_epoch = true;
         if (transaction.commit_requested != commits)
-            evidence_.incidents.push_back(
+            add_for_transactional_id(
+                change.transactional_id,
                 {named_cause("late-end-without-epochs"),
                  fmt::format("broker-{} {} a transaction of {} at {}, which its application had "
                              "not requested",
@@ -99,7 +111,8 @@ void ClientIncidents::on_append(sim::Instant time, RecordsAppended const& append
     else if (transaction.unmarked.erase(append.partition) != 0 && transaction.keeps_epoch &&
              !transaction.commit_requested && transaction.state.to == TransactionState::ongoing &&
              transaction.state.producer_epoch == batch.producer_epoch)
-        evidence_.incidents.push_back(
+        add_for_transactional_id(
+            id->second,
             {named_cause("late-end-without-epochs"),
              fmt::format(
                  "a marker ended a transaction of {} in {} at {}, while it was still ongoing",
@@ -115,7 +128,8 @@ void ClientIncidents::see(LocatedHit const& hit)
     else if (hit.bug == "marker-skipped-without-metadata" &&
              !deleted_.contains(subject.partition->topic) &&
              transactions_[subject.transactional_id].unmarked.contains(*subject.partition))
-        evidence_.incidents.push_back(
+        add_for_transactional_id(
+            subject.transactional_id,
             {named_cause(hit.bug),
              fmt::format("the coordinator of {} skipped the marker for {} at {}, although the "
                          "partition existed",

@@ -186,7 +186,8 @@ std::vector<ExplainedCases> Detection::explain(LocatedViolation const& found) co
     for (check::Violation const& one : found.cases) {
         std::vector<Incident const*> matching;
         for (Incident const* incident : candidates)
-            if (incident_explains(*incident, found.violation.name, one))
+            if (incident_explains(*incident, found.violation.name, one) &&
+                (!incident->affects || incident->affects(evidence.hits, one)))
                 matching.push_back(incident);
         if (matching.empty())
             matching.push_back(nullptr);

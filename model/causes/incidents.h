@@ -2,6 +2,7 @@
 // watch a replay of a failed run, so a passing run pays nothing for them.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -35,6 +36,8 @@ struct Incident {
     // If set, only violations with this reason are explained.
     std::optional<check::ViolationReason> reason{};
     Offset first_lost{0};  // Lost records below this offset are not explained.
+    // If set, only the violations that it accepts are explained. It is called after the run.
+    std::function<bool(HitLog const&, check::Violation const&)> affects{};
 };
 
 // The findings of all detectors.
@@ -95,6 +98,7 @@ private:
     struct Partition {
         std::map<BrokerId, Replica> replicas;
         std::map<std::uint32_t, Writer> writers;
+        std::map<ProducerId, std::uint32_t> client_of_producer;  // Only simulated clients.
         PartitionChanged state;
         // The number of possible leaders at the last partition change: the previous ISR plus ELR,
         // or the new ISR if that is larger.
@@ -171,6 +175,7 @@ private:
     };
 
     bool uses_deleted_topic(Scenario const& scenario, std::string const& pipeline) const;
+    void add_for_transactional_id(std::string const& id, Incident incident);
     void track_groups(check::Fact const& fact);
     void on_state(sim::Instant time, TransactionStateChanged const& change);
     void on_append(sim::Instant time, RecordsAppended const& append);

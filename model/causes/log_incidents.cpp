@@ -102,6 +102,8 @@ void LogIncidents::on_append(RecordsAppended const& append)
     if (!append.as_leader || !batch.from_producer())
         return;
     replica.led_to[batch.client] = replica.end;
+    if (!names_.is_external(batch.client))
+        partition.client_of_producer[batch.producer_id] = batch.client;
     Writer& writer = partition.writers[batch.client];
     if (writer.appended == 0 && batch.producer_id == no_producer)
         evidence_.incidents.push_back(
@@ -395,6 +397,9 @@ void LogIncidents::on_refusal(BatchRefused const& refusal)
          .invariants = "duplicate nonmonotonic-send",
          .partition = refusal.partition,
          .suspects = "bump-waits-for-earlier producer-begins-at-zero"});
+    auto const& clients = partitions_[refusal.partition].client_of_producer;
+    if (auto const client = clients.find(refusal.producer_id); client != clients.end())
+        evidence_.incidents.back().client = client->second;
 }
 
 // A loss in an internal topic also affects the groups or transactions that are stored there.

@@ -45,10 +45,11 @@ void ShareDetector::explain_pending(std::uint32_t client, Consumer const& consum
     for (auto const& [range, broker] : consumer.pending) {
         if (unfenced_at_[broker] <= consumer.metadata_at)
             continue;
-        Incident& added = add(
-            range.first, "share-acknowledgement-awaits-broker", "share-acknowledgement-completes",
-            fmt::format("the metadata of {} was older than the return of broker-{}",
-                        names_.client(client), broker.value));
+        Incident& added =
+            add({consumer.group, range.first}, "share-acknowledgement-awaits-broker",
+                "share-acknowledgement-completes",
+                fmt::format("the metadata of {} was older than the return of broker-{}",
+                            names_.client(client), broker.value));
         added.until = sim::Instant::never();
         added.suspects = "share-unsent-acknowledgements-fail";
     }

@@ -36,7 +36,7 @@ void ShareDetector::finish()
     for (auto& [key, partition] : partitions_)
         if (partition.compacted.contains(partition.start))
             add_lasting(
-                key.partition, "share-compaction-blocks-start", "share-group-drains",
+                key, "share-compaction-blocks-start", "share-group-drains",
                 fmt::format("group {} still started at offset {}, which compaction had removed",
                             key.group, partition.start.value));
     for (auto const& [client, consumer] : consumers_)
@@ -46,23 +46,25 @@ void ShareDetector::finish()
             explain_pending(client, consumer);
 }
 
-Incident& ShareDetector::add(TopicPartition id, std::string_view cause, char const* invariants,
-                             std::string const& evidence)
+Incident& ShareDetector::add(SharePartitionKey const& key, std::string_view cause,
+                             char const* invariants, std::string const& evidence)
 {
-    record_hit(cause, {id});
-    return evidence_.incidents.emplace_back(Incident{
-        .cause = named_cause(cause),
-        .evidence = fmt::format("in {} at {}, {}", names_.partition(id), to_string(now_), evidence),
-        .time = now_,
-        .invariants = invariants,
-        .partition = id,
-        .until = now_});
+    record_hit(cause, {key.partition, key.group});
+    return evidence_.incidents.emplace_back(
+        Incident{.cause = named_cause(cause),
+                 .evidence = fmt::format("in {} at {}, {}", names_.partition(key.partition),
+                                         to_string(now_), evidence),
+                 .time = now_,
+                 .invariants = invariants,
+                 .partition = key.partition,
+                 .group = key.group,
+                 .until = now_});
 }
 
-void ShareDetector::add_lasting(TopicPartition id, std::string_view cause, char const* invariants,
-                                std::string const& evidence)
+void ShareDetector::add_lasting(SharePartitionKey const& key, std::string_view cause,
+                                char const* invariants, std::string const& evidence)
 {
-    add(id, cause, invariants, evidence).until = sim::Instant::never();
+    add(key, cause, invariants, evidence).until = sim::Instant::never();
 }
 
 void ShareDetector::on_change(SharePartitionChanged const& change)
@@ -76,7 +78,7 @@ void ShareDetector::on_change(SharePartitionChanged const& change)
         partition.log_start = change.start_offset;
     if (change.change == ShareChange::start_moved && change.start_offset < partition.log_start &&
         change.start_offset == change.end_offset)
-        add(change.partition, "share-start-survives-clearing", "share-start-offset",
+        add({change.group, change.partition}, "share-start-survives-clearing", "share-start-offset",
             fmt::format("broker-{} cleared its tracked records below the log start offset {}",
                         change.broker.value, partition.log_start.value));
     if (change.leader_epoch < partition.leader_epoch || change.change == ShareChange::unloaded)
@@ -101,7 +103,7 @@ void ShareDetector::on_load(SharePartitionChanged const& load, Partition& partit
     partition.deleted_since_load = false;
     if (load.offset == no_offset && partition.start != no_offset &&
         load.start_offset > partition.start)
-        add(load.partition, "share-start-persisted", "share-record-skipped",
+        add({load.group, load.partition}, "share-start-persisted", "share-record-skipped",
             fmt::format("broker-{} found no stored start offset and chose {}, although the group "
                         "had started at {}",
                         load.broker.value, load.start_offset.value, partition.start.value));
@@ -116,7 +118,7 @@ void ShareDetector::on_last_attempt(SharePartitionChanged const& change, Partiti
                                     });
     if (range == change.ranges.end() || change.change == ShareChange::loaded)
         return;
-    add(change.partition,
+    add({change.group, change.partition},
         partition.filter_failed ? "share-aborted-batch-spans-start"
                                 : "share-attempts-without-delivery",
         "share-record-skipped",
@@ -129,7 +131,8 @@ void ShareDetector::on_archived(SharePartitionChanged const& change)
     if (!change.has_dead_letter_topic || change.error == Error::none)
         return;
     if (change.change == ShareChange::dead_lettered || change.change == ShareChange::rolled_back)
-        add(change.partition, "share-dead-letters-retried", "share-dead-letter-written",
+        add({change.group, change.partition}, "share-dead-letters-retried",
+            "share-dead-letter-written",
             fmt::format("the write to {} failed with {}",
                         change.change == ShareChange::dead_lettered ? "the dead-letter topic"
                                                                     : "the share coordinator",
@@ -142,7 +145,7 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
     if (stored.kind == ShareStateStored::Kind::initialized)
         partition.deletion_overtaken = partition.deletion_requested;
     if (stored.kind == ShareStateStored::Kind::deleted && partition.deletion_overtaken) {
-        add_lasting(stored.partition, "share-late-deletion", "share-group-drains",
+        add_lasting({stored.group, stored.partition}, "share-late-deletion", "share-group-drains",
                     fmt::format("broker-{} deleted a state that was initialized after the request",
                                 stored.broker.value));
     }
@@ -150,7 +153,7 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
     if (stored.kind == ShareStateStored::Kind::written &&
         std::exchange(partition.deleted_since_load, false)) {
         add_lasting(
-            stored.partition, "share-deleted-group-overwrites",
+            {stored.group, stored.partition}, "share-deleted-group-overwrites",
             "share-state-epoch share-record-skipped",
             fmt::format("broker-{} applied a write although no leader had loaded the new state",
                         stored.broker.value));
@@ -159,7 +162,8 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
     if (last && stored.kind == ShareStateStored::Kind::written &&
         stored.state.start < last->state.start &&
         !scenario_.protocol.share_stored_start_never_falls)
-        add(stored.partition, "share-stored-start-never-falls", "share-start-offset",
+        add({stored.group, stored.partition}, "share-stored-start-never-falls",
+            "share-start-offset",
             fmt::format("broker-{} applied a write with the old start offset {}",
                         stored.broker.value, stored.state.start.value));
     if (last)
@@ -172,7 +176,7 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
         last->record_offset == last->initialized_at)
         return;
     add_lasting(
-        stored.partition, "share-initialization-idempotent",
+        {stored.group, stored.partition}, "share-initialization-idempotent",
         "share-start-offset share-delivery-count share-acknowledged-final share-record-skipped",
         fmt::format("broker-{} initialized the state again with state epoch {}",
                     stored.broker.value, stored.state.state_epoch));
@@ -183,7 +187,8 @@ void ShareDetector::explain_retried_initialization(ShareStateStored const& last,
 {
     if (stored.initialized_at > last.initialized_at && last.record_offset == last.initialized_at &&
         last.state.start == Offset{0} && stored.state.start == no_offset)
-        add(stored.partition, "share-initialization-changes-start", "share-start-offset",
+        add({stored.group, stored.partition}, "share-initialization-changes-start",
+            "share-start-offset",
             fmt::format("broker-{} initialized an unused state again with state epoch {}",
                         stored.broker.value, stored.state.state_epoch));
 }
@@ -195,8 +200,7 @@ void ShareDetector::on_election(BecameLeader const& leader)
             leader.log_end >= partition.end)
             continue;
         add_lasting(
-            leader.partition, "share-truncation-resets-start",
-            "share-record-skipped share-group-drains",
+            key, "share-truncation-resets-start", "share-record-skipped share-group-drains",
             fmt::format(
                 "broker-{} became leader with log end offset {}, after group {} had reached {}",
                 leader.broker.value, leader.log_end.value, key.group, partition.end.value));

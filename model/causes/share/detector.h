@@ -63,9 +63,9 @@ private:
                                         ShareStateStored const& stored);
     void on_election(BecameLeader const& leader);
     // Adds an incident that explains only a violation in the same instant.
-    Incident& add(TopicPartition id, std::string_view cause, char const* invariants,
+    Incident& add(SharePartitionKey const& key, std::string_view cause, char const* invariants,
                   std::string const& evidence);
-    void add_lasting(TopicPartition id, std::string_view cause, char const* invariants,
+    void add_lasting(SharePartitionKey const& key, std::string_view cause, char const* invariants,
                      std::string const& evidence);
 
     Names const& names_;

@@ -100,11 +100,13 @@ void FencingLaws::on_takeover(Fact const& fact, TransactionalProducerReady const
         return;
     verdicts.violated(
         law("fenced-for-a-reason"),
-        violation_at(fact, {},
-                     fmt::format("{0} and {1} keep fencing each other: {0} has failed and taken "
-                                 "the transactional id {2} back {3} times",
-                                 names.client(ready.client), names.client(held->second.client),
-                                 ready.transactional_id, takeovers_[ready.client])));
+        concerning({.client = ready.client},
+                   violation_at(
+                       fact, {},
+                       fmt::format("{0} and {1} keep fencing each other: {0} has failed and taken "
+                                   "the transactional id {2} back {3} times",
+                                   names.client(ready.client), names.client(held->second.client),
+                                   ready.transactional_id, takeovers_[ready.client]))));
 }
 
 void FencingLaws::on_leader(BecameLeader const& leader)
@@ -196,13 +198,15 @@ void FencingLaws::on_ended(Fact const& fact, TransactionEnded const& ended, Name
         return;
     verdicts.violated(
         law("fenced-for-a-reason"),
-        violation_at(fact, {},
-                     fmt::format("{} failed with the fatal error {}, but no other producer "
-                                 "requested its transactional id {} and no coordinator fenced it",
-                                 names.client(ended.client), to_string(ended.error), id->second),
-                     {{{fact.time, fact.event},
-                       fmt::format("transaction {} of {} ends with {}", ended.number,
-                                   names.client(ended.client), to_string(ended.error))}}));
+        concerning({.client = ended.client},
+                   violation_at(
+                       fact, {},
+                       fmt::format("{} failed with the fatal error {}, but no other producer "
+                                   "requested its transactional id {} and no coordinator fenced it",
+                                   names.client(ended.client), to_string(ended.error), id->second),
+                       {{{fact.time, fact.event},
+                         fmt::format("transaction {} of {} ends with {}", ended.number,
+                                     names.client(ended.client), to_string(ended.error))}})));
 }
 
 // By who has aborted it, or who came after.
@@ -222,17 +226,19 @@ void FencingLaws::on_end_refused(Fact const& fact, EndRefused const& refused, Na
                     refused.producer_id.value, refused.producer_epoch);
     verdicts.violated(
         law("fenced-is-told"),
-        violation_at(
-            fact, {},
-            fmt::format("{} asked broker-{} to end a transaction of {} that the coordinator had "
-                        "already aborted, and received {} instead of a fencing error",
-                        who, refused.broker.value, refused.transactional_id,
-                        to_string(refused.error)),
-            {{*held->second.fenced, fmt::format("the coordinator of {} aborts its transaction",
-                                                refused.transactional_id)},
-             {{fact.time, fact.event},
-              fmt::format("broker-{} rejects the EndTxn request from {} with {}",
-                          refused.broker.value, who, to_string(refused.error))}}));
+        concerning(
+            {.client = held->second.client},
+            violation_at(
+                fact, {},
+                fmt::format(
+                    "{} asked broker-{} to end a transaction of {} that the coordinator had "
+                    "already aborted, and received {} instead of a fencing error",
+                    who, refused.broker.value, refused.transactional_id, to_string(refused.error)),
+                {{*held->second.fenced, fmt::format("the coordinator of {} aborts its transaction",
+                                                    refused.transactional_id)},
+                 {{fact.time, fact.event},
+                  fmt::format("broker-{} rejects the EndTxn request from {} with {}",
+                              refused.broker.value, who, to_string(refused.error))}})));
 }
 
 // A leader that has a marker of a later epoch knows that the batch's producer is fenced.

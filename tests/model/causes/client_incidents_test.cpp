@@ -85,6 +85,36 @@ TEST_CASE("a skipped marker counts only if the partition still needs it")
                   });
 }
 
+TEST_CASE_FIXTURE(Replay, "a wrong marker explains another topic only if a client links the two")
+{
+    see(TopicCreated{offsets_log.topic, "__consumer_offsets"});
+    see(TransactionalProducerReady{0, "tx"});
+    see(TransactionalProducerReady{1, "other"});
+    see(RecordsConsumed{1, refunds});
+    begin_transaction(*this);
+    enter(*this, TransactionState::prepare_abort);
+    hit("marker-skipped-without-metadata", {orders, "", "tx"});
+    std::string const both = "late-end-without-epochs marker-skipped-without-metadata";
+    CHECK(causes("unseen", {.client = 1}) == both);
+    CHECK(causes("hanging-transaction", {}, offsets_log) == both);
+    CHECK(causes("fenced-is-told", {.client = 0}, {}) == "late-end-without-epochs");
+    CHECK(causes("fenced-is-told", {.client = 1}, {}) == "");
+    CHECK(causes("lost-processing", billing, refunds) == "");
+
+    SUBCASE("its own input") { see(RecordsConsumed{0, refunds}); }
+    SUBCASE("the input of its group")
+    {
+        join_billing();
+        see(PartitionsAssigned{1, "billing"});
+    }
+    SUBCASE("the input of another pipeline with the same output")
+    {
+        see(RecordsSent{1, orders, sim::share<RecordBatch>(records(0, 1))});
+        CHECK(causes("txn-atomic", {}, refunds) == "");
+    }
+    CHECK(causes("lost-processing", billing, refunds) == both);
+}
+
 TEST_CASE("retried commits for a deleted topic are a bug only in the classic auto-commit")
 {
     for (auto const& [protocol, commit, cause] : {

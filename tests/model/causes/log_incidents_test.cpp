@@ -189,7 +189,8 @@ TEST_CASE("a restart explains a rejected sequence until five batches are known a
             run.see(BatchRefused{b1, orders, producer, 0,
                                  change == "other error" ? Error::invalid_producer_epoch
                                                          : Error::out_of_order_sequence_number});
-            return run.causes("duplicate");
+            CHECK(run.causes("duplicate", {.client = 1}) == "");
+            return run.causes("duplicate", {.client = 0});
         });
 }
 

@@ -28,6 +28,23 @@ TEST_CASE("a coordinator is blamed only if it loads nothing from a failed log di
             });
 }
 
+TEST_CASE_FIXTURE(Replay, "a failed log explains only the groups and transactional IDs in it")
+{
+    // The Java hashes of "a" and "b" are 97 and 98, so "b" is in partition 0 of 2.
+    see(TransactionalProducerReady{0, "a"});
+    see(TransactionalProducerReady{1, "b"});
+    for (TopicPartition const log : {offsets_log, transaction_log}) {
+        see(TopicCreated{log.topic, names.topic(log.topic), 2});
+        see(LogDirectoryFailed{b1, "/a", {log}});
+        see(CoordinatorLoaded{b1, log, Epoch{1}, 0});
+    }
+    CHECK(causes("double-processing", {.group = "a", .client = 1}) == "");
+    CHECK(causes("double-processing", {.group = "b", .client = 0}) ==
+          "coordinator-loads-failed-log");
+    CHECK(causes("fenced-for-a-reason", {.client = 0}, {}) == "");
+    CHECK(causes("fenced-for-a-reason", {.client = 1}, {}) == "coordinator-loads-failed-log");
+}
+
 TEST_CASE("an empty ZooKeeper leader is blamed only if the ensemble had data")
 {
     check_pattern("zookeeper-data-lost", {"first start", "snapshot"},

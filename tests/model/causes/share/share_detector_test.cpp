@@ -46,8 +46,10 @@ struct Replay {
         std::string found;
         for (explain::Incident const& incident : evidence.incidents)
             if (lists_name(incident.invariants, invariant) && incident.partition == orders_0 &&
-                now + delay <= incident.until)
+                now + delay <= incident.until) {
+                CHECK(incident.group == "g");  // Without a group, it would explain every group.
                 found += incident.cause->name;
+            }
         return found;
     }
 
