@@ -90,6 +90,14 @@ if profile != 'none' and cxx.get_id() == 'clang'
 endif
 add_project_link_arguments(profile_args, language: 'cpp')
 
+if get_option('branch_coverage')
+  # Relocated counters are mapped to a file, so workers that end with _exit() are counted too.
+  add_project_arguments('-fprofile-instr-generate', '-fcoverage-mapping',
+    '-fprofile-list=' + meson.current_source_dir() / 'tests/coverage/sources.txt',
+    '-mllvm', '-runtime-counter-relocation', language: 'cpp')
+  add_project_link_arguments('-fprofile-instr-generate', language: 'cpp')
+endif
+
 # As a subproject, build only the library and its header, optimized regardless of the parent's
 # settings, and without debug information to save build time.
 as_library = meson.is_subproject()

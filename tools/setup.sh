@@ -65,6 +65,8 @@ page  cmd:npm                npm                 npm                 npm        
 browser cmd:chromium         chromium            chromium            chromium        chromium      chromium               -
 clang cmd:clang++                clang               clang               clang           clang         clang                  -
 sanitizers runtime:address       libclang-rt-dev     compiler-rt         compiler-rt     compiler-rt   -                      -
+coverage counts:clang++          libclang-rt-dev     compiler-rt         compiler-rt     compiler-rt   -                      -
+coverage cmd:llvm-cov            llvm                llvm                llvm            llvm          llvm                   -
 optimize cmd:clang++-19          clang-19            -                   -               -             -                      -
 optimize cmd:ld.lld-19           lld-19              -                   -               -             -                      -
 optimize cmd:llvm-profdata-19    llvm-19             -                   -               -             -                      -

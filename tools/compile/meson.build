@@ -79,6 +79,7 @@ endforeach
 # Meson precompiles a header for each target, so all units with the same flags share one target.
 cold_level = as_library or profile != 'none' ? '1' : 'g'
 cold_level = optimization == '3' ? cold_level : optimization
+cold_level = get_option('branch_coverage') ? '0' : cold_level
 cold_optimization = 'optimization=' + cold_level
 level_of = {}
 sources_at = {cold_level: as_library ? [] : main_source}
