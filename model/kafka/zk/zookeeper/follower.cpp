@@ -89,6 +89,7 @@ void Follower::on_message(Env const& env, Replica& replica, Message const& messa
         synchronize(env, replica, *history, out);
     else if (auto const* const up_to_date = get_if<UpToDate>(&message)) {
         phase_ = Phase::following;
+        watch_leader(env, out);  // syncLimit replaces initLimit (Learner.syncWithLeader).
         commit(env, replica, up_to_date->zxid, out);
         replica.serves = true;
         out.note(kafka::words::EnsembleFollowed{peer().node, epoch_});

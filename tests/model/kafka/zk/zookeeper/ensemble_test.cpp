@@ -65,6 +65,18 @@ TEST_CASE("ensemble: sessions, znodes and watches outlive the leader")
     });
 }
 
+TEST_CASE("ensemble: a follower that has just synchronized leaves a silent leader after syncLimit")
+{
+    EnsembleWorld world({.servers = 3});
+    until_led(world);
+    world.run_for(2_s);
+    int const follower = (world.leader() + 1) % 3;
+    world.engine.pause(world.server_node(world.leader()));
+    auto const has_left = [&] { return !world.server(follower).serves(); };
+    CHECK_FALSE(world.within(8_s, has_left));  // syncLimit is 10 s, and initLimit 20 s.
+    CHECK(world.within(3_s, has_left));
+}
+
 TEST_CASE("ensemble: without a majority nothing is answered, and no session is over")
 {
     EnsembleWorld world({.servers = 3, .clients = 1});
