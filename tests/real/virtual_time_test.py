@@ -2,6 +2,7 @@
 
 import json
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -146,6 +147,27 @@ class Faults(RealCase):
         _, figures = self.run_real(1, timeline=[drop, pause], workloads=workloads)
         self.assertEqual(figures["violated", "duplicate"], 1)
         self.assertGreater(figures["shop", "latency max"], 1e9)
+
+
+class Steps(RealCase):
+    def test_a_server_rolls_back_to_its_initial_release(self):
+        restart = {"do": "clean-restart", "target": "broker:1"}
+        file = self.write(run={"kafka": "3.9", "seed": 1, "duration": "40s"}, timeline=[
+            restart | {"at": "2s", "with": {"kafka": "4.4"}},
+            restart | {"at": "22s", "with": {"kafka": "3.9"}}])
+        self.call("run", file, "--real", "3.9.1", "--virtual-time", "--seeds", "1", "--out", "o",
+                  code=0)
+        logs = b"".join(path.read_bytes() for path in self.folder.glob("o/**/servers/**/*.log"))
+        self.assertEqual(re.findall(rb"Kafka version: (\d\.\d)", logs)[-1], b"3.9")
+        self.assertIn(b"Kafka version: 4.4", logs)
+
+    def test_a_new_processing_time_reaches_the_worker_thread(self):
+        billing = {"type": "consumer-group", "group": "g", "topics": ["orders"], "work": "paused",
+                   "commit": "sync", "processing": "1ms"}
+        slow = {"at": "3s", "do": "set-workload", "for": "5s",
+                "with": {"workload": "billing", "processing": "2s"}}
+        _, figures = self.run_real(0, workloads={"shop": SHOP, "billing": billing}, timeline=[slow])
+        self.assertGreater(figures["billing", "latency max"], 1.5e9)
 
 
 class ZooKeeper(RealCase):

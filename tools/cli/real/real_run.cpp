@@ -78,7 +78,7 @@ public:
         : scenario_(scenario),
           options_(std::move(options)),
           release_(kafka.release),
-          upgrade_releases_(RealProcesses::find_upgrade_releases(*scenario)),
+          upgrade_releases_(RealProcesses::find_upgrade_releases(*scenario, kafka)),
           process_roster_(scenario),
           host_(options_.virtual_time ? make_virtual_host(process_roster_, folder_.path())
                                       : std::make_unique<LocalHost>()),

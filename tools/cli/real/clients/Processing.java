@@ -3,23 +3,28 @@ package odradek;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 // The time an application takes to process a poll or a record.
 final class Processing {
     private final Draws draws;
-    private volatile JsonNode current;
+    private final AtomicReference<JsonNode> current;
 
     Processing(JsonNode command, Draws draws) {
+        this(new AtomicReference<>(command), draws);
+    }
+
+    private Processing(AtomicReference<JsonNode> current, Draws draws) {
+        this.current = current;
         this.draws = draws;
-        set(command);
     }
 
     // {"processing": a duration, "perRecord": true}
     void set(JsonNode settings) {
-        current = settings;
+        current.set(settings);
     }
 
-    // A copy with its own random source, for another thread.
+    // A copy for another thread. It has its own random source, but shares the settings.
     Processing copyForThread() {
         return new Processing(current, new Draws(draws.below(Long.MAX_VALUE)));
     }
@@ -31,7 +36,7 @@ final class Processing {
 
     // Splits a poll into the units that are processed in turn: single records, or the whole poll.
     List<List<PolledBatch>> units(List<PolledBatch> batches) {
-        if (!current.path("perRecord").asBoolean())
+        if (!current.get().path("perRecord").asBoolean())
             return List.of(batches);
         var units = new ArrayList<List<PolledBatch>>();
         for (PolledBatch batch : batches) {
@@ -51,7 +56,7 @@ final class Processing {
     }
 
     void workOn(List<PolledBatch> unit, Reading reading) throws InterruptedException {
-        if (!current.path("perRecord").asBoolean()
+        if (!current.get().path("perRecord").asBoolean()
             || unit.stream().anyMatch(batch -> !batch.records().isEmpty()))
             sleepOnce();
         for (PolledBatch batch : unit)
@@ -60,12 +65,12 @@ final class Processing {
 
     // Waits for the processing time, if it is configured for this unit: a record or a poll.
     void spend(boolean perRecord) throws InterruptedException {
-        if (current.path("perRecord").asBoolean() == perRecord)
+        if (current.get().path("perRecord").asBoolean() == perRecord)
             sleepOnce();
     }
 
     private void sleepOnce() throws InterruptedException {
-        long duration = draws.sample(current.path("processing"));
+        long duration = draws.sample(current.get().path("processing"));
         if (duration > 0)
             Clock.sleepUntil(Clock.now() + duration);
     }

@@ -14,13 +14,13 @@
 namespace odradek::cli {
 
 // Called before any server starts.
-RealProcesses::Releases RealProcesses::find_upgrade_releases(kafka::Scenario const& scenario)
+RealProcesses::Releases RealProcesses::find_upgrade_releases(kafka::Scenario const& scenario,
+                                                             KafkaHome const& initial)
 {
-    Releases releases;
+    Releases releases{{scenario.run.kafka, initial}};
     for (kafka::Step const& step : scenario.timeline) {
         auto const* restart = std::get_if<kafka::CleanRestartDetails>(&step.action.with);
-        if (restart == nullptr || !restart->kafka || *restart->kafka == scenario.run.kafka ||
-            releases.contains(*restart->kafka))
+        if (restart == nullptr || !restart->kafka || releases.contains(*restart->kafka))
             continue;
         KafkaHome const& other =
             releases.emplace(*restart->kafka, find_kafka_of(*restart->kafka)).first->second;

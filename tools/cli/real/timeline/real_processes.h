@@ -27,7 +27,9 @@ class RealProcesses final : public Actors {
 public:
     // The releases to which the scenario upgrades servers.
     using Releases = std::map<kafka::KafkaVersion, KafkaHome>;
-    static Releases find_upgrade_releases(kafka::Scenario const& scenario);
+    // Includes the `initial` release, to which a step can roll back.
+    static Releases find_upgrade_releases(kafka::Scenario const& scenario,
+                                          KafkaHome const& initial);
     RealProcesses(Servers& servers, Releases const& releases, Clients& clients,
                   RelayNetwork& relays, Journal& journal, RealClock const& clock);
 
