@@ -42,6 +42,7 @@ public:
 
     AvroType const& root() const { return *root_; }
     std::string const& text() const { return text_; }  // Compact, and without comments.
+    // A key that is equal for schemas whose texts differ only in layout.
     std::string const& identity() const { return identity_; }
 
 private:

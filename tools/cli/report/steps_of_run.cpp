@@ -308,13 +308,13 @@ void add_steps(Chronicle const& chronicle, std::vector<cli::Complaint> const& fa
                std::vector<FoundOut> const& found_out, ProcessesOverTime const& processes,
                RecordedRun& run)
 {
-    std::vector<std::vector<Number>> causes_by_step;
+    std::vector<std::vector<Number>> causes_by_failure;
     std::set<Number> needed;
     for (cli::Complaint const& failure : failures) {
-        if (causes_by_step.size() == max_report_findings)
+        if (causes_by_failure.size() == max_report_findings)
             break;
-        causes_by_step.push_back(causal_steps_of(chronicle, failure));
-        needed.insert(causes_by_step.back().begin(), causes_by_step.back().end());
+        causes_by_failure.push_back(causal_steps_of(chronicle, failure));
+        needed.insert(causes_by_failure.back().begin(), causes_by_failure.back().end());
     }
     std::map<std::uint64_t, Number> const by_event = steps_of_events(chronicle, found_out);
     for (auto const& [event, number] : by_event)
@@ -327,9 +327,9 @@ void add_steps(Chronicle const& chronicle, std::vector<cli::Complaint> const& fa
         if (elections.contains(run.steps.back().event))
             run.steps.back().weight = 3;
     }
-    for (std::size_t i = 0; i < causes_by_step.size(); ++i) {
+    for (std::size_t i = 0; i < causes_by_failure.size(); ++i) {
         RecordedFinding finding = finding_of(failures[i], record);
-        for (Number const number : causes_by_step[i])
+        for (Number const number : causes_by_failure[i])
             finding.steps.push_back(*selection.place_of(number));
         run.findings.push_back(std::move(finding));
     }

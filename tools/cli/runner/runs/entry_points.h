@@ -47,8 +47,10 @@ struct EntryPoints {
     decltype(&shrink_on_real_kafka) real_shrink;
     decltype(&real_confirmation_options) real_confirmation;  // Null in a build without --real.
     decltype(&run_real_exhibits) real_exhibits;
-    std::shared_ptr<kafka::Scenario const> (*recording)(kafka::Scenario const&, std::string const&,
-                                                        sim::Instant);
+    // with_recording(): returns a scenario that replays the real clients recorded in `folder`.
+    std::shared_ptr<kafka::Scenario const> (*recording)(kafka::Scenario const& scenario,
+                                                        std::string const& folder,
+                                                        sim::Instant settle_at);
     void (*compile_schemas)(kafka::Decoder&);  // Needs no require call first.
 };
 extern EntryPoints const entry_points;

@@ -36,6 +36,7 @@ export interface Table {
 export interface Lesson {
   title?: string;
   html?: string;
+  /** The URL to which the form posts the changed settings. */
   action?: string;
   settings?: Setting[];
   /** The scenarios that the reader can select. */
@@ -56,7 +57,9 @@ export interface Run {
   seed?: number | string;
   kafka?: string;
   end: Time;
+  /** When the faults end, and the tested programs get time to catch up. */
   draining?: Time;
+  /** The start of the final recovery, in which no fault is active. */
   settling?: Time;
   verdict: string;
   summary?: string[];
@@ -173,7 +176,9 @@ export interface Step {
   notes?: string[];
   /** The input that triggered the step. */
   input?: string;
+  /** The importance, from 0 (routine) to 3 (an action, a loss or a change of owner). */
   weight?: number;
+  /** The names of the partitions, groups or other subjects that the step concerns. */
   about?: string[];
   causes?: Place[];
 }
