@@ -13,7 +13,9 @@
 
 namespace odradek::tests::attribution_test {
 
-using namespace small_run;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::small_run;
 
 // It has no effect on these scenarios.
 std::string const injected_bug = "/protocol/member-id-required=off";

@@ -9,7 +9,9 @@
 
 namespace odradek::tests::client_incidents_test {
 
-using namespace replay;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::replay;
 
 void enter(Replay& run, TransactionState state, int producer_epoch = 0)
 {

@@ -7,7 +7,9 @@
 
 namespace odradek::tests::deletion_incidents_test {
 
-using namespace replay;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::replay;
 
 TEST_CASE("a fenced replica that missed a deletion explains returning records once it leads")
 {

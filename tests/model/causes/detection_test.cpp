@@ -9,7 +9,9 @@
 
 namespace odradek::tests::detection_test {
 
-using namespace small_run;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::small_run;
 
 TEST_CASE("an unreached final state has a case for each partition or group that misses it")
 {

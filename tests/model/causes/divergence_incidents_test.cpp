@@ -7,7 +7,9 @@
 
 namespace odradek::tests::divergence_incidents_test {
 
-using namespace replay;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::replay;
 
 // Broker 1 has the offsets 10 and 11 of epoch 0, which broker 2 reuses in epoch 1.
 void diverge(Replay& run, int committed = 11)

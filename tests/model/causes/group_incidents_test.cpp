@@ -7,7 +7,9 @@
 
 namespace odradek::tests::group_incidents_test {
 
-using namespace replay;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::replay;
 
 void commit_offset(Replay& run, int offset, int generation = 1, int coordinator_epoch = 0)
 {

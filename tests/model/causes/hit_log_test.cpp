@@ -7,7 +7,9 @@
 
 namespace odradek::tests::hit_log_test {
 
-using namespace replay;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::replay;
 
 TEST_CASE("a hit counts only on a subject that is related to the violation")
 {

@@ -10,7 +10,9 @@
 
 namespace odradek::tests::log_end_incidents_test {
 
-using namespace replay;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::replay;
 
 // The run ends with this leader, and with broker 1 running.
 void end_with(Replay& run, BrokerId leader, int log_end_of_b1)

@@ -9,7 +9,9 @@
 
 namespace odradek::tests::log_incidents_test {
 
-using namespace replay;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::replay;
 
 TEST_CASE("an unclean election explains a loss only if its winner lacks committed records")
 {

@@ -8,6 +8,7 @@ test_sources += files(
   'hit_log_test.cpp',
   'log_end_incidents_test.cpp',
   'log_incidents_test.cpp',
+  'replay.cpp',
   'server_state_incidents_test.cpp',
   'setting_incidents_test.cpp',
   'setting_search_test.cpp',

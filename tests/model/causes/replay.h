@@ -2,15 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <initializer_list>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
-
-#include <doctest/doctest.h>
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "model/base/observations/any.h"
 #include "model/causes/deletion_incidents.h"
@@ -20,10 +16,7 @@
 #include "model/causes/server_state_incidents.h"
 #include "model/causes/stale_coordinator.h"
 
-namespace odradek::tests::replay {
-
-using namespace kafka;
-using namespace kafka::explain;
+namespace odradek::kafka::explain::replay {
 
 inline constexpr TopicPartition orders{TopicId{1}, 0};
 inline constexpr TopicPartition refunds{TopicId{2}, 0};
@@ -84,15 +77,7 @@ struct Replay {
     }
 
     // The names of the causes, sorted and separated by spaces.
-    std::string causes_of(check::Violation const& violation) const
-    {
-        LocatedViolation const found{violation, {}, {violation}};
-        std::set<std::string> all;
-        for (ExplainedCases const& part : detection.explain(found))
-            if (part.has_pattern())
-                all.insert(part.incident->cause->name);
-        return fmt::format("{}", fmt::join(all, " "));
-    }
+    std::string causes_of(check::Violation const& violation) const;
     // The causes of a violation that occurs now.
     std::string causes(std::string const& invariant, check::Subject const& subject = {},
                        TopicPartition where = orders) const
@@ -175,17 +160,7 @@ struct Replay {
 
 // Calls `play(run, change)` without a change, and expects it to return `cause`. Then calls it with
 // each of the `near_misses`, which must have no cause.
-template <class Play>
 void check_pattern(std::string const& cause, std::initializer_list<std::string> near_misses,
-                   Play play)
-{
-    Replay unchanged;
-    CHECK(play(unchanged, std::string{}) == cause);
-    for (std::string const& change : near_misses) {
-        CAPTURE(change);
-        Replay run;
-        CHECK(play(run, change) == "");
-    }
-}
+                   std::function<std::string(Replay&, std::string const&)> const& play);
 
-}  // namespace odradek::tests::replay
+}  // namespace odradek::kafka::explain::replay

@@ -8,7 +8,9 @@
 
 namespace odradek::tests::server_state_incidents_test {
 
-using namespace replay;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::replay;
 
 TEST_CASE("a coordinator is blamed only if it loads nothing from a failed log directory")
 {

@@ -8,7 +8,9 @@
 
 namespace odradek::tests::setting_incidents_test {
 
-using namespace replay;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::replay;
 
 void reset_to(Replay& run, int offset,
               words::ResetReason reason = words::ResetReason::nothing_committed)

@@ -13,7 +13,9 @@
 
 namespace odradek::tests::setting_search_test {
 
-using namespace small_run;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::small_run;
 
 // Whether a run still has each of the two settings of search().
 struct Trial {

@@ -7,10 +7,7 @@
 #include "model/causes/detection.h"
 #include "tests/support/model_cluster.h"
 
-namespace odradek::tests::small_run {
-
-using namespace kafka;
-using namespace kafka::explain;
+namespace odradek::kafka::explain::small_run {
 
 // A producer writes to "orders" for a second. Each change is "/json/pointer=value".
 inline Scenario small_scenario(std::vector<std::string> changes = {})
@@ -26,4 +23,4 @@ inline Scenario small_scenario(std::vector<std::string> changes = {})
 
 inline bool not_interrupted() { return false; }
 
-}  // namespace odradek::tests::small_run
+}  // namespace odradek::kafka::explain::small_run

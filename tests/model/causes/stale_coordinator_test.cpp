@@ -7,7 +7,9 @@
 
 namespace odradek::tests::stale_coordinator_test {
 
-using namespace replay;
+using namespace kafka;
+using namespace kafka::explain;
+using namespace kafka::explain::replay;
 
 // The current coordinator has epoch 2.
 void enter(Replay& run, TransactionState state)

@@ -5,8 +5,8 @@
 #include <doctest/doctest.h>
 
 #include "model/check/history/operations.h"
+#include "tests/model/check/batches_and_counts.h"
 #include "tests/model/check/court.h"
-#include "tests/model/check/helpers.h"
 #include "tests/model/check/history/told.h"
 
 namespace odradek::tests::final_read_test {

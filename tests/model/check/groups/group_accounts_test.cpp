@@ -7,8 +7,8 @@
 #include <doctest/doctest.h>
 
 #include "model/base/observations/groups.h"
+#include "tests/model/check/batches_and_counts.h"
 #include "tests/model/check/court.h"
-#include "tests/model/check/helpers.h"
 
 namespace odradek::tests::group_accounts_test {
 

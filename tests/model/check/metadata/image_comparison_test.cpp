@@ -10,8 +10,8 @@
 #include "model/base/observations/zookeeper.h"
 #include "model/kafka/metadata/zk_data.h"
 #include "model/kafka/zk/zookeeper/data_tree.h"
+#include "tests/model/check/batches_and_counts.h"
 #include "tests/model/check/court.h"
-#include "tests/model/check/helpers.h"
 
 namespace odradek::tests::image_comparison_test {
 

@@ -7,8 +7,8 @@
 
 #include "model/base/observations/transactions.h"
 #include "model/check/records/partition_account.h"
+#include "tests/model/check/batches_and_counts.h"
 #include "tests/model/check/court.h"
-#include "tests/model/check/helpers.h"
 #include "tests/model/keyed_batch.h"
 
 namespace odradek::tests::removal_marker_test {

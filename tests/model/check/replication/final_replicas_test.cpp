@@ -3,8 +3,8 @@
 
 #include <doctest/doctest.h>
 
+#include "tests/model/check/batches_and_counts.h"
 #include "tests/model/check/court.h"
-#include "tests/model/check/helpers.h"
 
 namespace odradek::tests::final_replicas_test {
 

@@ -12,10 +12,9 @@
 #include "model/check/share/checker.h"
 #include "tests/model/check/facts.h"
 
-namespace odradek::tests::share_fixture {
+namespace odradek::kafka::share_fixture {
 
-using namespace kafka;
-using namespace sim::literals;
+using sim::literals::operator""_s;
 using kafka::test::orders_0;
 using View = share_check::Checker::View;
 using Client = ShareConsumerEvent::Kind;
@@ -43,8 +42,8 @@ inline Scenario group_with(ConfigMap const& config)
     return scenario;
 }
 
-struct Group {
-    explicit Group(View view = View::complete, ConfigMap const& config = {})
+struct ObservedGroup {
+    explicit ObservedGroup(View view = View::complete, ConfigMap const& config = {})
         : checker(group_with(config), view)
     {
         see(BecameLeader{broker, orders_0, Epoch{0}});
@@ -146,4 +145,4 @@ struct Group {
     Epoch batch_epoch{0};
 };
 
-}  // namespace odradek::tests::share_fixture
+}  // namespace odradek::kafka::share_fixture

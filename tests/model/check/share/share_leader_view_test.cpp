@@ -7,7 +7,9 @@
 
 namespace odradek::tests::share_leader_view_test {
 
-using namespace share_fixture;
+using namespace kafka;
+using namespace kafka::share_fixture;
+using namespace sim::literals;
 using enum RecordState;
 
 TEST_CASE("only the holder of a lock may acknowledge the records")
@@ -16,7 +18,7 @@ TEST_CASE("only the holder of a lock may acknowledge the records")
          {ShareChange::renewed, ShareChange::accepted, ShareChange::released})
         for (bool const same_member : {true, false})
             for (bool const expired : {true, false}) {
-                Group group;
+                ObservedGroup group;
                 group.acquire();
                 if (expired)
                     group.leader(ShareChange::lock_expired, first_four(available));
@@ -34,7 +36,7 @@ TEST_CASE("a group with a dead-letter topic archives no failed record directly")
          {ShareChange::rejected, ShareChange::released, ShareChange::lock_expired,
           ShareChange::rolled_back, ShareChange::gap, ShareChange::aborted})
         for (RecordState const state : {archiving, archived}) {
-            Group group;
+            ObservedGroup group;
             group.change.has_dead_letter_topic = true;
             group.acquire();
             group.leader(kind, first_four(state));
@@ -45,7 +47,7 @@ TEST_CASE("a group with a dead-letter topic archives no failed record directly")
         }
 }
 
-TEST_CASE_FIXTURE(Group, "the start offset passes only finished or deleted records")
+TEST_CASE_FIXTURE(ObservedGroup, "the start offset passes only finished or deleted records")
 {
     Counts expected;
     acquire();
@@ -70,7 +72,7 @@ TEST_CASE("the current share coordinator never reverts a stored delivery count o
                            {3, {}, false},
                            {4, {}, true},
                            {3, {}, true, 0}}) {
-        Group group;
+        ObservedGroup group;
         group.store(Stored::written, 0, first_four(acknowledged, 2));
         group.stored.coordinator_epoch = Epoch{row.coordinator_epoch};
         group.store(Stored::written, row.start, row.ranges);
@@ -82,7 +84,7 @@ TEST_CASE("the delivery limit does not excuse archiving records for a false reas
 {
     for (ShareChange const reason : {ShareChange::lock_expired, ShareChange::aborted,
                                      ShareChange::log_start, ShareChange::compacted}) {
-        Group group;
+        ObservedGroup group;
         group.change.delivery_limit = 1;
         group.acquire();
         group.client(Client::delivered);
@@ -95,7 +97,7 @@ TEST_CASE("the delivery limit does not excuse archiving records for a false reas
     }
 }
 
-TEST_CASE_FIXTURE(Group, "share-record-skipped is exercised once for each record")
+TEST_CASE_FIXTURE(ObservedGroup, "share-record-skipped is exercised once for each record")
 {
     finish();
     std::uint64_t exercised = 0;
@@ -108,7 +110,7 @@ TEST_CASE_FIXTURE(Group, "share-record-skipped is exercised once for each record
 TEST_CASE("undelivered records are lost if retention deletes them, but not if an operator does")
 {
     for (bool const retention : {true, false}) {
-        Group group;
+        ObservedGroup group;
         group.delete_before(4, retention ? LogStartReason::remote_retention
                                          : LogStartReason::client_record_deletion);
         group.move_start(4);
@@ -123,7 +125,7 @@ TEST_CASE("undelivered records are lost if retention deletes them, but not if an
 TEST_CASE("an acknowledgement is final for its records, and not for others that reuse the offsets")
 {
     for (int const epoch : {0, 1}) {
-        Group group;
+        ObservedGroup group;
         group.acquire();
         group.consume(Ack::accept);
         group.see(BecameLeader{broker, orders_0, Epoch{epoch}});
@@ -141,7 +143,7 @@ TEST_CASE("a deadlock of 10 s is a stall, even if the members leave or the backl
     for (sim::Duration const blocked : {9999_ms, 10_s})
         for (bool const leaves : {false, true})
             for (bool const deleted : {false, true}) {
-                Group group;
+                ObservedGroup group;
                 group.leader(ShareChange::window_full);
                 if (deleted)
                     group.delete_before(10);
@@ -158,7 +160,7 @@ TEST_CASE("a deadlock of 10 s is a stall, even if the members leave or the backl
             }
 }
 
-TEST_CASE_FIXTURE(Group, "a share group is not stalled by a partition without a leader")
+TEST_CASE_FIXTURE(ObservedGroup, "a share group is not stalled by a partition without a leader")
 {
     finish(60_s, no_broker);
     CHECK(violations().empty());
@@ -168,7 +170,7 @@ TEST_CASE_FIXTURE(Group, "a share group is not stalled by a partition without a 
 TEST_CASE("a member is still working after it renews its locks, unless the renewal fails")
 {
     for (Error const error : {Error::none, Error::invalid_record_state}) {
-        Group group;
+        ObservedGroup group;
         group.client(Client::delivered);
         group.client(Client::acknowledged, Ack::renew);
         group.client(Client::completed, Ack::renew, error);
@@ -178,7 +180,8 @@ TEST_CASE("a member is still working after it renews its locks, unless the renew
     }
 }
 
-TEST_CASE_FIXTURE(Group, "records before the start offset stay excluded after the state is deleted")
+TEST_CASE_FIXTURE(ObservedGroup,
+                  "records before the start offset stay excluded after the state is deleted")
 {
     see(ShareGroupEvent{
         .kind = ShareGroupEvent::Kind::resetting, .group = "g", .partitions = {orders_0}});
@@ -205,7 +208,7 @@ TEST_CASE_FIXTURE(Group, "records before the start offset stay excluded after th
     CHECK(fates() == expected);
 }
 
-TEST_CASE_FIXTURE(Group, "the leader alone determines the outcomes for external consumers")
+TEST_CASE_FIXTURE(ObservedGroup, "the leader alone determines the outcomes for external consumers")
 {
     share_check::LogHistory history;
     history.on_append(*log.batches.back());
@@ -234,7 +237,8 @@ TEST_CASE_FIXTURE(Group, "the leader alone determines the outcomes for external 
     CHECK(violations() == Counts{{"share-acknowledged-final", 4}});
 }
 
-TEST_CASE_FIXTURE(Group, "a group without members is not stalled by an idle member of another one")
+TEST_CASE_FIXTURE(ObservedGroup,
+                  "a group without members is not stalled by an idle member of another one")
 {
     change.group = "empty";
     leader(ShareChange::loaded);

@@ -8,7 +8,9 @@
 
 namespace odradek::tests::share_outside_view_test {
 
-using namespace share_fixture;
+using namespace kafka;
+using namespace kafka::share_fixture;
+using namespace sim::literals;
 
 TEST_CASE("a group that starts at the latest offset must receive records appended 2 s later")
 {
@@ -20,7 +22,7 @@ TEST_CASE("a group that starts at the latest offset must receive records appende
     for (Row const& row : {Row{true, 2001_ms, {{"before-start", 10}, {"skipped", 10}}},
                            {true, 2_s, {{"before-start", 20}}},
                            {false, 2001_ms, {{"before-start", 20}}}}) {
-        Group group(View::from_outside);
+        ObservedGroup group(View::from_outside);
         group.store(row.fetched ? Stored::read : Stored::initialized, -1);
         group.now = group.now + row.delay;
         group.append_ten();
@@ -33,7 +35,7 @@ TEST_CASE("a group that starts at the latest offset must receive records appende
 TEST_CASE("share.auto.offset.reset=earliest includes existing records, until it is removed")
 {
     for (bool const removed : {false, true}) {
-        Group group(View::from_outside, {{"share.auto.offset.reset", "earliest"}});
+        ObservedGroup group(View::from_outside, {{"share.auto.offset.reset", "earliest"}});
         if (removed)
             group.see(ConfigChanged{"group g", "share.auto.offset.reset", ""});
         group.store(Stored::read, -1);
@@ -60,7 +62,7 @@ TEST_CASE("the stored state decides the fate of records whose acknowledgement ha
                            {Ack::release, 4, 0, first_four(RecordState::archived, 5), "exhausted"},
                            {Ack::release, 5, 4, {}, "exhausted"},
                            {Ack::release, 1, 4, {}, "skipped"}}) {
-        Group group(View::from_outside);
+        ObservedGroup group(View::from_outside);
         group.delivery_count = row.delivery_count;
         group.client(Client::delivered);
         group.client(Client::acknowledged, row.type);
@@ -84,7 +86,7 @@ TEST_CASE("a consumer may receive an offset again after a release, or with anoth
     for (Row const& row : {Row{Ack::accept, 0, 0, {{"share-acknowledged-final", 4}}},
                            {Ack::accept, 1, 0, {}},
                            {Ack::release, 0, 4, {}}}) {
-        Group group(View::from_outside);
+        ObservedGroup group(View::from_outside);
         group.consume(row.type);
         group.batch_epoch = Epoch{row.epoch};
         group.client(Client::delivered);
@@ -110,7 +112,7 @@ TEST_CASE("the dead-letter topic must have a record for each rejected or exhaust
                            {Ack::accept, 0, 0},
                            {Ack::reject, 3, 0, "dlq.b"},
                            {Ack::reject, 3, 0, "dlq.a", 1_s}}) {
-        Group group(View::from_outside, {{key, "dlq.a"}});
+        ObservedGroup group(View::from_outside, {{key, "dlq.a"}});
         group.names.add_topic(TopicId{2}, "dlq.a");
         group.delivery_count = 5;
         group.consume(row.type);

@@ -7,8 +7,8 @@
 
 #include "model/base/observations/groups.h"
 #include "model/base/observations/transactions.h"
+#include "tests/model/check/batches_and_counts.h"
 #include "tests/model/check/court.h"
-#include "tests/model/check/helpers.h"
 
 namespace odradek::tests::final_logs_test {
 

@@ -10,8 +10,8 @@
 #include "model/base/observations/transactions.h"
 #include "model/base/record_bytes/control_record.h"
 #include "model/kafka/transaction/transaction_log.h"
+#include "tests/model/check/batches_and_counts.h"
 #include "tests/model/check/court.h"
-#include "tests/model/check/helpers.h"
 
 namespace odradek::tests::open_transactions_test {
 
