@@ -12,6 +12,7 @@ run   cmd:c++                    g++                 gcc-c++             gcc    
 run   cmd:meson                  meson               meson               meson           meson         meson                  meson
 run   cmd:ninja                  ninja-build         ninja-build         ninja           samurai       ninja                  ninja
 run   cmd:pkg-config             pkg-config          pkgconf-pkg-config  pkgconf         pkgconf       pkgconf-pkg-config     pkgconf
+run   cmd:dpkg-architecture      dpkg-dev            -                   -               -             -                      -
 run   hdr:fmt/format.h           libfmt-dev          fmt-devel           fmt             fmt-dev       fmt-devel              fmt
 run   hdr:CLI/CLI.hpp            libcli11-dev        cli11-devel         cli11           cli11-dev     cli11-devel            cli11
 run   hdr:nlohmann/json.hpp      nlohmann-json3-dev  json-devel          nlohmann-json   nlohmann-json nlohmann_json-devel    nlohmann-json
