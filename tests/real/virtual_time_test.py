@@ -163,11 +163,12 @@ class Steps(RealCase):
 
     def test_a_new_processing_time_reaches_the_worker_thread(self):
         billing = {"type": "consumer-group", "group": "g", "topics": ["orders"], "work": "paused",
-                   "commit": "sync", "processing": "1ms"}
+                   "commit": "sync", "processing": "1ms", "stop": "8s"}
         slow = {"at": "3s", "do": "set-workload", "for": "5s",
-                "with": {"workload": "billing", "processing": "2s"}}
+                "with": {"workload": "billing", "processing": "6s"}}
         _, figures = self.run_real(0, workloads={"shop": SHOP, "billing": billing}, timeline=[slow])
-        self.assertGreater(figures["billing", "latency max"], 1.5e9)
+        # About 20 records are sent before the step, and 70 before the consumer stops.
+        self.assertAlmostEqual(figures["billing", "records consumed"], 20, delta=10)
 
 
 class ZooKeeper(RealCase):
