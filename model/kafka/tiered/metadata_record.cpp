@@ -6,13 +6,6 @@
 
 namespace odradek::kafka::tiered {
 
-char const* state_name(RemoteSegmentState state)
-{
-    constexpr char const* names[] = {"COPY_SEGMENT_STARTED", "COPY_SEGMENT_FINISHED",
-                                     "DELETE_SEGMENT_STARTED", "DELETE_SEGMENT_FINISHED"};
-    return names[static_cast<std::size_t>(state)];
-}
-
 DirectoryId segment_uuid(RemoteSegmentId id)
 {
     return {sim::mix64(~id.value) >> 1, sim::mix64(id.value)};

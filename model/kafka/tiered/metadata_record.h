@@ -31,7 +31,6 @@ public:
     std::vector<MetadataRecord> records;
 };
 
-char const* state_name(RemoteSegmentState state);
 DirectoryId segment_uuid(RemoteSegmentId id);
 
 }  // namespace odradek::kafka::tiered
