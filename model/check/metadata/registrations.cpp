@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/base/catalog/law_table.h"
+#include "model/base/observations/quorum.h"
 #include "model/base/protocol/list_of_brokers.h"
 #include "sim/trace/describe.h"
 

@@ -7,6 +7,7 @@
 
 #include "model/base/catalog/law_table.h"
 #include "model/base/observations/clients.h"
+#include "model/base/observations/quorum.h"
 #include "model/base/protocol/list_of_brokers.h"
 #include "sim/trace/describe.h"
 

@@ -281,17 +281,17 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
     }
     if (readings.empty())
         return {};
-    struct Log {
+    struct FinalLog {
         check::OffsetRanges records;
         std::int64_t start{0};
         bool known{false};
     };
-    std::map<TopicPartition, Log> logs;
+    std::map<TopicPartition, FinalLog> logs;
     for (check::PartitionEnd const& partition : end.partitions)
         if (check::ReplicaEnd const* const leader =
                 end.replica(partition.partition, partition.leader);
             leader != nullptr && readers.contains(partition.partition)) {
-            Log& log = logs[partition.partition];
+            FinalLog& log = logs[partition.partition];
             log.known = true;
             log.start = leader->log_start.value;
             for (BatchRef const& batch : leader->batches.one_by_one())
@@ -303,7 +303,7 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
         auto const partition_readers = readers.find(id);
         if (partition_readers == readers.end())
             return;
-        Log const& log = logs[id];
+        FinalLog const& log = logs[id];
         for (std::size_t const number : partition_readers->second) {
             Reading& reading = readings[number];
             ReceiptResult& result = reading.result;

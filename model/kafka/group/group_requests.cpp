@@ -80,7 +80,7 @@ void GroupCoordinator::list(CoordinatorContext const& at, RequestId request) con
             break;
         }
         entry.shard.for_each(
-            [&response](Group const& group) { response.groups.push_back(group.listed()); });
+            [&response](Group const& each) { response.groups.push_back(each.listed()); });
         if (entry.shard.share)
             for (ListedGroup& listed : entry.shard.share->list())
                 response.groups.push_back(std::move(listed));
@@ -96,8 +96,8 @@ void GroupCoordinator::describe(CoordinatorContext const& at, RequestId request,
     response.group = message.group;
     response.error = error;
     if (known != nullptr)
-        if (ClassicGroup* const group = shard_of(*known).find(message.group))
-            response = group->describe();
+        if (ClassicGroup* const found = shard_of(*known).find(message.group))
+            response = found->describe();
     at.out.reply(request, std::move(response));
 }
 

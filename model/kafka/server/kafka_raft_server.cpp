@@ -6,6 +6,7 @@
 
 #include "model/base/messages/any.h"
 #include "model/base/process/owners.h"
+#include "model/base/words/broker.h"
 #include "model/base/words/connection.h"
 #include "model/kafka/metadata/image_snapshot.h"
 #include "model/kafka/metadata/supported_features.h"
