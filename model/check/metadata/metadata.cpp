@@ -49,17 +49,6 @@ std::string difference(std::string_view a, std::string_view b)
     return text;
 }
 
-std::vector<std::string> resources_other_than_topics(MetadataImage const& image)
-{
-    std::vector<std::string> resources = image.configured_quotas();
-    for (std::string const& group : image.configured_groups())
-        resources.push_back("group " + group);
-    resources.emplace_back("broker ");  // The cluster-wide defaults.
-    for (BrokerRegistration const& broker : image.brokers())
-        resources.push_back(fmt::format("broker {}", broker.id.value));
-    return resources;
-}
-
 std::string difference(MetadataImage const& a, MetadataImage const& b)
 {
     if (a.brokers() != b.brokers())
@@ -68,10 +57,12 @@ std::string difference(MetadataImage const& a, MetadataImage const& b)
         return "next producer id";
     if (a.features() != b.features())
         return "features";
+    if (a.zk_migration() != b.zk_migration())
+        return "ZooKeeper migration state";
     if (a.next_topic_id() != b.next_topic_id() || a.topics().size() != b.topics().size())
         return "topics";
     for (MetadataImage const* image : {&a, &b})
-        for (std::string const& resource : resources_other_than_topics(*image))
+        for (std::string const& resource : image->configured_resources())
             if (a.configs(resource) != b.configs(resource))
                 return "configuration of " + resource;
     for (TopicView const& topic : a.topics()) {
@@ -79,8 +70,6 @@ std::string difference(MetadataImage const& a, MetadataImage const& b)
         if (!other || other->name() != topic.name() ||
             other->partition_count() != topic.partition_count())
             return "topic " + topic.name();
-        if (a.topic_configs(topic.name()) != b.topic_configs(topic.name()))
-            return "configuration of " + topic.name();
         for (std::int32_t i = 0; i < topic.partition_count(); ++i)
             if (&topic.partition(i) != &other->partition(i) &&
                 topic.partition(i) != other->partition(i))

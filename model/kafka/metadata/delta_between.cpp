@@ -55,20 +55,11 @@ MetadataDelta MetadataDelta::between(MetadataImage const& before, MetadataImage 
     for (TopicView const& topic : before.topics())
         if (!after.topic(topic.id()))
             delta.topics_deleted.push_back(topic.id());
-    std::set<std::string> resources{"broker "};
-    for (BrokerId const broker : brokers)
-        resources.insert("broker " + std::to_string(broker.value));
-    for (BrokerRegistration const& broker : after.brokers())
-        resources.insert("broker " + std::to_string(broker.id.value));
     for (MetadataImage const* image : {&before, &after})
-        for (std::string const& group : image->configured_groups())
-            resources.insert("group " + group);
-    for (MetadataImage const* image : {&before, &after})
-        for (std::string const& entity : image->configured_quotas())
-            resources.insert(entity);
-    for (std::string const& resource : resources)
-        if (before.configs(resource) != after.configs(resource))
-            configs.insert(resource);
+        for (std::string const& resource : image->configured_resources())
+            if (!resource.starts_with("topic ") &&
+                before.configs(resource) != after.configs(resource))
+                configs.insert(resource);
     delta.configs.assign(configs.begin(), configs.end());
     return delta;
 }

@@ -223,14 +223,22 @@ ConfigMap const& MetadataImage::topic_configs(std::string_view topic) const
     return configs(topic_resource(topic));
 }
 
+std::vector<std::string> MetadataImage::configured_resources(std::string_view prefix) const
+{
+    std::vector<std::string> resources;
+    if (state_)
+        state_->configs.for_each_with_prefix(prefix, [&](std::string const& resource, auto const&) {
+            resources.push_back(resource);
+        });
+    return resources;
+}
+
 std::vector<std::string> MetadataImage::configured_groups() const
 {
     static constexpr std::string_view prefix = "group ";
-    std::vector<std::string> groups;
-    if (state_)
-        state_->configs.for_each_with_prefix(prefix, [&](std::string const& resource, auto const&) {
-            groups.push_back(resource.substr(prefix.size()));
-        });
+    std::vector<std::string> groups = configured_resources(prefix);
+    for (std::string& group : groups)
+        group.erase(0, prefix.size());
     return groups;
 }
 

@@ -178,6 +178,8 @@ public:
     // Dynamic configuration of a resource ("topic orders", "group billing"); empty if it has none.
     ConfigMap const& configs(std::string const& resource) const;
     ConfigMap const& topic_configs(std::string_view topic) const;
+    // The resources with this prefix that have a configuration, in alphabetical order.
+    std::vector<std::string> configured_resources(std::string_view prefix = {}) const;
     // Groups that have one, by name; whether there are such groups only their coordinators know.
     std::vector<std::string> configured_groups() const;
     // Users and client ids that have quotas, as resources

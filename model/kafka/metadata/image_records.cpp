@@ -63,9 +63,8 @@ void visit_records(MetadataImage const& image, RecordVisitor& visitor)
         for (std::int32_t i = 0; i < topic.partition_count(); ++i)
             visitor.visit(record_of({topic.id(), i}, topic.partition(i)));
     }
-    visit_configs(image, "broker ", visitor);  // The cluster-wide default.
-    for (BrokerRegistration const& broker : image.brokers())
-        visit_configs(image, "broker " + std::to_string(broker.id.value), visitor);
+    for (std::string const& broker : image.configured_resources("broker "))
+        visit_configs(image, broker, visitor);
     for (TopicView const& topic : topics)
         visit_configs(image, "topic " + topic.name(), visitor);
     for (std::string const& group : image.configured_groups())

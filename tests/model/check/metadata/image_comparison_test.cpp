@@ -47,10 +47,12 @@ TEST_CASE("metadata-image-agree names the part in which two images differ")
     };
     for (Row const& row : {
              Row{FeatureLevelRecord{"group.version", 1}, "features"},
+             Row{ZkMigrationStateRecord{ZkMigrationState::migration}, "ZooKeeper migration state"},
              Row{TopicRecord{"refunds", refunds.topic}, "topics"},
              Row{RemoveTopicRecord{orders.topic}, "topics"},
              Row{PartitionRecord{{orders.topic, 1}, replicas, replicas}, "topic orders"},
-             Row{ConfigRecord{"topic orders", "retention.ms", "1"}, "configuration of orders"},
+             Row{ConfigRecord{"topic orders", "retention.ms", "1"},
+                 "configuration of topic orders"},
              Row{ConfigRecord{"group g", "consumer.session.timeout.ms", "50000"},
                  "configuration of group g"},
              Row{PartitionChangeRecord{orders, std::vector{BrokerId{1}}},
@@ -74,8 +76,6 @@ TEST_CASE("metadata-image-agree compares quotas and broker configurations")
             Court court;
             court.end.nodes = {node_with(ConfigRecord{resource, "key", "1"}),
                                node_with(ConfigRecord{resource, "key", value})};
-            for (NodeEnd& node : court.end.nodes)
-                node.image.put_broker({.id = BrokerId{1}});
             court.finish();
             CHECK(court.said() == (value == "1" ? "" : "metadata-image-agree 1"));
         }

@@ -301,6 +301,18 @@ TEST_CASE("image: what a group is configured as is found in its snapshot, and in
     CHECK(written.records == std::vector<MetadataRecord>{timeout});
     CHECK(MetadataDelta::between({}, image).configs == std::vector<std::string>{"group billing"});
     CHECK(MetadataDelta::between(image, {}).configs == std::vector<std::string>{"group billing"});
+
+    SUBCASE("so is the configuration of an unregistered broker")
+    {
+        ConfigRecord const threads{"broker 7", "num.io.threads", "4"};
+        MetadataImage const before = image;
+        image.apply(*batch(Offset{1}, {threads}));
+        written.records.clear();
+        visit_records(image, written);
+        CHECK(written.records == std::vector<MetadataRecord>{threads, timeout});
+        CHECK(MetadataDelta::between(before, image).configs ==
+              std::vector<std::string>{"broker 7"});
+    }
 }
 
 TEST_CASE("image: blocks of producer ids are handed out upwards")
