@@ -65,11 +65,9 @@ void ClientIncidents::track_groups(check::Fact const& fact)
 
 void ClientIncidents::add_for_transactional_id(std::string const& id, Incident incident)
 {
-    // Requests do not show which consumer feeds an external producer.
-    if (!names_.has_external_clients())
-        incident.affects = [id](HitLog const& links, check::Violation const& violation) {
-            return links.transactions_affect(id, violation);
-        };
+    incident.affects = [id](CoordinatorScope const& scope, check::Violation const& violation) {
+        return scope.transaction_affects(id, violation);
+    };
     evidence_.incidents.push_back(std::move(incident));
 }
 
@@ -103,7 +101,6 @@ void ClientIncidents::on_append(sim::Instant time, RecordsAppended const& append
     if (!append.as_leader || id == id_of_producer_.end())
         return;
     Transaction& transaction = transactions_[id->second];
-    evidence_.transactional.insert(append.partition);
     // Detects a late marker of an earlier transaction: it ends the data of an ongoing transaction
     // with the same epoch, which the application has not ended.
     if (!batch.control)

@@ -118,9 +118,8 @@ bool incident_concerns(Incident const& incident, check::Violation const& violati
         return false;
     if (!incident.group.empty() && !incident.partition)
         return true;
-    if (!incident.partition)  // A coordinator's failure loses only records of transactions.
-        return !lists_name("lost-write unseen", violation.name) ||
-               evidence.transactional.contains(violation.partition);
+    if (!incident.partition)  // A lost record needs evidence about its partition or its producer.
+        return incident.affects || !lists_name("lost-write unseen", violation.name);
     return *incident.partition == violation.partition ||
            (lists_name("lost-processing double-processing", violation.name) &&
             evidence.hits.feeds(violation.partition, *incident.partition));
@@ -187,7 +186,7 @@ std::vector<ExplainedCases> Detection::explain(LocatedViolation const& found) co
         std::vector<Incident const*> matching;
         for (Incident const* incident : candidates)
             if (incident_explains(*incident, found.violation.name, one) &&
-                (!incident->affects || incident->affects(evidence.hits, one)))
+                (!incident->affects || incident->affects(evidence.scope, one)))
                 matching.push_back(incident);
         if (matching.empty())
             matching.push_back(nullptr);
@@ -253,6 +252,7 @@ void IncidentWatch::see(check::Fact const& fact)
 {
     Detectors& all = *detectors_;
     all.evidence.hits.see(fact);
+    all.evidence.scope.see(fact);
     all.coordinators.see(fact);
     all.logs.see(fact);
     all.divergence.see(fact);

@@ -14,17 +14,10 @@ void HitLog::see(check::Fact const& fact)
 {
     if (auto const* sent = get_if<RecordsSent>(&fact.is)) {
         clients_[sent->client].outputs.insert(sent->partition);
-        clients_[sent->client].topics.insert(sent->partition.topic);
-    } else if (auto const* append = get_if<RecordsAppended>(&fact.is)) {
-        if (append->batch->from_producer())  // The topic may have been recreated since the send.
-            clients_[append->batch->client].topics.insert(append->partition.topic);
     } else if (auto const* poll = get_if<RecordsConsumed>(&fact.is)) {
         clients_[poll->client].inputs.insert(poll->partition);
-        clients_[poll->client].topics.insert(poll->partition.topic);
     } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
         clients_[assigned->client].group = assigned->group;
-        for (TopicPartition const partition : assigned->owned)
-            clients_[assigned->client].topics.insert(partition.topic);
     } else if (auto const* id = get_if<ProducerIdAllocated>(&fact.is)) {
         clients_[id->client].producers.insert(id->producer_id);
     } else if (auto const* ready = get_if<TransactionalProducerReady>(&fact.is)) {
@@ -47,36 +40,6 @@ bool HitLog::feeds(TopicPartition input, TopicPartition output) const
     return std::ranges::any_of(clients_, [&](auto const& client) {
         return client.second.inputs.contains(input) && client.second.outputs.contains(output);
     });
-}
-
-std::string_view HitLog::transactional_id_of(check::Subject const& subject) const
-{
-    auto const client = subject.client ? clients_.find(*subject.client) : clients_.end();
-    return client != clients_.end() ? client->second.transactional_id : std::string_view{};
-}
-
-bool HitLog::transactions_affect(std::string_view id, check::Violation const& violation) const
-{
-    if (violation.partition.topic == metadata_topic) {  // The violation has no partition.
-        std::string_view const own = transactional_id_of(violation.subject);
-        return own.empty() || own == id;
-    }
-    // An open transaction blocks every reader of its topics, and its offsets block the whole group.
-    std::set<TopicId> topics;
-    for (auto const& [number, producer] : clients_)
-        if (producer.transactional_id == id)
-            for (auto const& [other, member] : clients_)
-                if (other == number || (!producer.group.empty() && member.group == producer.group))
-                    topics.insert(member.topics.begin(), member.topics.end());
-    if (topics.empty() || topics.contains(violation.partition.topic) ||
-        internal_topics_.contains(violation.partition.topic))
-        return true;
-    // Another pipeline that writes to these topics reports its violations in its input partition.
-    for (auto const& [number, client] : clients_)
-        for (TopicPartition const output : client.outputs)
-            if (topics.contains(output.topic) && client.inputs.contains(violation.partition))
-                return lists_name("lost-processing double-processing", violation.name);
-    return false;
 }
 
 bool HitLog::is_related(LocatedHit const& hit, check::Violation const& violation) const

@@ -30,10 +30,6 @@ public:
     LocatedHit const* find(std::string_view bug, check::Violation const& violation) const;
     // Whether a pipeline reads the first partition and writes the second.
     bool feeds(TopicPartition input, TopicPartition output) const;
-    // The transactional ID of the subject's client, or empty if it is unknown.
-    std::string_view transactional_id_of(check::Subject const& subject) const;
-    // Whether a wrong or missing marker of this transactional ID can have led to the violation.
-    bool transactions_affect(std::string_view id, check::Violation const& violation) const;
 
 private:
     struct Client {
@@ -42,7 +38,6 @@ private:
         std::set<ProducerId> producers;
         std::set<TopicPartition> inputs;
         std::set<TopicPartition> outputs;
-        std::set<TopicId> topics;  // Those that it is assigned, reads or writes.
     };
 
     bool is_related(LocatedHit const& hit, check::Violation const& violation) const;

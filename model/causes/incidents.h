@@ -13,6 +13,7 @@
 #include "model/base/observations/controller.h"
 #include "model/base/observations/replicas.h"
 #include "model/causes/cause.h"
+#include "model/causes/coordinator_scope.h"
 #include "model/causes/hit_log.h"
 #include "model/check/history.h"
 #include "model/scenario/scenario.h"
@@ -37,16 +38,18 @@ struct Incident {
     std::optional<check::ViolationReason> reason{};
     Offset first_lost{0};  // Lost records below this offset are not explained.
     // If set, only the violations that it accepts are explained. It is called after the run.
-    std::function<bool(HitLog const&, check::Violation const&)> affects{};
+    std::function<bool(CoordinatorScope const&, check::Violation const&)> affects{};
 };
 
 // The findings of all detectors.
 struct Evidence {
     std::vector<Incident> incidents;
+    CoordinatorScope scope;
     HitLog hits;                                 // The known bugs whose faulty branches ran.
-    std::set<TopicPartition> transactional;      // Partitions with records of transactions.
     std::set<TopicPartition> elected_uncleanly;  // Excludes elections of the last known leader.
 
+    // Adds an incident that explains only violations of the groups or transactions stored in `log`.
+    void add_for_coordinator(TopicPartition log, Names const& names, Incident incident);
     // The first incident in which the topic lost records for a known cause, or null.
     Incident const* first_loss(std::string const& topic) const;
     // If a setting made `topic` lose records earlier, makes that setting the cause of

@@ -9,6 +9,20 @@
 
 namespace odradek::kafka::explain {
 
+void Evidence::add_for_coordinator(TopicPartition log, Names const& names, Incident incident)
+{
+    incident.partition.reset();
+    if (names.topic(log.topic) == transaction_state_topic_name)
+        incident.affects = [log](CoordinatorScope const& all, check::Violation const& violation) {
+            return all.transaction_log_affects(log, violation);
+        };
+    else if (names.topic(log.topic) == consumer_offsets_topic_name)
+        incident.affects = [log](CoordinatorScope const& all, check::Violation const& violation) {
+            return all.group_log_affects(log, violation);
+        };
+    incidents.push_back(std::move(incident));
+}
+
 Incident const* Evidence::first_loss(std::string const& topic) const
 {
     for (Incident const& incident : incidents)
@@ -105,14 +119,13 @@ bool LogIncidents::explain_replaced_disk(check::ClusterEnd const& end,
         .partition = last.partition};
     evidence_.incidents.push_back(incident);
     // An offline internal partition leaves its groups or transactions without a coordinator.
-    incident.partition.reset();
     if (names_.topic(last.partition.topic) == consumer_offsets_topic_name)
         incident.invariants = "group-owns-all group-rebalance-ends";
     else if (names_.topic(last.partition.topic) == transaction_state_topic_name)
         incident.invariants = "hanging-transaction unseen";
     else
         return true;
-    evidence_.incidents.push_back(std::move(incident));
+    evidence_.add_for_coordinator(last.partition, names_, std::move(incident));
     return true;
 }
 

@@ -400,6 +400,11 @@ void LogIncidents::on_refusal(BatchRefused const& refusal)
     auto const& clients = partitions_[refusal.partition].client_of_producer;
     if (auto const client = clients.find(refusal.producer_id); client != clients.end())
         evidence_.incidents.back().client = client->second;
+    else
+        evidence_.incidents.back().affects =
+            [id = refusal.producer_id](CoordinatorScope const&, check::Violation const& one) {
+                return one.subject.producer == id;
+            };
 }
 
 // A loss in an internal topic also affects the groups or transactions that are stored there.
@@ -418,7 +423,6 @@ void LogIncidents::add_loss(TopicPartition id, std::optional<Cause> const& cause
     // This violation has the time of the consumer's last poll, which can precede the loss.
     evidence_.incidents.push_back({cause, evidence, {}, "poll-skip", id});
     evidence_.incidents.back().suspects = suspects;
-    incident.partition.reset();
     if (names_.topic(id.topic) == transaction_state_topic_name)
         incident.invariants =
             fmt::format("{} fenced-for-a-reason fenced-is-told zombie-never-commits "
@@ -434,7 +438,7 @@ void LogIncidents::add_loss(TopicPartition id, std::optional<Cause> const& cause
             "share-delivery-count share-group-drains share-record-skipped share-state-epoch";
     else
         return;
-    evidence_.incidents.push_back(std::move(incident));
+    evidence_.add_for_coordinator(id, names_, std::move(incident));
 }
 
 std::string LogIncidents::describe(TopicPartition id, BrokerId broker, DiskLoss const& loss) const

@@ -3,6 +3,7 @@ sources += files(
   'attribution.cpp',
   'cause.cpp',
   'client_incidents.cpp',
+  'coordinator_scope.cpp',
   'deletion_incidents.cpp',
   'detection.cpp',
   'divergence_incidents.cpp',

@@ -29,8 +29,6 @@ void ServerStateIncidents::see(check::Fact const& fact)
         failed_[failure->broker].insert(failure->replicas.begin(), failure->replicas.end());
     else if (auto const* loaded = get_if<CoordinatorLoaded>(&fact.is))
         on_coordinator(fact.time, *loaded);
-    else if (auto const* topic = get_if<TopicCreated>(&fact.is))
-        partition_counts_[topic->topic] = topic->partitions;
     track_zookeeper(fact);
     track_quorum(fact);
 }
@@ -42,22 +40,15 @@ void ServerStateIncidents::on_coordinator(sim::Instant time, CoordinatorLoaded c
         return;
     bool const of_transactions =
         names_.topic(loaded.partition.topic) == transaction_state_topic_name;
-    std::int32_t const partitions = partition_counts_[loaded.partition.topic];
-    auto const is_stored_there = [=](HitLog const& links, check::Violation const& violation) {
-        std::string_view const key = of_transactions ? links.transactional_id_of(violation.subject)
-                                                     : violation.subject.group;
-        return key.empty() || loaded.partition.partition >= partitions ||
-               internal_partition_of(key, partitions) == loaded.partition.partition;
-    };
-    evidence_.incidents.push_back(
+    evidence_.add_for_coordinator(
+        loaded.partition, names_,
         {.cause = named_cause("coordinator-loads-failed-log"),
          .evidence = fmt::format(
              "broker-{} loaded nothing from {} at {}, after its log directory had failed",
              loaded.broker.value, names_.partition(loaded.partition), to_string(time)),
          .time = time,
          .invariants = of_transactions ? "fenced-for-a-reason fenced-is-told"
-                                       : std::string{broken_by_stale_offset},
-         .affects = is_stored_there});
+                                       : std::string{broken_by_stale_offset}});
 }
 
 void ServerStateIncidents::track_zookeeper(check::Fact const& fact)

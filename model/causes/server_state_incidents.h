@@ -31,7 +31,6 @@ private:
     std::map<BrokerId, std::set<TopicPartition>> hosted_;
     // The replicas in failed log directories.
     std::map<BrokerId, std::set<TopicPartition>> failed_;
-    std::map<TopicId, std::int32_t> partition_counts_;
     std::int64_t committed_zxid_{0};
     std::set<BrokerId> voters_;
     std::map<BrokerId, Offset> stored_metadata_;  // The highest high watermark of each node.

@@ -16,6 +16,7 @@ struct Subject {
     std::optional<std::uint32_t> client{};
     std::optional<BrokerId> broker{};
     std::optional<Offset> offset{};
+    ProducerId producer{no_producer};  // Of the batch or transaction.
 
     // The cases of one owner in one partition are summed up as one violation.
     bool has_owner_of(Subject const& other) const

@@ -314,10 +314,11 @@ void ClientHistory::Hearing::tell_duplicate(TopicPartition id, Send const* send,
             proofs.push_back(std::move(*append));
     verdicts.violated(
         law("duplicate"),
-        violation_of(id, at, records_of(batch),
-                     fmt::format("{} appears twice in {}, at offsets {} and {}", records,
-                                 names.partition(id), one.value, other.value),
-                     std::move(proofs)),
+        concerning({.producer = batch.producer_id},
+                   violation_of(id, at, records_of(batch),
+                                fmt::format("{} appears twice in {}, at offsets {} and {}", records,
+                                            names.partition(id), one.value, other.value),
+                                std::move(proofs))),
         {first_record(batch)});
 }
 

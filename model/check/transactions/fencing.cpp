@@ -176,12 +176,14 @@ void FencingLaws::on_change(Fact const& fact, TransactionStateChanged const& cha
     };
     verdicts.violated(
         law("epochs-not-wasted"),
-        violation_at(fact, {},
-                     fmt::format("transactional id {}: coordinator broker-{} bumped epoch {} of "
-                                 "producer {} directly to {}, but at most {} was expected",
-                                 change.transactional_id, change.broker.value, before.epoch,
-                                 now.producer_id.value, now.epoch, before.epoch + 1 + unseen),
-                     {{before.at, takes(before.epoch)}, {now.at, takes(now.epoch)}}));
+        concerning({.producer = now.producer_id},
+                   violation_at(
+                       fact, {},
+                       fmt::format("transactional id {}: coordinator broker-{} bumped epoch {} of "
+                                   "producer {} directly to {}, but at most {} was expected",
+                                   change.transactional_id, change.broker.value, before.epoch,
+                                   now.producer_id.value, now.epoch, before.epoch + 1 + unseen),
+                       {{before.at, takes(before.epoch)}, {now.at, takes(now.epoch)}})));
 }
 
 void FencingLaws::on_ended(Fact const& fact, TransactionEnded const& ended, Names const& names,
@@ -261,20 +263,22 @@ void FencingLaws::on_refused(Fact const& fact, BatchRefused const& refused, Name
     std::string const where = names.partition(refused.partition);
     verdicts.violated(
         law("fenced-is-told"),
-        violation_at(
-            fact, refused.partition,
-            fmt::format(
-                "{}: broker-{} rejected a batch from {} with {} instead of a fencing error, "
-                "although the marker at offset {} (epoch {}) had fenced the producer",
-                where, refused.broker.value, who, to_string(refused.error),
-                known->second.offset.value, known->second.producer_epoch),
-            {{known->second.at,
-              fmt::format("a marker of producer {} epoch {} is appended to {} at offset {}",
-                          refused.producer_id.value, known->second.producer_epoch, where,
-                          known->second.offset.value)},
-             {{fact.time, fact.event},
-              fmt::format("broker-{} rejects a batch from {} with {}", refused.broker.value, who,
-                          to_string(refused.error))}}));
+        concerning(
+            {.producer = refused.producer_id},
+            violation_at(
+                fact, refused.partition,
+                fmt::format(
+                    "{}: broker-{} rejected a batch from {} with {} instead of a fencing error, "
+                    "although the marker at offset {} (epoch {}) had fenced the producer",
+                    where, refused.broker.value, who, to_string(refused.error),
+                    known->second.offset.value, known->second.producer_epoch),
+                {{known->second.at,
+                  fmt::format("a marker of producer {} epoch {} is appended to {} at offset {}",
+                              refused.producer_id.value, known->second.producer_epoch, where,
+                              known->second.offset.value)},
+                 {{fact.time, fact.event},
+                  fmt::format("broker-{} rejects a batch from {} with {}", refused.broker.value,
+                              who, to_string(refused.error))}})));
 }
 
 void FencingLaws::on_marker(Fact const& fact, RecordsAppended const& appended, Names const& names,

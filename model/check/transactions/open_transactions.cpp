@@ -130,18 +130,22 @@ void OpenTransactionLaws::tell_two_open(Fact const& fact, RecordsAppended const&
     std::string const what = batch.control ? "a marker" : records_text(batch, names);
     verdicts.violated(
         law("one-open-transaction"),
-        violation_at(
-            fact, appended.partition,
-            fmt::format("{}: broker-{} appended {} at offset {} for producer {} epoch {}, although "
-                        "the producer's transaction from epoch {} at offset {} is still open",
-                        names.partition(appended.partition), appended.broker.value, what,
-                        batch.base_offset.value, batch.producer_id.value, batch.producer_epoch,
-                        open.epoch, open.first.value),
-            {{open.at, fmt::format("a transaction of producer {} epoch {} begins at offset {}",
-                                   batch.producer_id.value, open.epoch, open.first.value)},
-             {{fact.time, fact.event},
-              fmt::format("broker-{} appends {} of epoch {} at offset {}", appended.broker.value,
-                          what, batch.producer_epoch, batch.base_offset.value)}}),
+        concerning(
+            {.producer = batch.producer_id},
+            violation_at(
+                fact, appended.partition,
+                fmt::format(
+                    "{}: broker-{} appended {} at offset {} for producer {} epoch {}, although "
+                    "the producer's transaction from epoch {} at offset {} is still open",
+                    names.partition(appended.partition), appended.broker.value, what,
+                    batch.base_offset.value, batch.producer_id.value, batch.producer_epoch,
+                    open.epoch, open.first.value),
+                {{open.at, fmt::format("a transaction of producer {} epoch {} begins at offset {}",
+                                       batch.producer_id.value, open.epoch, open.first.value)},
+                 {{fact.time, fact.event},
+                  fmt::format("broker-{} appends {} of epoch {} at offset {}",
+                              appended.broker.value, what, batch.producer_epoch,
+                              batch.base_offset.value)}})),
         batch.control ? std::vector<RecordId>{} : std::vector{first_record(batch)});
 }
 
@@ -238,17 +242,21 @@ void OpenTransactionLaws::judge_open(ClusterEnd const& end, Ledger& ledger, Name
                 tell_state(*known, story);
             verdicts.violated(
                 law("hanging-transaction"),
-                violation_of(
-                    partition.partition, {end.time, 0}, 1,
-                    fmt::format(
-                        "{}: the transaction of {} (producer {}, epoch {}) has been open since "
-                        "offset {} and blocks read_committed consumers at last stable offset {} "
-                        "(high watermark {}): {}",
-                        names.partition(partition.partition),
-                        known == nullptr ? names.client(batch->client) : known->transactional_id,
-                        producer.value, batch->producer_epoch, batch->base_offset.value,
-                        leader->last_stable_offset.value, leader->high_watermark.value, why),
-                    std::move(story)));
+                concerning(
+                    {.producer = producer},
+                    violation_of(
+                        partition.partition, {end.time, 0}, 1,
+                        fmt::format(
+                            "{}: the transaction of {} (producer {}, epoch {}) has been open since "
+                            "offset {} and blocks read_committed consumers at last stable offset "
+                            "{} "
+                            "(high watermark {}): {}",
+                            names.partition(partition.partition),
+                            known == nullptr ? names.client(batch->client)
+                                             : known->transactional_id,
+                            producer.value, batch->producer_epoch, batch->base_offset.value,
+                            leader->last_stable_offset.value, leader->high_watermark.value, why),
+                        std::move(story))));
         }
     }
 }
@@ -267,19 +275,22 @@ void OpenTransactionLaws::judge_coordinators(ClusterEnd const& end, Names const&
         tell_state(transaction, story);
         verdicts.violated(
             law("hanging-transaction"),
-            violation_of(
-                transaction.is.partitions.empty() ? TopicPartition{}
-                                                  : transaction.is.partitions.front(),
-                {end.time, 0}, 1,
-                fmt::format("the transaction of {} (producer {}, epoch {}) is being {}, but its "
-                            "coordinator broker-{} has not completed it ({}), although all faults "
-                            "were healed {} ago",
-                            transaction.transactional_id, transaction.is.producer_id.value,
-                            transaction.is.producer_epoch,
-                            transaction.is.state == S::prepare_commit ? "committed" : "aborted",
-                            transaction.broker.value, name_of(transaction.is.state),
-                            to_string(end.settled_for)),
-                std::move(story)));
+            concerning(
+                {.producer = transaction.is.producer_id},
+                violation_of(
+                    transaction.is.partitions.empty() ? TopicPartition{}
+                                                      : transaction.is.partitions.front(),
+                    {end.time, 0}, 1,
+                    fmt::format(
+                        "the transaction of {} (producer {}, epoch {}) is being {}, but its "
+                        "coordinator broker-{} has not completed it ({}), although all faults "
+                        "were healed {} ago",
+                        transaction.transactional_id, transaction.is.producer_id.value,
+                        transaction.is.producer_epoch,
+                        transaction.is.state == S::prepare_commit ? "committed" : "aborted",
+                        transaction.broker.value, name_of(transaction.is.state),
+                        to_string(end.settled_for)),
+                    std::move(story))));
     }
     std::map<std::string, TransactionLogValue const*> fold;
     for (PartitionEnd const& partition : end.partitions) {
@@ -310,14 +321,17 @@ void OpenTransactionLaws::judge_coordinators(ClusterEnd const& end, Names const&
         tell_state(transaction, story);
         verdicts.violated(
             law("coordinator-agrees-with-log"),
-            violation_of({}, {end.time, 0}, 1,
-                         fmt::format("transactional id {}: its coordinator broker-{} has {}",
-                                     transaction.transactional_id, transaction.broker.value,
-                                     written == fold.end()
-                                         ? fmt::format("state {} in memory but no entry in its log",
-                                                       name_of(transaction.is.state))
-                                         : difference(known, written->second->is, names)),
-                         std::move(story)));
+            concerning(
+                {.producer = transaction.is.producer_id},
+                violation_of(
+                    {}, {end.time, 0}, 1,
+                    fmt::format("transactional id {}: its coordinator broker-{} has {}",
+                                transaction.transactional_id, transaction.broker.value,
+                                written == fold.end()
+                                    ? fmt::format("state {} in memory but no entry in its log",
+                                                  name_of(transaction.is.state))
+                                    : difference(known, written->second->is, names)),
+                    std::move(story))));
     }
 }
 

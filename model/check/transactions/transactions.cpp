@@ -168,12 +168,15 @@ void TransactionLaws::on_ended(Fact const& fact, TransactionEnded const& ended, 
                      names.client(holder->second.first), transaction->transactional_id)});
     verdicts.violated(
         law("zombie-never-commits"),
-        violation_of(transaction->sent.front().partition, transaction->ended, 1,
-                     fmt::format("{} was committed, although {} had taken over transactional id {} "
-                                 "before the commit started",
-                                 name(*transaction, names), names.client(holder->second.first),
-                                 transaction->transactional_id),
-                     std::move(story)));
+        concerning(
+            {.client = ended.client},
+            violation_of(
+                transaction->sent.front().partition, transaction->ended, 1,
+                fmt::format("{} was committed, although {} had taken over transactional id {} "
+                            "before the commit started",
+                            name(*transaction, names), names.client(holder->second.first),
+                            transaction->transactional_id),
+                std::move(story))));
 }
 
 void TransactionLaws::on_read(Fact const& fact, RecordsConsumed const& consumed, Names const& names,
@@ -211,15 +214,17 @@ void TransactionLaws::on_read(Fact const& fact, RecordsConsumed const& consumed,
                                           records_text(*batch, names))});
         verdicts.violated(
             broken,
-            violation_of(
-                consumed.partition, now, records_of(*batch),
-                fmt::format(
-                    "{} read {}, but {} {}", who, what, name(*transaction, names),
-                    aborted ? "was aborted"
-                    : transaction->ends
-                        ? "was being aborted"
-                        : "was still open: the application had not called commitTransaction()"),
-                std::move(story)),
+            concerning(
+                {.producer = batch->producer_id},
+                violation_of(
+                    consumed.partition, now, records_of(*batch),
+                    fmt::format(
+                        "{} read {}, but {} {}", who, what, name(*transaction, names),
+                        aborted ? "was aborted"
+                        : transaction->ends
+                            ? "was being aborted"
+                            : "was still open: the application had not called commitTransaction()"),
+                    std::move(story))),
             {first_record(*batch)});
     }
 }
@@ -313,30 +318,35 @@ void TransactionLaws::judge_outcomes(ClusterEnd const& end, Ledger& ledger,
             !verdicts.violated_again(law("G1a"), committed->partition, records_visible))
             verdicts.violated(
                 law("G1a"),
-                violation_of(committed->partition, now, records_visible,
-                             fmt::format("{} is visible to read_committed consumers, but {} {}",
-                                         text(*committed), name(transaction, names),
-                                         transaction.outcome == Outcome::aborted
-                                             ? "was aborted"
-                                             : "was never committed"),
-                             story({committed})),
+                concerning(
+                    {.producer = committed->batch->producer_id},
+                    violation_of(committed->partition, now, records_visible,
+                                 fmt::format("{} is visible to read_committed consumers, but {} {}",
+                                             text(*committed), name(transaction, names),
+                                             transaction.outcome == Outcome::aborted
+                                                 ? "was aborted"
+                                                 : "was never committed"),
+                                 story({committed}))),
                 {first_record(*committed->batch)});
         if (lost != nullptr && (must_be_there || committed != nullptr) &&
             !verdicts.violated_again(law("txn-atomic"), lost->partition, records_lost))
             verdicts.violated(
                 law("txn-atomic"),
-                violation_of(
-                    lost->partition, now, records_lost,
-                    fmt::format("{} {}, but {}, {}, {}", name(transaction, names),
-                                must_be_there ? std::string("was committed")
-                                              : fmt::format("is partially visible: {} is readable",
-                                                            text(*committed)),
-                                text(*lost),
-                                lost->failed ? "whose send failed" : "which was acknowledged",
-                                how == Fate::aborted ? "is marked as aborted"
-                                : how == Fate::open  ? "has no end marker"
-                                                     : "is missing from the log"),
-                    story({lost, must_be_there ? nullptr : committed})),
+                concerning(
+                    {.producer = lost->batch->producer_id},
+                    violation_of(
+                        lost->partition, now, records_lost,
+                        fmt::format("{} {}, but {}, {}, {}", name(transaction, names),
+                                    must_be_there
+                                        ? std::string("was committed")
+                                        : fmt::format("is partially visible: {} is readable",
+                                                      text(*committed)),
+                                    text(*lost),
+                                    lost->failed ? "whose send failed" : "which was acknowledged",
+                                    how == Fate::aborted ? "is marked as aborted"
+                                    : how == Fate::open  ? "has no end marker"
+                                                         : "is missing from the log"),
+                        story({lost, must_be_there ? nullptr : committed}))),
                 {first_record(*lost->batch)});
     }
     judge_offsets(end, names, verdicts, visible);
@@ -364,13 +374,16 @@ void TransactionLaws::judge_offsets(ClusterEnd const& end, Names const& names, V
                     continue;
                 verdicts.violated(
                     law("txn-atomic"),
-                    violation_of(one.partition, {end.time, 0}, 1,
-                                 fmt::format("{} was committed, but its commit of offset {} of {} "
-                                             "for group {} was not applied (committed offset: {})",
-                                             name(transactions_[i], names), one.offset.value,
-                                             names.partition(one.partition), sent.group,
-                                             there ? std::to_string(there->value) : "none"),
-                                 story_of(transactions_[i], names)));
+                    concerning(
+                        {.client = sent.client},
+                        violation_of(
+                            one.partition, {end.time, 0}, 1,
+                            fmt::format("{} was committed, but its commit of offset {} of {} "
+                                        "for group {} was not applied (committed offset: {})",
+                                        name(transactions_[i], names), one.offset.value,
+                                        names.partition(one.partition), sent.group,
+                                        there ? std::to_string(there->value) : "none"),
+                            story_of(transactions_[i], names))));
             }
         }
 }

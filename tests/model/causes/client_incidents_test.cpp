@@ -5,6 +5,7 @@
 
 #include <doctest/doctest.h>
 
+#include "model/kafka/coordinator/coordinator_record.h"
 #include "tests/model/causes/replay.h"
 
 namespace odradek::tests::client_incidents_test {
@@ -26,7 +27,9 @@ void begin_transaction(Replay& run)
     run.elect(b1, 0, {b1});
     run.see(TransactionBegan{0, 0, "tx"});
     enter(run, TransactionState::ongoing);
-    run.append({b1}, records(0, 1));
+    RecordBatch batch = records(0, 1);
+    batch.transactional = true;
+    run.append({b1}, batch);
 }
 
 void write_marker(Replay& run, int producer_epoch = 0)
@@ -41,14 +44,14 @@ TEST_CASE("an unrequested end without an epoch bump explains the loss of transac
 {
     for (bool const commits : {true, false})
         check_pattern(
-            "late-end-without-epochs", {"requested", "epoch bump", "other partition"},
+            "late-end-without-epochs", {"requested", "epoch bump", "other client"},
             [&](Replay& run, std::string const& change) {
                 begin_transaction(run);
                 run.see(TransactionEnding{0, 0, change == "requested" ? commits : !commits});
                 enter(run,
                       commits ? TransactionState::prepare_commit : TransactionState::prepare_abort,
                       change == "epoch bump" ? 1 : 0);
-                return run.causes("lost-write", {}, change == "other partition" ? refunds : orders);
+                return run.causes("lost-write", {.client = change == "other client" ? 1U : 0U});
             });
 }
 
@@ -87,34 +90,40 @@ TEST_CASE("a skipped marker counts only if the partition still needs it")
                   });
 }
 
-TEST_CASE_FIXTURE(Replay, "a wrong marker explains another topic only if a client links the two")
+TEST_CASE_FIXTURE(Replay, "a wrong marker explains only its own producer's records and groups")
 {
-    see(TopicCreated{offsets_log.topic, "__consumer_offsets"});
-    see(TransactionalProducerReady{0, "tx"});
-    see(TransactionalProducerReady{1, "other"});
+    ProducerId const other{8};
+    see(TransactionalProducerReady{0, "tx", producer});
+    see(TransactionalProducerReady{1, "other", other});
     see(RecordsConsumed{1, refunds});
+    see(RecordsSent{1, orders, sim::share<RecordBatch>(records(0, 1))});
+    see(PartitionsAssigned{1, "billing"});
     begin_transaction(*this);
     enter(*this, TransactionState::prepare_abort);
     hit("marker-skipped-without-metadata", {orders, "", "tx"});
     std::string const both = "late-end-without-epochs marker-skipped-without-metadata";
-    CHECK(causes("unseen", {.client = 1}) == both);
-    CHECK(causes("hanging-transaction", {}, offsets_log) == both);
+    for (char const* const invariant : {"unseen", "G1a", "txn-atomic", "hanging-transaction"}) {
+        CHECK(causes(invariant, {.producer = producer}) == both);
+        CHECK(causes(invariant, {.producer = other}) == "");
+    }
+    CHECK(causes("hanging-transaction") == both);
+    CHECK(causes("hanging-transaction", {}, refunds) == "");
     CHECK(causes("fenced-is-told", {.client = 0}, {}) == "late-end-without-epochs");
-    CHECK(causes("fenced-is-told", {.client = 1}, {}) == "");
     CHECK(causes("lost-processing", billing, refunds) == "");
 
-    SUBCASE("its own input") { see(RecordsConsumed{0, refunds}); }
-    SUBCASE("the input of its group")
+    SUBCASE("it is a member") { join_billing(); }
+    SUBCASE("it has sent the group's offsets")
     {
-        join_billing();
-        see(PartitionsAssigned{1, "billing"});
-    }
-    SUBCASE("the input of another pipeline with the same output")
-    {
-        see(RecordsSent{1, orders, sim::share<RecordBatch>(records(0, 1))});
-        CHECK(causes("txn-atomic", {}, refunds) == "");
+        RecordBatch offsets = *make_coordinator_batch({{"billing", "key", {}}}, now);
+        offsets.transactional = true;
+        offsets.producer_id = producer;
+        state.partition = offsets_log;
+        append({b1}, offsets);
     }
     CHECK(causes("lost-processing", billing, refunds) == both);
+    CHECK(causes("txn-atomic", {.client = 1}, refunds) == both);
+    CHECK(causes("unseen", {.client = 1}) == "");
+    CHECK(causes("fenced-is-told", {.client = 1}, {}) == "");
 }
 
 TEST_CASE("retried commits for a deleted topic are a bug only in the classic auto-commit")

@@ -53,8 +53,9 @@ TEST_CASE("an offline internal partition explains only the failures of its own c
         end_with(run, no_broker, 0);
         run.finish();
         std::string const cause = "last-leader-disk-replaced";
-        CHECK(run.causes("group-owns-all") == (offline == offsets_log ? cause : ""));
-        CHECK(run.causes("hanging-transaction") == (offline == transaction_log ? cause : ""));
+        CHECK(run.causes("group-owns-all", billing) == (offline == offsets_log ? cause : ""));
+        CHECK(run.causes("hanging-transaction", run.pipeline()) ==
+              (offline == transaction_log ? cause : ""));
     }
 }
 

@@ -73,9 +73,29 @@ TEST_CASE("a leader's lost disk is blamed on the setting that left no other copy
         run.lead(b1, 1, 9);
         CHECK(run.causes("lost-write", {}, row.partition) == row.cause);
         // Only an internal topic affects other partitions.
-        CHECK(run.causes("txn-atomic", {}, refunds) == (row.partition == orders ? "" : row.cause));
+        CHECK(run.causes("txn-atomic", run.pipeline(), refunds) ==
+              (row.partition == orders ? "" : row.cause));
         CHECK(run.causes("lost-write", {}, refunds) == "");
     }
+}
+
+TEST_CASE("a loss in an internal partition explains only the groups and transactions stored in it")
+{
+    for (TopicPartition const log : {offsets_log, transaction_log})
+        check_pattern("unclean-election", {"other partition"},
+                      [&](Replay& run, std::string const& change) {
+                          // The Java hashes of "a" and "b" are 97 and 98, so "b" is in partition 0
+                          // of 2.
+                          std::string const key = change.empty() ? "b" : "a";
+                          run.see(TopicCreated{log.topic, run.names.topic(log.topic), 2});
+                          run.see(TransactionalProducerReady{0, key, producer});
+                          run.see(PartitionsAssigned{0, key});
+                          run.state.partition = log;
+                          run.commit_ten();
+                          run.elect_uncleanly(b3, 1);
+                          run.lead(b3, 1, 0);
+                          return run.causes("double-processing", {.group = key});
+                      });
 }
 
 TEST_CASE("a lost disk explains an incomplete ISR member until it has caught up")

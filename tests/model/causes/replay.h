@@ -58,7 +58,8 @@ struct Replay {
         wait(after_ms);
         [&](auto&... detector) {
             (detector.see(check::Fact{now, 0, &process, observation}), ...);
-        }(evidence.hits, coordinators, logs, divergence, clients, deletions, groups, servers);
+        }(evidence.hits, evidence.scope, coordinators, logs, divergence, clients, deletions, groups,
+          servers);
     }
     void hit(std::string_view bug, HitSubject const& subject = {})
     {
@@ -140,6 +141,13 @@ struct Replay {
         commit(b1, 0, 10);
     }
     void join_billing() { see(PartitionsAssigned{0, "billing", 1, "member"}); }
+    // Makes client 0 a transactional member of "billing", and returns it as a subject.
+    check::Subject pipeline()
+    {
+        join_billing();
+        see(TransactionalProducerReady{0, "tx", producer});
+        return {.group = "billing", .client = 0};
+    }
 
     sim::Instant now;
     std::string process{"app[0]"};

@@ -26,15 +26,16 @@ TEST_CASE("a coordinator is blamed only if it loads nothing from a failed log di
                     run.see(LogRecovered{b1, log});
                 run.see(CoordinatorLoaded{b1, log, Epoch{1}, change == "entries" ? 1U : 0U});
                 bool const of_group = (log == offsets_log) != (change == "other coordinator");
-                return run.causes(of_group ? "committed-offset-monotonic" : "fenced-for-a-reason");
+                return run.causes(of_group ? "committed-offset-monotonic" : "fenced-for-a-reason",
+                                  run.pipeline());
             });
 }
 
 TEST_CASE_FIXTURE(Replay, "a failed log explains only the groups and transactional IDs in it")
 {
     // The Java hashes of "a" and "b" are 97 and 98, so "b" is in partition 0 of 2.
-    see(TransactionalProducerReady{0, "a"});
-    see(TransactionalProducerReady{1, "b"});
+    see(TransactionalProducerReady{0, "a", ProducerId{10}});
+    see(TransactionalProducerReady{1, "b", ProducerId{11}});
     for (TopicPartition const log : {offsets_log, transaction_log}) {
         see(TopicCreated{log.topic, names.topic(log.topic), 2});
         see(LogDirectoryFailed{b1, "/a", {log}});
@@ -45,6 +46,8 @@ TEST_CASE_FIXTURE(Replay, "a failed log explains only the groups and transaction
           "coordinator-loads-failed-log");
     CHECK(causes("fenced-for-a-reason", {.client = 0}, {}) == "");
     CHECK(causes("fenced-for-a-reason", {.client = 1}, {}) == "coordinator-loads-failed-log");
+    CHECK(causes("fenced-is-told", {.producer = ProducerId{10}}) == "");
+    CHECK(causes("fenced-is-told", {.producer = ProducerId{11}}) == "coordinator-loads-failed-log");
 }
 
 TEST_CASE("an empty ZooKeeper leader is blamed only if the ensemble had data")
