@@ -20,6 +20,11 @@ constexpr std::string_view deliberate_values =
     "min.insync.replicas=2 default.replication.factor=3 auto.offset.reset=earliest "
     "share.auto.offset.reset=earliest isolation.level=read_committed "
     "share.isolation.level=read_committed enable.auto.commit=false group.protocol=consumer";
+// Reverting one of these moves a coordinator to another broker, which may just miss the fault.
+constexpr std::string_view placement_keys =
+    "offsets.topic.num.partitions transaction.state.log.num.partitions "
+    "share.coordinator.state.topic.num.partitions "
+    "rlmm.config.remote.log.metadata.topic.num.partitions";
 
 // Offers each setting to `reverts`, and reverts it if that returns true.
 class SettingVisitor {
@@ -69,9 +74,10 @@ private:
                 key != nullptr && (key->fidelity == Fidelity::no_effect ||
                                    (key->default_in(scenario_.run.kafka) == value &&
                                     !scenario_.cluster.config.contains(key->broker_synonym)));
+            bool const is_deliberate = lists_name(deliberate_values, name + "=" + value) ||
+                                       lists_name(placement_keys, name);
             return !is_inert && !lists_name(structural_keys, name) &&
-                   reverts_(
-                       {name, value, place, lists_name(deliberate_values, name + "=" + value)});
+                   reverts_({name, value, place, is_deliberate});
         });
     }
 

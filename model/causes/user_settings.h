@@ -13,8 +13,8 @@ struct UserSetting {
     std::string key;  // Kafka's name, or a field of the scenario.
     std::string value;
     std::string place;  // The first place that sets it: "topic orders".
-    // The setting describes the application, or protects data. It can cost time or availability,
-    // but is reported as a cause only if no other setting is responsible.
+    // The setting describes the application, protects data, or places coordinators. It can cost
+    // time or availability, but is reported as a cause only if no other setting is responsible.
     bool is_deliberate{false};
 };
 

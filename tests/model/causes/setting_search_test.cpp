@@ -1,4 +1,5 @@
 // The search for the settings behind a failure, by reruns with settings reverted.
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -44,6 +45,17 @@ std::string search(std::function<bool(Trial)> const& fails)
          settings_behind(has_effect, run, Cluster(run.scenario, run.seed).run(), not_interrupted))
         blamed += cause.summary.ends_with("topic a.") ? "a" : "b";
     return blamed;
+}
+
+TEST_CASE("a setting that only places the coordinators is tried last")
+{
+    for (std::string const key :
+         {"offsets.topic.num.partitions", "offsets.topic.replication.factor"}) {
+        auto const all = user_settings(small_scenario({"/cluster/config/" + key + "=2"}));
+        auto const found = std::ranges::find(all, key, &UserSetting::key);
+        REQUIRE(found != all.end());
+        CHECK(found->is_deliberate == key.ends_with("partitions"));
+    }
 }
 
 TEST_CASE("the search names exactly the settings that a failure depends on")
