@@ -22,6 +22,8 @@ public:
     bool transaction_log_affects(TopicPartition log, check::Violation const& violation) const;
     // The same for __consumer_offsets.
     bool group_log_affects(TopicPartition log, check::Violation const& violation) const;
+    // Empty if the violation involves no known group.
+    std::string group_of(check::Subject const& subject) const;
 
 private:
     struct Owner {
@@ -29,8 +31,6 @@ private:
         std::set<ProducerId> producers;
     };
 
-    // Empty if the violation involves no known group.
-    std::string group_of(check::Subject const& subject) const;
     bool commits_for(Owner const& owner, std::string const& group) const;
     bool stores(TopicPartition log, std::string const& key) const;
 

@@ -11,6 +11,7 @@
 #include "model/causes/divergence_incidents.h"
 #include "model/causes/group_incidents.h"
 #include "model/causes/incidents.h"
+#include "model/causes/late_offset_incidents.h"
 #include "model/causes/server_state_incidents.h"
 #include "model/causes/share/detector.h"
 #include "model/causes/stale_coordinator.h"
@@ -215,6 +216,7 @@ struct IncidentWatch::Detectors {
           divergence(names, evidence),
           clients(names, evidence),
           groups(names, evidence),
+          late_offsets(names, evidence),
           servers(names, evidence),
           deletions(names, evidence),
           coordinators(evidence)
@@ -230,6 +232,7 @@ struct IncidentWatch::Detectors {
     DivergenceIncidents divergence;
     ClientIncidents clients;
     GroupIncidents groups;
+    LateOffsetIncidents late_offsets;
     ServerStateIncidents servers;
     DeletionIncidents deletions;
     StaleCoordinatorIncidents coordinators;
@@ -259,6 +262,7 @@ void IncidentWatch::see(check::Fact const& fact)
     all.clients.see(fact);
     all.deletions.see(fact);
     all.groups.see(fact);
+    all.late_offsets.see(fact);
     all.servers.see(fact);
     if (all.shares)
         all.shares->see(fact);

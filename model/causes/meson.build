@@ -9,6 +9,7 @@ sources += files(
   'divergence_incidents.cpp',
   'group_incidents.cpp',
   'hit_log.cpp',
+  'late_offset_incidents.cpp',
   'log_end_incidents.cpp',
   'log_incidents.cpp',
   'server_state_incidents.cpp',

@@ -6,6 +6,7 @@ test_sources += files(
   'divergence_incidents_test.cpp',
   'group_incidents_test.cpp',
   'hit_log_test.cpp',
+  'late_offset_incidents_test.cpp',
   'log_end_incidents_test.cpp',
   'log_incidents_test.cpp',
   'replay.cpp',

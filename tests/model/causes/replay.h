@@ -13,6 +13,7 @@
 #include "model/causes/detection.h"
 #include "model/causes/divergence_incidents.h"
 #include "model/causes/group_incidents.h"
+#include "model/causes/late_offset_incidents.h"
 #include "model/causes/server_state_incidents.h"
 #include "model/causes/stale_coordinator.h"
 
@@ -59,7 +60,7 @@ struct Replay {
         [&](auto&... detector) {
             (detector.see(check::Fact{now, 0, &process, observation}), ...);
         }(evidence.hits, evidence.scope, coordinators, logs, divergence, clients, deletions, groups,
-          servers);
+          late_offsets, servers);
     }
     void hit(std::string_view bug, HitSubject const& subject = {})
     {
@@ -161,6 +162,7 @@ struct Replay {
     DivergenceIncidents divergence{names, evidence};
     ClientIncidents clients{names, evidence};
     GroupIncidents groups{names, evidence};
+    LateOffsetIncidents late_offsets{names, evidence};
     ServerStateIncidents servers{names, evidence};
     DeletionIncidents deletions{names, evidence};
     StaleCoordinatorIncidents coordinators{evidence};

@@ -93,6 +93,15 @@ constexpr CauseRow client_cause_rows[] = {
                 "application did not request it",
      .settings = "transaction.version",
      .workaround = "upgrade the feature transaction.version to 2, which needs Kafka 4.0"},
+    {.name = "late-offsets-without-epochs",
+     .title = "a delayed offset joins a later transaction",
+     .summary = "Below transaction.version 2, consecutive transactions share a producer epoch, so "
+                "a later one can commit the offset of a delayed TxnOffsetCommit request.",
+     .ticket = "KIP-890",
+     .fixed_in = "4.0 with transaction.version 2",
+     .pattern = "a transaction commits an offset that an earlier one had sent with the same epoch",
+     .settings = "transaction.version",
+     .workaround = "upgrade the feature transaction.version to 2, which needs Kafka 4.0"},
     {.name = "coordinator-loads-what-is-committed",
      .title = "a coordinator acts on an unreplicated decision",
      .summary = "A new transaction coordinator acts on a decision that is not yet replicated, and "
