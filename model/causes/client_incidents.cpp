@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/observations/groups.h"
 
 namespace odradek::kafka::explain {
@@ -31,24 +30,6 @@ std::set<std::string> auto_committing_groups(Scenario const& scenario)
 
 void ClientIncidents::see(check::Fact const& fact)
 {
-    if (auto const* append = get_if<RecordsAppended>(&fact.is)) {
-        on_append(fact.time, *append);
-    } else if (auto const* began = get_if<TransactionBegan>(&fact.is)) {
-        id_of_client_[began->client] = began->transactional_id;
-        transactions_[began->transactional_id].commit_requested.reset();
-    } else if (auto const* ending = get_if<TransactionEnding>(&fact.is)) {
-        transactions_[id_of_client_[ending->client]].commit_requested = ending->commit;
-    } else if (auto const* change = get_if<TransactionStateChanged>(&fact.is)) {
-        on_state(fact.time, *change);
-    } else if (auto const* topic = get_if<TopicDeleted>(&fact.is)) {
-        deleted_.insert(topic->topic);
-    } else {
-        track_groups(fact);
-    }
-}
-
-void ClientIncidents::track_groups(check::Fact const& fact)
-{
     auto const member = [&](std::uint32_t client) -> Member& {
         return members_[names_.client(client)];
     };
@@ -60,79 +41,15 @@ void ClientIncidents::track_groups(check::Fact const& fact)
         member(done->client).busy_since.reset();
     } else if (auto const* transformed = get_if<RecordsTransformed>(&fact.is)) {
         member(transformed->client).busy_since = fact.time;
+    } else if (auto const* topic = get_if<TopicDeleted>(&fact.is)) {
+        deleted_.insert(topic->topic);
     }
-}
-
-void ClientIncidents::add_for_transactional_id(std::string const& id, Incident incident)
-{
-    incident.affects = [id](CoordinatorScope const& scope, check::Violation const& violation) {
-        return scope.transaction_affects(id, violation);
-    };
-    evidence_.incidents.push_back(std::move(incident));
-}
-
-void ClientIncidents::on_state(sim::Instant time, TransactionStateChanged const& change)
-{
-    Transaction& transaction = transactions_[change.transactional_id];
-    id_of_producer_[change.producer_id] = change.transactional_id;
-    bool const commits = change.to == TransactionState::prepare_commit;
-    // A timeout, a fencing and transaction.version 2 all bump the epoch.
-    if ((commits || change.to == TransactionState::prepare_abort) &&
-        transaction.state.to == TransactionState::ongoing &&
-        change.producer_epoch == transaction.state.producer_epoch) {
-        transaction.keeps_epoch = true;
-        if (transaction.commit_requested != commits)
-            add_for_transactional_id(
-                change.transactional_id,
-                {named_cause("late-end-without-epochs"),
-                 fmt::format("broker-{} {} a transaction of {} at {}, which its application had "
-                             "not requested",
-                             change.broker.value, commits ? "committed" : "aborted",
-                             change.transactional_id, to_string(time)),
-                 time, fmt::format("{} fenced-is-told", broken_by_wrong_marker)});
-    }
-    transaction.state = change;
-}
-
-void ClientIncidents::on_append(sim::Instant time, RecordsAppended const& append)
-{
-    RecordBatch const& batch = *append.batch;
-    auto const id = id_of_producer_.find(batch.producer_id);
-    if (!append.as_leader || id == id_of_producer_.end())
-        return;
-    Transaction& transaction = transactions_[id->second];
-    // Detects a late marker of an earlier transaction: it ends the data of an ongoing transaction
-    // with the same epoch, which the application has not ended.
-    if (!batch.control)
-        transaction.unmarked.insert(append.partition);
-    else if (transaction.unmarked.erase(append.partition) != 0 && transaction.keeps_epoch &&
-             !transaction.commit_requested && transaction.state.to == TransactionState::ongoing &&
-             transaction.state.producer_epoch == batch.producer_epoch)
-        add_for_transactional_id(
-            id->second,
-            {named_cause("late-end-without-epochs"),
-             fmt::format(
-                 "a marker ended a transaction of {} in {} at {}, while it was still ongoing",
-                 id->second, names_.partition(append.partition), to_string(time)),
-             time, std::string{broken_by_wrong_marker}});
 }
 
 void ClientIncidents::see(LocatedHit const& hit)
 {
-    HitSubject const& subject = hit.subject;
     if (hit.bug == "auto-commit-retries-deleted-topic")
         members_[hit.process].commit_rejected = hit.time;
-    else if (hit.bug == "marker-skipped-without-metadata" &&
-             !deleted_.contains(subject.partition->topic) &&
-             transactions_[subject.transactional_id].unmarked.contains(*subject.partition))
-        add_for_transactional_id(
-            subject.transactional_id,
-            {named_cause(hit.bug),
-             fmt::format("the coordinator of {} skipped the marker for {} at {}, although the "
-                         "partition existed",
-                         subject.transactional_id, names_.partition(*subject.partition),
-                         to_string(hit.time)),
-             hit.time, std::string{broken_by_wrong_marker}});
 }
 
 bool ClientIncidents::uses_deleted_topic(Scenario const& scenario,

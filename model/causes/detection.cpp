@@ -12,6 +12,7 @@
 #include "model/causes/group_incidents.h"
 #include "model/causes/incidents.h"
 #include "model/causes/late_offset_incidents.h"
+#include "model/causes/marker_incidents.h"
 #include "model/causes/server_state_incidents.h"
 #include "model/causes/share/detector.h"
 #include "model/causes/stale_coordinator.h"
@@ -215,6 +216,7 @@ struct IncidentWatch::Detectors {
         : logs(names, scenario, evidence),
           divergence(names, evidence),
           clients(names, evidence),
+          markers(names, evidence),
           groups(names, evidence),
           late_offsets(names, evidence),
           servers(names, evidence),
@@ -231,6 +233,7 @@ struct IncidentWatch::Detectors {
     LogIncidents logs;
     DivergenceIncidents divergence;
     ClientIncidents clients;
+    MarkerIncidents markers;
     GroupIncidents groups;
     LateOffsetIncidents late_offsets;
     ServerStateIncidents servers;
@@ -260,6 +263,7 @@ void IncidentWatch::see(check::Fact const& fact)
     all.logs.see(fact);
     all.divergence.see(fact);
     all.clients.see(fact);
+    all.markers.see(fact);
     all.deletions.see(fact);
     all.groups.see(fact);
     all.late_offsets.see(fact);
@@ -281,6 +285,7 @@ void IncidentWatch::after_event()
             all.evidence.hits.add(hit);
         all.logs.see(hit);
         all.clients.see(hit);
+        all.markers.see(hit);
         all.coordinators.see(hit);
     }
 }

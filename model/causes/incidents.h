@@ -154,7 +154,7 @@ private:
     std::map<std::string, std::string> min_isr_;  // Dynamic values, by resource.
 };
 
-// Detects groups that cannot rebalance, and transactions that end wrongly.
+// Detects groups that cannot rebalance after a topic was deleted.
 class ClientIncidents {
 public:
     ClientIncidents(Names const& names, Evidence& evidence) : names_(names), evidence_(evidence) {}
@@ -170,25 +170,12 @@ private:
         // Since then, the pipeline has not committed or aborted.
         std::optional<sim::Instant> busy_since;
     };
-    struct Transaction {
-        TransactionStateChanged state;
-        std::optional<bool> commit_requested;  // Empty until the application ends the transaction.
-        bool keeps_epoch{false};               // transaction.version is below 2.
-        std::set<TopicPartition> unmarked;     // Partitions with data and no marker after it.
-    };
 
     bool uses_deleted_topic(Scenario const& scenario, std::string const& pipeline) const;
-    void add_for_transactional_id(std::string const& id, Incident incident);
-    void track_groups(check::Fact const& fact);
-    void on_state(sim::Instant time, TransactionStateChanged const& change);
-    void on_append(sim::Instant time, RecordsAppended const& append);
 
     Names const& names_;
     Evidence& evidence_;
     std::map<std::string, Member> members_;  // By process.
-    std::map<std::string, Transaction, std::less<>> transactions_;
-    std::map<std::uint32_t, std::string> id_of_client_;
-    std::map<ProducerId, std::string> id_of_producer_;
     std::set<TopicId> deleted_;
 };
 

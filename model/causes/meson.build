@@ -12,6 +12,7 @@ sources += files(
   'late_offset_incidents.cpp',
   'log_end_incidents.cpp',
   'log_incidents.cpp',
+  'marker_incidents.cpp',
   'server_state_incidents.cpp',
   'setting_incidents.cpp',
   'setting_search.cpp',

@@ -131,7 +131,7 @@ void OpenTransactionLaws::tell_two_open(Fact const& fact, RecordsAppended const&
     verdicts.violated(
         law("one-open-transaction"),
         concerning(
-            {.producer = batch.producer_id},
+            {.offset = open.first, .producer = batch.producer_id},
             violation_at(
                 fact, appended.partition,
                 fmt::format(
@@ -243,14 +243,13 @@ void OpenTransactionLaws::judge_open(ClusterEnd const& end, Ledger& ledger, Name
             verdicts.violated(
                 law("hanging-transaction"),
                 concerning(
-                    {.producer = producer},
+                    {.offset = batch->base_offset, .producer = producer},
                     violation_of(
                         partition.partition, {end.time, 0}, 1,
                         fmt::format(
                             "{}: the transaction of {} (producer {}, epoch {}) has been open since "
                             "offset {} and blocks read_committed consumers at last stable offset "
-                            "{} "
-                            "(high watermark {}): {}",
+                            "{} (high watermark {}): {}",
                             names.partition(partition.partition),
                             known == nullptr ? names.client(batch->client)
                                              : known->transactional_id,

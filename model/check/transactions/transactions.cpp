@@ -375,7 +375,7 @@ void TransactionLaws::judge_offsets(ClusterEnd const& end, Names const& names, V
                 verdicts.violated(
                     law("txn-atomic"),
                     concerning(
-                        {.client = sent.client},
+                        {.client = sent.client, .offset = one.offset},
                         violation_of(
                             one.partition, {end.time, 0}, 1,
                             fmt::format("{} was committed, but its commit of offset {} of {} "

@@ -237,7 +237,7 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
         };
         verdicts.violated(
             law("double-processing"),
-            concerning({.group = group.name},
+            concerning({.group = group.name, .offset = input.offset},
                        violation_of(
                            input.partition, {end.time, 0}, 1,
                            fmt::format(
@@ -281,7 +281,7 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
                 verdicts.violated(
                     law("lost-processing"),
                     concerning(
-                        {.group = group.name},
+                        {.group = group.name, .offset = offset},
                         violation_of(
                             made.from, {end.time, 0}, 1,
                             fmt::format(

@@ -213,7 +213,7 @@ void CommitChecker::report(Context const& context, Key const& key, Commit const&
     else
         context.findings.verdicts.violated(
             invariant_of(commit),
-            concerning({.group = group},
+            concerning({.group = group, .offset = commit.offset},
                        check::violation_of(partition, {context.now, 0}, 1, std::move(what))));
 }
 

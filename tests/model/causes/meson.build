@@ -9,6 +9,7 @@ test_sources += files(
   'late_offset_incidents_test.cpp',
   'log_end_incidents_test.cpp',
   'log_incidents_test.cpp',
+  'marker_incidents_test.cpp',
   'replay.cpp',
   'server_state_incidents_test.cpp',
   'setting_incidents_test.cpp',

@@ -14,6 +14,7 @@
 #include "model/causes/divergence_incidents.h"
 #include "model/causes/group_incidents.h"
 #include "model/causes/late_offset_incidents.h"
+#include "model/causes/marker_incidents.h"
 #include "model/causes/server_state_incidents.h"
 #include "model/causes/stale_coordinator.h"
 
@@ -28,6 +29,11 @@ inline constexpr BrokerId b2{2};
 inline constexpr BrokerId b3{3};
 inline constexpr ProducerId producer{7};
 inline check::Subject const billing{.group = "billing"};
+
+inline check::Subject billing_at(int offset)
+{
+    return {.group = "billing", .offset = Offset{offset}};
+}
 
 // A batch of client 0 with the offsets from `from` to `to` - 1.
 inline RecordBatch records(int from, int to, int epoch = 0)
@@ -59,14 +65,15 @@ struct Replay {
         wait(after_ms);
         [&](auto&... detector) {
             (detector.see(check::Fact{now, 0, &process, observation}), ...);
-        }(evidence.hits, evidence.scope, coordinators, logs, divergence, clients, deletions, groups,
-          late_offsets, servers);
+        }(evidence.hits, evidence.scope, coordinators, logs, divergence, clients, markers,
+          deletions, groups, late_offsets, servers);
     }
     void hit(std::string_view bug, HitSubject const& subject = {})
     {
         LocatedHit const located{{bug, subject}, now, process, {}};
         logs.see(located);
         clients.see(located);
+        markers.see(located);
         coordinators.see(located);
     }
     void finish(std::vector<check::Violation> const& violations = {})
@@ -161,6 +168,7 @@ struct Replay {
     LogIncidents logs{names, scenario, evidence};
     DivergenceIncidents divergence{names, evidence};
     ClientIncidents clients{names, evidence};
+    MarkerIncidents markers{names, evidence};
     GroupIncidents groups{names, evidence};
     LateOffsetIncidents late_offsets{names, evidence};
     ServerStateIncidents servers{names, evidence};
