@@ -1,8 +1,9 @@
 #include "model/causes/late_offset_incidents.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
-#include "model/base/catalog/causes/invariant_sets.h"
 #include "model/kafka/group/group_records.h"
 
 namespace odradek::kafka::explain {
@@ -46,9 +47,9 @@ void LateOffsetIncidents::on_append(std::uint32_t client, RecordsAppended const&
         Offset const position = pipeline.positions.try_emplace(input, no_offset).first->second;
         Commit const commit{batch.producer_id, batch.producer_epoch, input, offset};
         if (pipeline.decided.contains(commit) && offset != position)
-            late_[{key->group, input}] = {client, offset, offset < position};
+            groups_[{key->group, input}].late = LateOffset{client, offset, position};
         else
-            late_.erase({key->group, input});
+            groups_[{key->group, input}].late.reset();
         pipeline.offsets_log = append.partition;
         pipeline.pending.insert(commit);
     });
@@ -56,26 +57,47 @@ void LateOffsetIncidents::on_append(std::uint32_t client, RecordsAppended const&
 
 void LateOffsetIncidents::on_commit(sim::Instant time, OffsetCommitted const& commit)
 {
-    auto const found = late_.find({commit.group, commit.partition});
-    if (!commit.transactional || found == late_.end() || found->second.offset != commit.offset)
+    Progress& progress = groups_[{commit.group, commit.partition}];
+    Offset const previous = std::exchange(progress.committed, commit.offset);
+    if (!commit.transactional || !progress.late || progress.late->offset != commit.offset) {
+        std::erase_if(progress.disorders, [&](Disorder const& disorder) {
+            if (commit.offset < disorder.end)
+                return false;
+            evidence_.incidents[disorder.incident].until = time;
+            return true;
+        });
         return;
-    LateOffset const& late = found->second;
-    auto const concerns_offsets = [group = commit.group](CoordinatorScope const& scope,
-                                                         check::Violation const& violation) {
-        return violation.subject.producer == no_producer &&
-               scope.group_of(violation.subject) == group;
+    }
+    // The input between the late offset and the correct one is repeated or skipped.
+    Offset const correct = std::max(previous, progress.late->position);
+    Offset const begin = std::min(commit.offset, correct);
+    Offset const end = std::max(commit.offset, correct);
+    if (begin == end)
+        return;
+    Incident incident{
+        .cause = named_cause("late-offsets-without-epochs"),
+        .evidence = fmt::format("a transaction of {} committed offset {} of {} at {}, which an "
+                                "earlier transaction had sent",
+                                names_.client(progress.late->client), commit.offset.value,
+                                names_.partition(commit.partition), to_string(time)),
+        .time = time,
+        .invariants = "committed-offset-monotonic",
+        .partition = commit.partition};
+    progress.disorders.push_back({end, evidence_.incidents.size()});
+    evidence_.incidents.emplace_back(incident).group = commit.group;
+
+    incident.invariants =
+        commit.offset < correct ? "double-processing txn-atomic" : "lost-processing";
+    incident.affects = [=](CoordinatorScope const& scope, check::Violation const& violation) {
+        check::Subject const& subject = violation.subject;
+        if (!subject.offset || violation.partition != commit.partition ||
+            scope.group_of(subject) != commit.group)
+            return false;
+        // txn-atomic names a committed offset, which follows the input.
+        Offset const input{subject.offset->value - (violation.name == "txn-atomic" ? 1 : 0)};
+        return begin <= input && input < end;
     };
-    evidence_.incidents.push_back(
-        {.cause = named_cause("late-offsets-without-epochs"),
-         .evidence = fmt::format("a transaction of {} committed offset {} of {} at {}, which an "
-                                 "earlier transaction had sent",
-                                 names_.client(late.client), commit.offset.value,
-                                 names_.partition(commit.partition), to_string(time)),
-         .time = time,
-         .invariants = fmt::format("{} txn-atomic {}", broken_by_stale_offset,
-                                   late.is_behind ? "" : "lost-processing"),
-         .partition = commit.partition,
-         .affects = concerns_offsets});
+    evidence_.incidents.push_back(std::move(incident));
 }
 
 }  // namespace odradek::kafka::explain

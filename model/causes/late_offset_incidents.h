@@ -2,12 +2,15 @@
 // case to the Evidence (incidents.h).
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "model/base/observations/groups.h"
 #include "model/causes/incidents.h"
@@ -33,7 +36,17 @@ private:
     struct LateOffset {
         std::uint32_t client{0};
         Offset offset;
-        bool is_behind{false};  // The pipeline had processed further, so no input is skipped.
+        Offset position;  // Of the pipeline, or no_offset.
+    };
+    // The group's commits are out of order until one reaches `end`.
+    struct Disorder {
+        Offset end;
+        std::size_t incident{0};
+    };
+    struct Progress {
+        Offset committed{0};
+        std::optional<LateOffset> late;  // Until the next transactional offset is appended.
+        std::vector<Disorder> disorders;
     };
 
     void on_append(std::uint32_t client, RecordsAppended const& append);
@@ -43,8 +56,7 @@ private:
     Evidence& evidence_;
     std::map<ProducerId, std::uint32_t> client_of_producer_;
     std::map<std::uint32_t, Pipeline> pipelines_;  // By client.
-    // By group and partition, until the next transactional offset is appended.
-    std::map<std::pair<std::string, TopicPartition>, LateOffset> late_;
+    std::map<std::pair<std::string, TopicPartition>, Progress> groups_;
 };
 
 }  // namespace odradek::kafka::explain

@@ -73,6 +73,10 @@ void SettingIncidents::on_reset(sim::Instant time, OffsetReset const& reset)
     incident.invariants = "lost-processing";
     incident.group = group_of_client_[reset.client];
     incident.until = sim::Instant::never();
+    incident.affects = [reset](CoordinatorScope const&, check::Violation const& violation) {
+        return violation.partition == reset.partition && violation.subject.offset &&
+               *violation.subject.offset < reset.to;
+    };
     evidence_.blame_setting("__consumer_offsets", incident);
     evidence_.incidents.push_back(std::move(incident));
 }

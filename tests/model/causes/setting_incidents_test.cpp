@@ -43,8 +43,9 @@ TEST_CASE("a reset explains the inputs that a pipeline never processes")
                      change == "seek" ? words::ResetReason::seeks_there
                                       : words::ResetReason::out_of_range);
             run.wait();
-            CHECK(run.causes("lost-processing", {.group = "audit"}) == "");
-            return run.causes("lost-processing", billing);
+            CHECK(run.causes("lost-processing", {.group = "audit", .offset = Offset{9}}) == "");
+            CHECK(run.causes("lost-processing", billing_at(10)) == "");
+            return run.causes("lost-processing", billing_at(9));
         });
 }
 
