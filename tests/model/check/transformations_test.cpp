@@ -63,6 +63,8 @@ TEST_CASE("double-processing: two members have worked on a record, and both outp
         court.makes(1, 2, 4, 0);
         court.ends({stored(0, 0, 0, 3), stored(0, 3, 0, 2, 1)}, 4);
         CHECK(court.said() == (exactly_once ? "double-processing 1" : ""));
+        for (Violation const& violation : court.judges.violations())
+            CHECK(violation.subject.offset == Offset{2});
     }
 }
 

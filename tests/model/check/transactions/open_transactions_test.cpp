@@ -160,6 +160,10 @@ TEST_CASE("one-open-transaction ignores a transaction beyond the end of the lead
         court.appended(1, in_transaction(stored(0, 5)), true);
         court.appended(2, in_transaction(stored(1, offset, 1), 1), true);
         CHECK(court.said() == (offset == 4 ? "" : "one-open-transaction 1"));
+        for (Violation const& violation : court.judges.violations()) {
+            CHECK(violation.subject.producer == pid);
+            CHECK(violation.subject.offset == Offset{5});
+        }
     }
 }
 
