@@ -7,6 +7,7 @@
 #include "model/base/observations/controller.h"
 #include "model/base/observations/groups.h"
 #include "model/base/observations/replicas.h"
+#include "model/base/protocol/share_state.h"
 #include "model/kafka/coordinator/coordinator_record.h"
 #include "model/kafka/coordinator/internal_topic.h"
 
@@ -98,6 +99,12 @@ bool CoordinatorScope::group_log_affects(TopicPartition log,
 {
     std::string const group = group_of(violation.subject);
     return violation.subject.producer == no_producer && !group.empty() && stores(log, group);
+}
+
+bool CoordinatorScope::share_log_affects(TopicPartition log,
+                                         check::Violation const& violation) const
+{
+    return stores(log, share_coordinator_key(violation.subject.group, violation.partition));
 }
 
 }  // namespace odradek::kafka::explain

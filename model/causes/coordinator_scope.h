@@ -22,6 +22,10 @@ public:
     bool transaction_log_affects(TopicPartition log, check::Violation const& violation) const;
     // The same for __consumer_offsets.
     bool group_log_affects(TopicPartition log, check::Violation const& violation) const;
+    // The same for __share_group_state.
+    bool share_log_affects(TopicPartition log, check::Violation const& violation) const;
+    // Whether this partition of a coordinator's topic can hold the key.
+    bool stores(TopicPartition log, std::string const& key) const;
     // Empty if the violation involves no known group.
     std::string group_of(check::Subject const& subject) const;
 
@@ -32,7 +36,6 @@ private:
     };
 
     bool commits_for(Owner const& owner, std::string const& group) const;
-    bool stores(TopicPartition log, std::string const& key) const;
 
     std::map<std::string, Owner> owners_;  // By transactional ID.
     std::map<std::uint32_t, std::string> group_of_client_;

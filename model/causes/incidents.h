@@ -50,8 +50,9 @@ struct Evidence {
 
     // Adds an incident that explains only violations of the groups or transactions stored in `log`.
     void add_for_coordinator(TopicPartition log, Names const& names, Incident incident);
-    // The first incident in which the topic lost records for a known cause, or null.
-    Incident const* first_loss(std::string const& topic) const;
+    // The first incident in which the topic lost records for a known cause, or null. With a
+    // `group`, only the partition that stores it counts.
+    Incident const* first_loss(std::string const& topic, std::string const& group) const;
     // If a setting made `topic` lose records earlier, makes that setting the cause of
     // `consequence`.
     void blame_setting(std::string const& topic, Incident& consequence) const;

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "model/base/protocol/list_of_brokers.h"
+#include "model/base/protocol/share_state.h"
 #include "model/base/protocol/transaction_state.h"
 #include "model/causes/incidents.h"
 
@@ -20,20 +21,25 @@ void Evidence::add_for_coordinator(TopicPartition log, Names const& names, Incid
         incident.affects = [log](CoordinatorScope const& all, check::Violation const& violation) {
             return all.group_log_affects(log, violation);
         };
+    else if (names.topic(log.topic) == share_state_topic_name)
+        incident.affects = [log](CoordinatorScope const& all, check::Violation const& violation) {
+            return all.share_log_affects(log, violation);
+        };
     incidents.push_back(std::move(incident));
 }
 
-Incident const* Evidence::first_loss(std::string const& topic) const
+Incident const* Evidence::first_loss(std::string const& topic, std::string const& group) const
 {
     for (Incident const& incident : incidents)
-        if (incident.lossy_topic == topic && incident.cause)
+        if (incident.lossy_topic == topic && incident.cause &&
+            (group.empty() || (incident.partition && scope.stores(*incident.partition, group))))
             return &incident;
     return nullptr;
 }
 
 void Evidence::blame_setting(std::string const& topic, Incident& consequence) const
 {
-    Incident const* const loss = first_loss(topic);
+    Incident const* const loss = first_loss(topic, consequence.group);
     if (loss == nullptr || loss->time > consequence.time || !loss->cause ||
         loss->cause->kind != Cause::Kind::setting)
         return;

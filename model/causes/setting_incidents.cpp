@@ -1,5 +1,9 @@
 #include "model/causes/setting_incidents.h"
 
+#include <algorithm>
+#include <utility>
+#include <vector>
+
 #include <fmt/format.h>
 
 #include "model/base/catalog/causes/invariant_sets.h"
@@ -101,13 +105,11 @@ void SettingIncidents::on_fatal_error(sim::Instant time, ClientError const& erro
 void SettingIncidents::explain_reasons()
 {
     using enum check::ViolationReason;
-    auto const explain = [&](check::ViolationReason reason, std::string_view cause,
-                             sim::Instant until = sim::Instant::never()) {
+    auto const explain = [&](check::ViolationReason reason, std::string_view cause) {
         evidence_.incidents.push_back({.cause = named_cause(cause),
                                        .evidence = {},
                                        .time = {},
                                        .invariants = "lost-processing share-record-skipped G1a",
-                                       .until = until,
                                        .reason = reason});
     };
     explain(retention, "retention-too-short");
@@ -115,8 +117,18 @@ void SettingIncidents::explain_reasons()
     explain(commit_expired, "offsets-retention-too-short");
     explain(at_most_once, "commit-before-processing");
     explain(read_uncommitted, "read-uncommitted");
-    Incident const* const loss = evidence_.first_loss("__consumer_offsets");
-    explain(commit_lost, "offset-reset", loss != nullptr ? loss->time : sim::Instant::never());
+    // After a loss in the group's partition, that loss explains the missing commit.
+    std::vector<std::pair<TopicPartition, sim::Instant>> losses;
+    for (Incident const& incident : evidence_.incidents)
+        if (incident.lossy_topic == "__consumer_offsets" && incident.cause && incident.partition)
+            losses.emplace_back(*incident.partition, incident.time);
+    explain(commit_lost, "offset-reset");
+    evidence_.incidents.back().affects = [losses](CoordinatorScope const& scope,
+                                                  check::Violation const& violation) {
+        return std::ranges::none_of(losses, [&](auto const& loss) {
+            return loss.second < violation.time && scope.group_log_affects(loss.first, violation);
+        });
+    };
 }
 
 void SettingIncidents::explain_shared_ids()

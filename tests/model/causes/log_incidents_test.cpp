@@ -5,6 +5,8 @@
 
 #include <doctest/doctest.h>
 
+#include "model/base/protocol/share_state.h"
+#include "model/kafka/coordinator/internal_topic.h"
 #include "tests/model/causes/replay.h"
 
 namespace odradek::tests::log_incidents_test {
@@ -96,6 +98,20 @@ TEST_CASE("a loss in an internal partition explains only the groups and transact
                           run.lead(b3, 1, 0);
                           return run.causes("double-processing", {.group = key});
                       });
+}
+
+TEST_CASE_FIXTURE(Replay, "lost share state explains only the share partitions stored in that log")
+{
+    TopicId const log{5};
+    names.add_topic(log, "__share_group_state");
+    see(TopicCreated{log, "__share_group_state", 50});
+    state.partition = {log, internal_partition_of(share_coordinator_key("a", orders), 50)};
+    commit_ten();
+    elect_uncleanly(b3, 1);
+    lead(b3, 1, 0);
+    CHECK(causes("share-start-offset", {.group = "a"}) == "unclean-election");
+    CHECK(causes("share-start-offset", {.group = "b"}) == "");
+    CHECK(causes("share-start-offset", {.group = "a"}, {orders.topic, 1}) == "");
 }
 
 TEST_CASE("a lost disk explains an incomplete ISR member until it has caught up")

@@ -49,23 +49,28 @@ TEST_CASE("a reset explains the inputs that a pipeline never processes")
         });
 }
 
-TEST_CASE_FIXTURE(Replay,
-                  "a setting that lost the committed offsets is blamed instead of the reset")
+TEST_CASE("a setting that lost the group's own offsets is blamed instead of the reset")
 {
-    state = {.partition = offsets_log, .replicas = {b1}};
-    commit_ten({b1});
-    restart(b1, 0);
-    lead(b1, 1, 0);
-    join_billing();
-    see(RecordsTransformed{0, "billing", orders});
-    reset_to(*this, 10);
-    finish();
-    CHECK(causes_of({.name = "lost-processing",
-                     .partition = orders,
-                     .time = now,
-                     .subject = billing,
-                     .reason = check::ViolationReason::commit_lost}) ==
-          "offsets-replication-factor-1");
+    // The Java hashes of "a" and "b" are 97 and 98, so "b" is in partition 0 of 2.
+    for (std::string const group : {"a", "b"}) {
+        Replay run;
+        run.see(TopicCreated{offsets_log.topic, "__consumer_offsets", 2});
+        run.state = {.partition = offsets_log, .replicas = {b1}};
+        run.commit_ten({b1});
+        run.restart(b1, 0);
+        run.lead(b1, 1, 0);
+        run.see(PartitionsAssigned{0, group});
+        run.see(RecordsTransformed{0, group, orders});
+        reset_to(run, 10);
+        run.finish();
+        std::string const cause = group == "b" ? "offsets-replication-factor-1" : "offset-reset";
+        CHECK(run.causes("lost-processing", {.group = group, .offset = Offset{9}}) == cause);
+        CHECK(run.causes_of({.name = "lost-processing",
+                             .partition = orders,
+                             .time = run.now,
+                             .subject = {.group = group},
+                             .reason = check::ViolationReason::commit_lost}) == cause);
+    }
 }
 
 TEST_CASE_FIXTURE(Replay, "the checker's reason for a skipped record selects the setting")
