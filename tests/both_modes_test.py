@@ -79,6 +79,10 @@ def compare(path: pathlib.Path) -> str:
     scenario = json.loads(path.read_text(encoding="utf-8"))
     if "extends" in scenario:
         return "is a part of another"
+    protocols = {workload.get("config", {}).get("group.protocol")
+                 for workload in scenario.get("workloads", {}).values() if "group" in workload}
+    if protocols == {"consumer"}:
+        return "needs the consumer group protocol"  # Both runs would fail, and seek a cause.
     scenario = on_kafka_3_9(scenario)
     code = call("run", with_zookeeper(scenario), "-q").returncode
     if code == 0:
