@@ -5,10 +5,12 @@ in the sample, which therefore changes only with the code.
 """
 
 import json
+import os
 import shlex
 import subprocess
 import sys
 import zlib
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 ONE_IN = 80
@@ -20,12 +22,15 @@ def main() -> int:
     sample = {source for source in sources if zlib.crc32(source.read_bytes()) % ONE_IN == 0}
     commands = {(build / entry["file"]).resolve(): entry["command"]
                 for entry in json.loads((build / "compile_commands.json").read_text())}
-    failed = False
-    for source in sorted(sample & commands.keys()):
+
+    def compiles(source: Path) -> bool:
         flags = shlex.split(commands[source].partition(" -MD ")[0])  # Without the output files.
         done = subprocess.run([*flags, "-fsyntax-only", str(source)], cwd=build, check=False)
-        failed = failed or done.returncode != 0
-    return int(failed)
+        return done.returncode == 0
+
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        results = list(pool.map(compiles, sorted(sample & commands.keys())))
+    return int(not all(results))
 
 
 if __name__ == "__main__":
