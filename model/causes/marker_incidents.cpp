@@ -7,6 +7,7 @@
 
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/observations/groups.h"
+#include "model/check/batch_words.h"
 #include "model/check/offset_ranges.h"
 #include "model/kafka/group/group_records.h"
 
@@ -25,16 +26,22 @@ struct MarkerIncidents::Transaction {
         return *slot;
     }
 
+    std::shared_ptr<Transaction> with_only(TopicPartition partition, BatchRef const& batch) const
+    {
+        auto part = std::make_shared<Transaction>();
+        part->inputs = inputs;
+        part->batches[partition].push_back(batch);
+        return part;
+    }
+
     static bool is_batch_of(check::Violation const& violation, RecordBatch const& batch)
     {
         // If the open records were deleted, the checker knows neither producer nor offset.
         if (lists_name("hanging-transaction one-open-transaction", violation.name))
             return violation.subject.producer == no_producer ||
                    violation.subject.offset == batch.base_offset;
-        if (violation.records.empty())
-            return false;
         for (std::int32_t place = 0; place < batch.record_count; ++place)
-            if (batch.record(place) == violation.records.front())
+            if (std::ranges::count(violation.records, batch.record(place)) != 0)
                 return true;
         return false;
     }
@@ -65,7 +72,13 @@ void MarkerIncidents::see(check::Fact const& fact)
         if (append->batch->control)
             on_marker(fact.time, id->second, *append);
         else
-            on_data(ids_[id->second], *append);
+            on_data(fact.time, id->second, *append);
+    } else if (auto const* acknowledgement = get_if<RecordsAcknowledged>(&fact.is)) {
+        on_send_completed(acknowledgement->client);
+        on_acknowledgement(fact.time, *acknowledgement);
+    } else if (auto const* failure = get_if<RecordsFailed>(&fact.is)) {
+        on_send_completed(failure->client);
+        on_failure(*failure);
     } else if (auto const* input = get_if<RecordsTransformed>(&fact.is)) {
         Transaction& transaction = Transaction::get_or_create(unfinished_[input->client]);
         transaction.inputs[input->partition].add(input->from.value, input->to.value);
@@ -93,6 +106,7 @@ void MarkerIncidents::on_begin(sim::Instant time, TransactionBegan const& began)
     Transaction::get_or_create(unfinished_[began.client]);
     owner.current = unfinished_[began.client];
     owner.commit_requested.reset();
+    owner.early_end.reset();
 }
 
 void MarkerIncidents::add(std::string const& id, Transactions const& damaged,
@@ -121,20 +135,90 @@ void MarkerIncidents::on_state(sim::Instant time, TransactionStateChanged const&
         owner.state.to == TransactionState::ongoing &&
         change.producer_epoch == owner.state.producer_epoch) {
         owner.keeps_epoch = true;
+        Incident incident{
+            named_cause("late-end-without-epochs"),
+            fmt::format("broker-{} {} a transaction of {} at {}, which its producer had "
+                        "not requested",
+                        change.broker.value, commits ? "committed" : "aborted",
+                        change.transactional_id, to_string(time)),
+            time, fmt::format("{} fenced-is-told", broken_by_wrong_marker)};
         if (owner.commit_requested != commits)
-            add(change.transactional_id, {owner.current}, std::nullopt,
-                {named_cause("late-end-without-epochs"),
-                 fmt::format("broker-{} {} a transaction of {} at {}, which its application had "
-                             "not requested",
-                             change.broker.value, commits ? "committed" : "aborted",
-                             change.transactional_id, to_string(time)),
-                 time, fmt::format("{} fenced-is-told", broken_by_wrong_marker)});
+            add(change.transactional_id, {owner.current}, std::nullopt, std::move(incident));
+        else if (!owner.early_end)
+            owner.early_end = std::move(incident);
     }
+    if (change.producer_epoch != owner.state.producer_epoch)
+        owner.failed.clear();
     owner.state = change;
 }
 
-void MarkerIncidents::on_data(TransactionalId& owner, RecordsAppended const& append)
+// Null unless the client is simulated, and in the latest transaction of its transactional ID.
+MarkerIncidents::TransactionalId* MarkerIncidents::active_id(std::uint32_t client)
 {
+    if (names_.is_external(client) || !id_of_client_.contains(client) ||
+        !unfinished_.contains(client))
+        return nullptr;
+    TransactionalId& owner = ids_[id_of_client_.at(client)];
+    return owner.current == unfinished_.at(client) ? &owner : nullptr;
+}
+
+void MarkerIncidents::on_send_completed(std::uint32_t client)
+{
+    if (TransactionalId* const owner = active_id(client); owner != nullptr && owner->early_end)
+        add(id_of_client_[client], {owner->current}, std::nullopt,
+            *std::exchange(owner->early_end, std::nullopt));
+}
+
+void MarkerIncidents::on_failure(RecordsFailed const& failure)
+{
+    if (TransactionalId* const owner = active_id(failure.client);
+        owner != nullptr && owner->commit_requested.has_value())
+        owner->failed.push_back(
+            {failure.partition, check::first_record(*failure.batch), owner->current});
+}
+
+// The next batch can reuse the failed one's sequence numbers, and count as its duplicate.
+void MarkerIncidents::on_acknowledgement(sim::Instant time,
+                                         RecordsAcknowledged const& acknowledgement)
+{
+    TransactionalId const* const owner = active_id(acknowledgement.client);
+    if (owner == nullptr)
+        return;
+    TopicPartition const partition = acknowledgement.partition;
+    std::string const& id = id_of_client_[acknowledgement.client];
+    for (FailedBatch const& failed : owner->failed)
+        for (BatchRef const& stored : failed.transaction->batches[partition])
+            if (stored->base_offset == acknowledgement.base_offset &&
+                check::first_record(*stored) == failed.first_record)
+                add(id, {owner->current->with_only(partition, acknowledgement.batch)}, partition,
+                    {named_cause("late-batch-without-epochs"),
+                     fmt::format("a batch of {} was acknowledged at {} with offset {} of {}, which "
+                                 "holds a failed batch of the same epoch",
+                                 id, to_string(time), stored->base_offset.value,
+                                 names_.partition(partition)),
+                     time, "lost-write unseen inconsistent-offsets txn-atomic lost-processing"});
+}
+
+void MarkerIncidents::on_data(sim::Instant time, std::string const& id,
+                              RecordsAppended const& append)
+{
+    TransactionalId& owner = ids_[id];
+    for (FailedBatch const& failed : owner.failed) {
+        if (failed.transaction == owner.current || failed.partition != append.partition ||
+            failed.first_record != check::first_record(*append.batch))
+            continue;
+        failed.transaction->batches[append.partition].push_back(append.batch);
+        add(id, {failed.transaction->with_only(append.partition, append.batch)}, append.partition,
+            {named_cause("late-batch-without-epochs"),
+             fmt::format("a failed batch of {} was appended to {} at {}, during a later "
+                         "transaction with the same epoch",
+                         id, names_.partition(append.partition), to_string(time)),
+             time, "G1a double-processing"});
+        // The aborted transaction is now partially visible, which concerns its other contents.
+        Incident partial = evidence_.incidents.back();
+        partial.invariants = "txn-atomic";
+        add(id, {failed.transaction}, append.partition, std::move(partial));
+    }
     Transaction& transaction = Transaction::get_or_create(owner.current);
     transaction.batches[append.partition].push_back(append.batch);
     for_each_coordinator_record(*append.batch, [&](CoordinatorRecord const& record) {

@@ -165,4 +165,38 @@ TEST_CASE("an unrequested end also explains what the application writes afterwar
                   });
 }
 
+TEST_CASE("a commit is unrequested while the producer is still flushing")
+{
+    check_pattern("late-end-without-epochs", {"other client"},
+                  [](Replay& run, std::string const& change) {
+                      begin_transaction(run);
+                      run.see(TransactionEnding{0, 0, true});
+                      enter(run, TransactionState::prepare_commit);
+                      run.see(RecordsFailed{change.empty() ? 0U : 1U, orders,
+                                            sim::share<RecordBatch>(records(1, 2))});
+                      return record_causes(run, "G1a");
+                  });
+}
+
+TEST_CASE("a batch that fails during a commit explains only itself and the batch that it replaces")
+{
+    check_pattern("late-batch-without-epochs", {"before the commit", "epoch bump"},
+                  [](Replay& run, std::string const& change) {
+                      begin_transaction(run);
+                      if (change != "before the commit")
+                          run.see(TransactionEnding{0, 0, true});
+                      run.see(RecordsFailed{0, orders, sim::share<RecordBatch>(records(5, 6))});
+                      if (change == "epoch bump")
+                          enter(run, TransactionState::empty, 1);
+                      begin_transaction(run, 1);
+                      write(run, orders, records(5, 6));
+                      run.see(RecordsAcknowledged{0, orders, sim::share<RecordBatch>(records(6, 7)),
+                                                  Offset{5}});
+                      CHECK(record_causes(run, "G1a", 0) == "");
+                      CHECK(record_causes(run, "lost-write", 1) == "");
+                      CHECK(record_causes(run, "lost-write", 6) == record_causes(run, "G1a", 5));
+                      return record_causes(run, "G1a", 5);
+                  });
+}
+
 }  // namespace odradek::tests::marker_incidents_test

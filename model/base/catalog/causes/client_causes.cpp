@@ -90,7 +90,18 @@ constexpr CauseRow client_cause_rows[] = {
      .ticket = "KAFKA-17754",
      .fixed_in = "4.0 with transaction.version 2",
      .pattern = "a transaction is committed or aborted without an epoch bump, although the "
-                "application did not request it",
+                "producer did not request it",
+     .settings = "transaction.version",
+     .workaround = "upgrade the feature transaction.version to 2, which needs Kafka 4.0"},
+    {.name = "late-batch-without-epochs",
+     .title = "a failed batch joins a later transaction",
+     .summary = "Below transaction.version 2, a producer keeps its epoch if a batch fails during a "
+                "commit or abort. A later transaction can commit a delayed copy of that batch, "
+                "and lose its own batch as a duplicate.",
+     .ticket = "KIP-890",
+     .fixed_in = "4.0 with transaction.version 2",
+     .pattern = "a failed batch is appended during a later transaction of the same epoch, or its "
+                "offset is acknowledged for another batch",
      .settings = "transaction.version",
      .workaround = "upgrade the feature transaction.version to 2, which needs Kafka 4.0"},
     {.name = "late-offsets-without-epochs",
