@@ -195,6 +195,9 @@ foreach name : quick_tests
 endforeach
 test('digest_sample', python, args: [files('digest_test.py'), '--sample'], suite: 'quick',
   priority: 1, kwargs: quick_defaults)
+# These run hundreds of generated or converted scenarios, and are not among the slow suites.
+sweep_tests = ['both_modes', 'generated/features', 'generated/generated',
+  'verdicts/explore_schedules']
 shell = find_program('sh')
 foreach path : run_command(find, root / 'tests', '.', '-name', 'node_modules', '-prune', '-o',
     '-name', '*_test.py', '-print', check: true).stdout().strip().split('\n')
@@ -207,7 +210,7 @@ foreach path : run_command(find, root / 'tests', '.', '-name', 'node_modules', '
     args: [name in python_modules ? ['-c', with_modules, python_modules[name]] : [],
       root / 'tests' / path.substring(2)],
     depends: name in script_tests ? [] : [odradek, test_backends, python_depends.get(name, [])],
-    suite: starts_kafka ? 'java' : name.split('/')[0],
+    suite: [starts_kafka ? 'java' : name.split('/')[0], name in sweep_tests ? 'sweeps' : []],
     is_parallel: not starts_kafka,
     # The long tests start first, so that no core is idle at the end.
     priority: name.startswith('verdicts/') ? 3 : 1,
@@ -222,5 +225,6 @@ foreach name, args : {
   'manual/reference': [files('../tools/manual/generate.py'), odradek, '--check'],
   'serve/conformance': files('serve/conformance/compare.py'),
 }
-  test(name, python, args: args, depends: odradek, suite: fs.name(name), kwargs: test_defaults)
+  test(name, python, args: args, depends: odradek,
+    suite: [fs.name(name), name in sweep_tests ? 'sweeps' : []], kwargs: test_defaults)
 endforeach

@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [sanitizers, plain, newest, libc++, arm64, packages, clients, applications, cpython, real]
+        suite: [sweeps, sanitizers, plain, newest, libc++, arm64, packages, clients, applications, cpython, real]
     steps:
       - name: Install Git
         run: |

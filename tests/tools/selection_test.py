@@ -39,6 +39,10 @@ class Selection(unittest.TestCase):
         self.assertIn("tools/odradek-base", targets)
         self.assertNotIn("tools/odradek", targets)
 
+    def test_every_test_is_quick_slow_or_a_sweep(self):
+        parts = [name for suite in ("quick", "slow", "sweeps") for name in select("names", suite)]
+        self.assertCountEqual(parts, select("names", "all"))
+
     def test_the_table_names_existing_folders_and_tests(self):
         names = [Path(name) for name in select("names", "all")]
         for folder, groups in runpy.run_path(str(SCRIPT))["TESTS_OF"].items():

@@ -67,7 +67,8 @@ def selected(selector: str, tests: dict[str, Any]) -> list[str]:
     if selector.startswith("./"):
         return tests_of_path(Path(selector), list(tests))
     if selector == "slow":
-        return [name for name, test in tests.items() if "odradek:quick" not in test["suite"]]
+        return [name for name, test in tests.items()
+                if not {"odradek:quick", "odradek:sweeps"}.intersection(test["suite"])]
     return [name for name, test in tests.items()
             if selector == "all" or f"odradek:{selector}" in test["suite"]]
 
