@@ -20,8 +20,10 @@ void SettingIncidents::see(check::Fact const& fact)
         if (assigned->at_most_once)
             at_most_once_.insert(assigned->group);
     } else if (auto const* input = get_if<RecordsTransformed>(&fact.is)) {
-        if (pipeline_inputs_.emplace(input->group, input->partition).second &&
-            at_most_once_.contains(input->group))
+        auto const [from, is_first] =
+            uncommitted_from_.try_emplace({input->group, input->partition}, input->from);
+        from->second = std::min(from->second, input->from);
+        if (is_first && at_most_once_.contains(input->group))
             evidence_.incidents.push_back(
                 {.cause = named_cause("commit-before-processing"),
                  .evidence =
@@ -29,6 +31,9 @@ void SettingIncidents::see(check::Fact const& fact)
                  .time = {},
                  .invariants = "lost-processing",
                  .group = input->group});
+    } else if (auto const* commit = get_if<OffsetCommitted>(&fact.is)) {
+        if (uncommitted_from_.contains({commit->group, commit->partition}))
+            uncommitted_from_[{commit->group, commit->partition}] = commit->offset;
     } else if (auto const* expired = get_if<OffsetExpired>(&fact.is)) {
         evidence_.incidents.push_back(
             {.cause = named_cause("offsets-retention-too-short"),
@@ -71,15 +76,17 @@ void SettingIncidents::on_reset(sim::Instant time, OffsetReset const& reset)
                       .until = time};
     evidence_.incidents.push_back(incident);
     // A pipeline can also skip the input of an aborted attempt, which only its final output shows.
+    auto const input = uncommitted_from_.find({group_of_client_[reset.client], reset.partition});
     if (only_removed || reset.reason == words::ResetReason::seeks_there ||
-        !pipeline_inputs_.contains({group_of_client_[reset.client], reset.partition}))
+        input == uncommitted_from_.end())
         return;
     incident.invariants = "lost-processing";
     incident.group = group_of_client_[reset.client];
     incident.until = sim::Instant::never();
-    incident.affects = [reset](CoordinatorScope const&, check::Violation const& violation) {
+    incident.affects = [reset, from = input->second](CoordinatorScope const&,
+                                                     check::Violation const& violation) {
         return violation.partition == reset.partition && violation.subject.offset &&
-               *violation.subject.offset < reset.to;
+               from <= *violation.subject.offset && *violation.subject.offset < reset.to;
     };
     evidence_.blame_setting("__consumer_offsets", incident);
     evidence_.incidents.push_back(std::move(incident));

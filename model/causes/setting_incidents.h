@@ -31,8 +31,8 @@ private:
     check::GroupProgress progress_;
     std::map<std::uint32_t, std::string> group_of_client_;
     std::set<std::string> at_most_once_;  // Groups.
-    // Pairs of group and partition.
-    std::set<std::pair<std::string, TopicPartition>> pipeline_inputs_;
+    // By group and partition: where a pipeline's processed but uncommitted input begins.
+    std::map<std::pair<std::string, TopicPartition>, Offset> uncommitted_from_;
     std::map<std::string, std::set<std::uint32_t>> clients_of_id_;  // By transactional ID.
     std::map<ProducerId, std::string> id_of_producer_;
     // The time and transactional ID of each producer initialization or refused request.

@@ -49,6 +49,21 @@ TEST_CASE("a reset explains the inputs that a pipeline never processes")
         });
 }
 
+TEST_CASE("a reset explains committed input only if the pipeline has read it again")
+{
+    check_pattern("offset-reset", {"no rewind"}, [](Replay& run, std::string const& change) {
+        run.join_billing();
+        run.see(RecordsTransformed{0, "billing", orders, Offset{0}, Offset{8}});
+        run.see(OffsetCommitted{.group = "billing", .partition = orders, .offset = Offset{5}});
+        if (change != "no rewind")
+            run.see(RecordsTransformed{0, "billing", orders, Offset{4}, Offset{8}});
+        reset_to(run, 10);
+        CHECK(run.causes("lost-processing", billing_at(3)) == "");
+        CHECK(run.causes("lost-processing", billing_at(5)) == "offset-reset");
+        return run.causes("lost-processing", billing_at(4));
+    });
+}
+
 TEST_CASE("a setting that lost the group's own offsets is blamed instead of the reset")
 {
     // The Java hashes of "a" and "b" are 97 and 98, so "b" is in partition 0 of 2.
