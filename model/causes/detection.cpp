@@ -11,6 +11,7 @@
 #include "model/causes/divergence_incidents.h"
 #include "model/causes/group_incidents.h"
 #include "model/causes/incidents.h"
+#include "model/causes/late_batch_incidents.h"
 #include "model/causes/late_offset_incidents.h"
 #include "model/causes/marker_incidents.h"
 #include "model/causes/server_state_incidents.h"
@@ -216,7 +217,9 @@ struct IncidentWatch::Detectors {
         : logs(names, scenario, evidence),
           divergence(names, evidence),
           clients(names, evidence),
-          markers(names, evidence),
+          transactions(names),
+          markers(names, transactions, evidence),
+          late_batches(names, transactions, evidence),
           groups(names, evidence),
           late_offsets(names, evidence),
           servers(names, evidence),
@@ -233,7 +236,9 @@ struct IncidentWatch::Detectors {
     LogIncidents logs;
     DivergenceIncidents divergence;
     ClientIncidents clients;
+    TransactionTracker transactions;
     MarkerIncidents markers;
+    LateBatchIncidents late_batches;
     GroupIncidents groups;
     LateOffsetIncidents late_offsets;
     ServerStateIncidents servers;
@@ -263,7 +268,9 @@ void IncidentWatch::see(check::Fact const& fact)
     all.logs.see(fact);
     all.divergence.see(fact);
     all.clients.see(fact);
+    all.transactions.see(fact);
     all.markers.see(fact);
+    all.late_batches.see(fact);
     all.deletions.see(fact);
     all.groups.see(fact);
     all.late_offsets.see(fact);

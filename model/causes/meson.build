@@ -9,6 +9,7 @@ sources += files(
   'divergence_incidents.cpp',
   'group_incidents.cpp',
   'hit_log.cpp',
+  'late_batch_incidents.cpp',
   'late_offset_incidents.cpp',
   'log_end_incidents.cpp',
   'log_incidents.cpp',
@@ -18,6 +19,7 @@ sources += files(
   'setting_search.cpp',
   'stale_coordinator.cpp',
   'suspects.cpp',
+  'transaction_contents.cpp',
   'user_settings.cpp',
 )
 subdir('share')

@@ -34,7 +34,7 @@ void begin_transaction(Replay& run, int number = 0)
     Offset const next{number + 1};
     run.elect(b1, 0, {b1});
     run.see(TransactionEnded{});
-    run.see(RecordsTransformed{0, "billing", refunds, Offset{number}, next});
+    run.see(RecordsTransformed{0, "billing", refunds, Offset{number}, next, {}, 0, true});
     run.see(TransactionBegan{0, static_cast<std::uint64_t>(number), "tx"});
     enter(run, TransactionState::ongoing);
     write(run, orders, records(number, number + 1));
@@ -91,6 +91,23 @@ TEST_CASE("a late marker explains the broken transaction that follows in the sam
                       if (change == "no data")
                           run.state.partition = refunds;
                       write_marker(run, change == "timed out" || change == "other epoch" ? 1 : 0);
+                      return record_causes(run, "txn-atomic", 1);
+                  });
+}
+
+TEST_CASE("a marker is late while the producer is still flushing")
+{
+    check_pattern("late-end-without-epochs", {"other client"},
+                  [](Replay& run, std::string const& change) {
+                      begin_transaction(run);
+                      run.see(TransactionEnding{0, 0, false});
+                      enter(run, TransactionState::prepare_abort);
+                      write_marker(run);
+                      begin_transaction(run, 1);
+                      run.see(TransactionEnding{0, 1, true});
+                      write_marker(run);
+                      run.see(RecordsAcknowledged{change.empty() ? 0U : 1U, orders,
+                                                  sim::share<RecordBatch>(records(1, 2))});
                       return record_causes(run, "txn-atomic", 1);
                   });
 }
@@ -197,6 +214,39 @@ TEST_CASE("a batch that fails during a commit explains only itself and the batch
                       CHECK(record_causes(run, "lost-write", 6) == record_causes(run, "G1a", 5));
                       return record_causes(run, "G1a", 5);
                   });
+}
+
+TEST_CASE_FIXTURE(Replay, "a late batch explains only the input of its records")
+{
+    auto const batch = [](int from, int to) { return sim::share<RecordBatch>(records(from, to)); };
+    // The input records are at offsets 10, 12, 13 and 14.
+    auto const transform = [&](std::uint64_t first_output) {
+        see(RecordsTransformed{0,
+                               "billing",
+                               refunds,
+                               Offset{10},
+                               Offset{15},
+                               {batch(8, 11), batch(12, 20)},
+                               first_output,
+                               true});
+    };
+    begin_transaction(*this);
+    transform(4);
+    see(TransactionEnding{0, 0, true});
+    see(RecordsFailed{0, orders, batch(5, 6)});
+    begin_transaction(*this, 1);
+    transform(8);
+    write(*this, orders, records(5, 6));
+    see(RecordsAcknowledged{0, orders, batch(10, 11), Offset{5}});
+
+    std::string const cause = "late-batch-without-epochs";
+    for (int offset = 10; offset < 15; ++offset) {
+        CAPTURE(offset);
+        CHECK(causes("double-processing", billing_at(offset), refunds) ==
+              (offset == 12 ? cause : ""));
+        CHECK(causes("lost-processing", billing_at(offset), refunds) ==
+              (offset == 13 ? cause : ""));
+    }
 }
 
 }  // namespace odradek::tests::marker_incidents_test

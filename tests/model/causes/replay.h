@@ -13,6 +13,7 @@
 #include "model/causes/detection.h"
 #include "model/causes/divergence_incidents.h"
 #include "model/causes/group_incidents.h"
+#include "model/causes/late_batch_incidents.h"
 #include "model/causes/late_offset_incidents.h"
 #include "model/causes/marker_incidents.h"
 #include "model/causes/server_state_incidents.h"
@@ -65,8 +66,8 @@ struct Replay {
         wait(after_ms);
         [&](auto&... detector) {
             (detector.see(check::Fact{now, 0, &process, observation}), ...);
-        }(evidence.hits, evidence.scope, coordinators, logs, divergence, clients, markers,
-          deletions, groups, late_offsets, servers);
+        }(evidence.hits, evidence.scope, coordinators, logs, divergence, clients, transactions,
+          markers, late_batches, deletions, groups, late_offsets, servers);
     }
     void hit(std::string_view bug, HitSubject const& subject = {})
     {
@@ -168,7 +169,9 @@ struct Replay {
     LogIncidents logs{names, scenario, evidence};
     DivergenceIncidents divergence{names, evidence};
     ClientIncidents clients{names, evidence};
-    MarkerIncidents markers{names, evidence};
+    TransactionTracker transactions{names};
+    MarkerIncidents markers{names, transactions, evidence};
+    LateBatchIncidents late_batches{names, transactions, evidence};
     GroupIncidents groups{names, evidence};
     LateOffsetIncidents late_offsets{names, evidence};
     ServerStateIncidents servers{names, evidence};
