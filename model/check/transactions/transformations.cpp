@@ -286,7 +286,7 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
                             made.from, {end.time, 0}, 1,
                             fmt::format(
                                 "group {}: {} is committed up to offset {}, but the output for "
-                                "offset {} is missing; the last attempt to write it was {}",
+                                "offset {} is missing; one attempt to write it was {}",
                                 group.name, names.partition(made.from), done->value, offset.value,
                                 names.record({client, number + i})),
                             {makes(input, {client, number + i}, made.at)})),
