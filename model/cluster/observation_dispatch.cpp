@@ -11,6 +11,7 @@
 #include "model/cluster/action_wiring.h"
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/making/workload_clients.h"
+#include "model/cluster/outcome/deciding_settings.h"
 
 namespace odradek::kafka {
 
@@ -255,6 +256,9 @@ void Cluster::give_observations(NodeId node)
             Actions(*this).lifecycle.start_later(node, sim::Duration{1'000'000'000});
         if (holds_alternative<ClientFinished>(observation) && parts.links.any())
             parts.figures.outages().disturbed(time);
+        if (auto const* rejection = get_if<ProduceError>(&observation))
+            record_rejection(rejection->error, rejection->partition.topic, situation(),
+                             parts.figures.limits());
         if (!gateway_ || !parts.figures.observe_external(time, observation, names_))
             parts.figures.see(time, observation, result_);
         parts.availability.see(time, observation);

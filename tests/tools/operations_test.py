@@ -168,6 +168,13 @@ class DecidingSettings(unittest.TestCase):
         self.assert_named("large-records", "records-rejected", "max.message.bytes",
                           {"/topics/uploads/config": {"max.message.bytes": 5_000_000}})
 
+    def test_a_rejection_names_the_limit_that_applied_at_the_time(self):
+        change = {"topic": "uploads", "set": {"max.message.bytes": 5_000_000}}
+        result = run("large-records", {
+            "/topics/uploads/config": {"max.message.bytes": 1_500_000},
+            "/timeline": [{"at": "13s", "do": "config", "with": change}]})
+        self.assertIn("max.message.bytes=1500000", notices(result)["records-rejected"])
+
     def test_the_estimated_disk_size_is_enough(self):
         size = re.search(r"about (\d+) MB", notices(run("disk-sizing"))["disk-too-small"])[1]
         for share, is_full in ((1, False), (0.8, True)):

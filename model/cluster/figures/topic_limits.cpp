@@ -31,8 +31,6 @@ void TopicLimitFigures::observe(sim::Instant now, Observation const& observation
     } else if (holds_alternative<LogDirectoryFailed>(observation)) {
         for (auto& [id, partition] : writes)
             partition.is_interrupted = true;
-    } else if (auto const* const rejection = get_if<ProduceError>(&observation)) {
-        rejections.emplace(rejection->error, rejection->partition.topic);
     } else if (auto const* const failure = get_if<RecordsFailed>(&observation)) {
         failures.emplace(failure->error, failure->partition.topic);
     }

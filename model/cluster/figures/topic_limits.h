@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "model/base/config/server_config.h"
 #include "model/base/observations/replicas.h"
 #include "model/base/process/out.h"
 
@@ -30,9 +31,10 @@ struct TopicLimitFigures {
     std::map<TopicId, Deletions> deletions;
     std::set<TopicId> compacted;
     std::map<TopicId, std::size_t> initial_replication_factors;
-    std::map<TopicId, std::size_t> smallest_isrs;    // Of the partitions that had a leader.
-    std::set<std::pair<Error, TopicId>> rejections;  // By brokers.
-    std::set<std::pair<Error, TopicId>> failures;    // Failed sends.
+    std::map<TopicId, std::size_t> smallest_isrs;  // Of the partitions that had a leader.
+    // The errors that brokers returned, each with the topic's configuration when it first occurred.
+    std::map<std::pair<Error, TopicId>, sim::Ref<TopicConfig>> rejections;
+    std::set<std::pair<Error, TopicId>> failures;  // Failed sends.
     bool counts_writes{false};  // Enables `writes`. Set if the scenario limits disk space.
     std::map<TopicPartition, Writes> writes;
 };

@@ -20,7 +20,7 @@ BrokerConfig const& config_of_broker_node(NodeId node, Situation const& cluster)
     return *cluster.engine.process(node).as<Broker>()->config().broker;
 }
 
-sim::Ref<TopicConfig> final_topic_config(TopicId topic, NodeId broker, Situation const& cluster)
+sim::Ref<TopicConfig> current_topic_config(TopicId topic, NodeId broker, Situation const& cluster)
 {
     return resolve_topic_config(cluster.scenario.run.kafka,
                                 cluster.image().topic_configs(cluster.names.topic(topic)),
@@ -67,13 +67,14 @@ void add_rejection_notices(TopicLimitFigures const& figures, Situation const& cl
                                            cluster.names.topic(topic), reason)});
     };
     // A producer retries some errors until its send times out.
-    for (auto const& [error, topic] : figures.rejections)
-        if (figures.failures.contains({error, topic}) ||
+    for (auto const& [rejection, config] : figures.rejections)
+        if (auto const [error, topic] = rejection;
+            figures.failures.contains(rejection) ||
             figures.failures.contains({Error::request_timed_out, topic}))
-            add(topic,
-                rejecting_setting(
-                    error, *final_topic_config(topic, cluster.roster.brokers().front(), cluster),
-                    figures.smallest_isrs.contains(topic) ? figures.smallest_isrs.at(topic) : 0));
+            add(topic, rejecting_setting(error, *config,
+                                         figures.smallest_isrs.contains(topic)
+                                             ? figures.smallest_isrs.at(topic)
+                                             : 0));
     for (auto const& failure : figures.failures)
         if (failure.first == Error::message_too_large && !figures.rejections.contains(failure))
             add(failure.second,
@@ -125,7 +126,7 @@ void add_disk_notice(NodeId node, TopicLimitFigures const& figures, Situation co
         if (partition == nullptr || !partition->has_replica(cluster.roster.broker_id(node)) ||
             is_internal_topic_name(cluster.names.topic(id.topic)))
             continue;
-        sim::Ref<TopicConfig> const topic = final_topic_config(id.topic, node, cluster);
+        sim::Ref<TopicConfig> const topic = current_topic_config(id.topic, node, cluster);
         if (topic->remote_storage_enable)
             return;
         SpaceEstimate const estimate =
@@ -182,6 +183,15 @@ void add_throttle_notice(std::vector<Deed> const& steps, Situation const& cluste
 }
 
 }  // namespace
+
+void record_rejection(Error error, TopicId topic, Situation const& cluster,
+                      TopicLimitFigures& figures)
+{
+    if (!figures.rejections.contains({error, topic}))
+        figures.rejections.emplace(
+            std::pair{error, topic},
+            current_topic_config(topic, cluster.roster.brokers().front(), cluster));
+}
 
 void add_capacity_notices(RunHistory const& history, Situation const& cluster,
                           std::vector<Notice>& notices)
