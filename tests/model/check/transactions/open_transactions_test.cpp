@@ -98,6 +98,20 @@ TEST_CASE("an open transaction hangs unless its coordinator is going to end it")
     }
 }
 
+TEST_CASE("a hanging transaction is identified by its producer and its first offset")
+{
+    Transaction court;
+    court.ends_well(orders,
+                    {stored(0, 0), in_transaction(stored(1, 1)), in_transaction(stored(2, 2))});
+    court.end.transactions = {tracked(State::complete_abort)};
+    court.finish();
+    auto const& found = court.judges.violations();
+    auto const hanging = std::ranges::find(found, "hanging-transaction", &Violation::name);
+    REQUIRE(hanging != found.end());
+    CHECK(hanging->subject.producer == pid);
+    CHECK(hanging->subject.offset == Offset{1});
+}
+
 TEST_CASE("an external producer's transaction may time out in the last 10 s of a run")
 {
     struct Row {
