@@ -9,6 +9,7 @@
 #include "model/base/config/server_config.h"
 #include "model/base/observations/replicas.h"
 #include "model/base/process/out.h"
+#include "model/base/protocol/errors.h"
 
 namespace odradek::kafka {
 
