@@ -88,6 +88,13 @@ class ClientReports(RealCase):
         self.assertGreater(figures["violated", "share-group-drains"], 0)
 
 
+class Workloads(RealCase):
+    def test_a_slow_producer_stays_until_its_stop_time(self):
+        step = {"at": "5500ms", "do": "set-workload", "with": {"workload": "shop", "rate": "1/s"}}
+        _, figures = self.run_real(0, workloads={"shop": SHOP | {"rate": "1/m"}}, timeline=[step])
+        self.assertEqual(figures["shop", "acknowledged"], 4)
+
+
 class Repetition(RealCase):
     def test_a_seed_with_chaos_a_group_and_transactions_repeats_to_the_byte(self):
         every = {"dist": "uniform", "min": "3s", "max": "4s"}

@@ -78,17 +78,18 @@ final class Arrivals {
         LockSupport.unpark(waiting);
     }
 
+    // A record that is due after `until` does not end the schedule, because the rate can change.
     synchronized boolean isFinished() {
-        return stopped || next >= limit || due >= until || Clock.now() >= until;
+        return stopped || next >= limit || Clock.now() >= until;
     }
 
     // Waits for the next record. Returns false if none is left, or none is due by `latest`.
     boolean await(long latest) throws InterruptedException {
         waiting = Thread.currentThread();
         while (!isFinished()) {
-            long next = nextDue();
+            long next = Math.min(nextDue(), until);
             if (next <= Clock.now())
-                return true;
+                return next < until;
             if (latest <= Clock.now())
                 return false;
             Clock.park(Math.min(next, latest));
