@@ -94,6 +94,14 @@ class Workloads(RealCase):
         _, figures = self.run_real(0, workloads={"shop": SHOP | {"rate": "1/m"}}, timeline=[step])
         self.assertEqual(figures["shop", "acknowledged"], 4)
 
+    def test_an_idle_producer_notices_a_request_timeout_at_once(self):
+        config = {"retries": 0, "enable.idempotence": False, "request.timeout.ms": 500}
+        shop = SHOP | {"rate": "30/m", "config": config}
+        pause = {"do": "pause", "target": "broker:1", "for": "1300ms"}
+        timeline = [pause | {"at": at} for at in ("2500ms", "6500ms")]
+        _, figures = self.run_real(0, workloads={"shop": shop}, timeline=timeline)
+        self.assertEqual(figures["shop", "records sent"] - figures["shop", "acknowledged"], 2)
+
 
 class Repetition(RealCase):
     def test_a_seed_with_chaos_a_group_and_transactions_repeats_to_the_byte(self):

@@ -57,6 +57,23 @@ def timeouts():
         pass
 
 
+def late_polls():
+    waits: tuple = (
+        select.epoll().poll,
+        lambda seconds: select.poll().poll(seconds * 1000),
+        lambda seconds: select.select([], [], [], seconds),
+    )
+    for wait in waits:
+        for timeout, lateness in ((0.01, 0.0001), (0.25, 0.001), (30, 0.001)):
+            deadline = time.monotonic() + timeout
+            wait(timeout)
+            assert lateness <= time.monotonic() - deadline < lateness + 0.0002
+    writer = os.pipe()[1]
+    writable, remaining = (ctypes.c_long * 16)(1 << writer), (ctypes.c_long * 2)(0, 500_000)
+    assert ctypes.CDLL(None).select(writer + 1, None, writable, None, remaining) == 1
+    assert abs(remaining[1] - 500_000) < 200
+
+
 def wakeups():
     reader, writer = os.pipe()
     poll, epoll = select.poll(), select.epoll()

@@ -97,6 +97,7 @@ private:
 TEST_CASE("programs see Linux's behaviour, and concurrent runs of a seed agree to the nanosecond")
 {
     for (std::string const name : {"timeouts",
+                                   "late_polls",
                                    "wakeups",
                                    "randomness",
                                    "identity",

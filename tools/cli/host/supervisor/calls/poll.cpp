@@ -12,6 +12,13 @@ namespace {
 
 Time millisecond_timeout(int value) { return value < 0 ? never : std::chrono::milliseconds{value}; }
 
+// On Linux, a long poll times out at least a millisecond late. Kafka's Java client depends on that:
+// if it wakes in the millisecond of a request's deadline, it waits for a second request timeout.
+Time lateness(Time timeout)
+{
+    return timeout == never ? Time{} : std::min<Time>(timeout / 100, std::chrono::milliseconds{1});
+}
+
 // A signal that the call's own mask unblocks may be pending already.
 void expect_signal(Call& call, Address mask)
 {
@@ -25,7 +32,7 @@ Outcome wait_for_polled_files(Call& call, Time timeout)
         return Continue{};
     if (std::optional<long> const result = call.attempt(); result.value_or(0) != 0)
         return *result;
-    Wait wait{Wait::Kind::files, call.deadline_after(timeout), 0};
+    Wait wait{Wait::Kind::files, call.deadline_after(timeout + lateness(timeout)), 0};
     std::vector<pollfd> entries(static_cast<unsigned>(call.integer(1)));
     call.tracee.read_bytes(call.argument(0), entries.data(), entries.size() * sizeof(pollfd));
     for (pollfd const& entry : entries) {
@@ -69,7 +76,7 @@ Outcome on_epoll_wait(Call& call)
         return *result;
     if (call.number() == SYS_epoll_pwait)
         expect_signal(call, call.argument(4));
-    Time const delay = idle_loop_delay(call.thread, timeout);
+    Time const delay = lateness(timeout) + idle_loop_delay(call.thread, timeout);
     return call.wait({Wait::Kind::any_file, call.deadline_after(timeout + delay), 0});
 }
 
@@ -81,17 +88,18 @@ Outcome on_select(Call& call)
                                                    : call.timespec_argument(4);
     if (timeout == Time{})
         return Continue{};
-    Time const deadline = call.deadline_after(timeout);
+    Time const deadline = call.deadline_after(timeout + lateness(timeout));
     if (deadline <= call.now()) {  // The kernel must clear the sets.
         call.tracee.write(limit, timespec{});
         return Continue{};
     }
     call.replace(4, 0);
     std::optional<long> const result = call.attempt();
+    Time const remaining = std::max(deadline - lateness(timeout) - call.now(), Time{});
     if (result && deadline != never && has_timeval)
-        call.tracee.write(limit, to_timeval(deadline - call.now()));
+        call.tracee.write(limit, to_timeval(remaining));
     else if (result && deadline != never)
-        call.tracee.write(limit, to_timespec(deadline - call.now()));
+        call.tracee.write(limit, to_timespec(remaining));
     if (result)
         return *result;
     if (!has_timeval)
