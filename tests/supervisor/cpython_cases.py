@@ -67,16 +67,25 @@ class Results(unittest.TestResult):
         self.report(test.id(), "failed" if problems else "skipped" if self.skipped else "passed")
 
 
-def main(module, last_case=None):
-    faulthandler.enable()
-    support.use_resources, support.verbose = [], 0
-    sys.addaudithook(refuse_other_hosts)
+def load_suite(module: str, last_case: str) -> unittest.TestSuite:
+    """Returns a suite that holds the only reference to each case, and so frees it after its run.
+
+    Some cases poll a mock, which records millions of objects in virtual time. If they stayed alive,
+    later garbage collections would exceed the spin limit.
+    """
     suite = unittest.defaultTestLoader.loadTestsFromModule(importlib.import_module(module))
     cases = sorted((case for case in cases_of(suite)
                     if not any(name in type(case).__name__ for name in OTHER_PROTOCOLS)),
                    key=lambda case: case.id())
+    return unittest.TestSuite(case for case in cases if case.id() > last_case)
+
+
+def main(module, last_case=""):
+    faulthandler.enable()
+    support.use_resources, support.verbose = [], 0
+    sys.addaudithook(refuse_other_hosts)
     results = Results()
-    unittest.TestSuite(case for case in cases if case.id() > (last_case or "")).run(results)
+    load_suite(module, last_case).run(results)
     results.report(module, "finished")
     os._exit(0)
 
