@@ -12,7 +12,7 @@ namespace {
 
 Time millisecond_timeout(int value) { return value < 0 ? never : std::chrono::milliseconds{value}; }
 
-// On Linux, a long poll times out at least a millisecond late. Kafka's Java client depends on that:
+// On Linux, a long poll usually times out a millisecond late. Kafka's Java client depends on that:
 // if it wakes in the millisecond of a request's deadline, it waits for a second request timeout.
 Time lateness(Time timeout)
 {
