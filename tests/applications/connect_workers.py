@@ -31,6 +31,14 @@ class Debezium:
         scenario["application"]["flows"] = [
             {"name": "order", "input": {"query": "SELECT id FROM orders"},
              "output": {"topic": "shop.public.orders", "id": "json:/after/id"}}]
+        # The task fails if it is disconnected while it loads the database's types.
+        drop = {"at": "1s", "do": "drop-response", "target": "service:db",
+                "with": {"contains": "pg_type"}}
+        scripted = {**scenario, "chaos": {"profile": "none"}, "timeline": [drop]}
+        (restarted,) = launcher.test("failed-task", scripted, [], 1)
+        require_passes([restarted])
+        log = Path(restarted["folder"], "programs/app-0.log").read_text()
+        assert "until manually restarted" in log, "the task did not fail"
         runs = launcher.test("chaos", scenario, [], arguments.bug_seeds, "--keep-going")
         require_passes(runs)
         return f"{len(runs)} seeds, {sum(run['flows'][0]['inputs'] for run in runs)} rows"

@@ -15,11 +15,18 @@ status.storage.topic=connect-status
 status.storage.partitions=1
 scheduled.rebalance.max.delay.ms=10000
 END
+request() {
+  curl -sf --noproxy '*' -X "$1" -H 'Content-Type: application/json' -d "${3-}" \
+    "http://127.0.0.1:$PORT/connectors/test/$2" >/dev/null
+}
 if [ "$ODRADEK_INSTANCE" = 0 ]; then
-  until curl -sf --noproxy '*' -X PUT -H 'Content-Type: application/json' -d "$CONNECTOR" \
-    "http://127.0.0.1:$PORT/connectors/test/config" >/dev/null; do
+  until request PUT config "$CONNECTOR"; do
     sleep 2
-  done &
-fi
+  done
+  # Connect does not restart a failed task by itself.
+  while sleep 30; do
+    request POST 'restart?includeTasks=true&onlyFailed=true'
+  done
+fi &
 exec java -Xmx512m -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \
   org.apache.kafka.connect.cli.ConnectDistributed "$TMPDIR/worker.properties"
