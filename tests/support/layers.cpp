@@ -66,7 +66,7 @@ std::vector<LayeredFolder> const& layered_folders()
             {"output"},
             {"runner"},
             {"report", "real", "importer"},
-            {"serving"},
+            {"explore", "serving"},
             {"programs"},
             {"commands"},
             {"app"}}},

@@ -12,6 +12,7 @@ embedded_sources = []
 
 subdir('app')
 subdir('commands')
+subdir('explore')
 subdir('host')
 subdir('importer')
 subdir('output')

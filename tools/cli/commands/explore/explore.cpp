@@ -9,9 +9,9 @@
 #include <fmt/format.h>
 
 #include "model/analysis/guided/timeouts.h"
-#include "tools/cli/commands/explore/output/formats.h"
-#include "tools/cli/commands/explore/output/text.h"
-#include "tools/cli/commands/explore/space/features.h"
+#include "tools/cli/explore/output/formats.h"
+#include "tools/cli/explore/output/text.h"
+#include "tools/cli/explore/space/features.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/csv_line.h"

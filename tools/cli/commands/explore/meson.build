@@ -1,4 +1,1 @@
 sources += files('explore.cpp')
-subdir('output')
-subdir('search')
-subdir('space')

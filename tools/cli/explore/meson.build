@@ -1,0 +1,3 @@
+subdir('output')
+subdir('search')
+subdir('space')

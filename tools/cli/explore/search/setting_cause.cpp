@@ -1,0 +1,58 @@
+#include "tools/cli/explore/search/setting_cause.h"
+
+#include <algorithm>
+#include <memory>
+
+#include "model/causes/setting_search.h"
+#include "tools/cli/runner/runs/cause_search.h"
+
+namespace odradek::cli::explore {
+
+// False if no setting is found. The reruns extend their settle phase by at most `extension`.
+static bool name_settings_behind(Finding& finding, sim::Duration extension, Context const& context)
+{
+    Symptom& symptom = finding.symptom;
+    auto const has_symptom = [&](kafka::RunResult const& rerun) {
+        return symptom.occurs_in != nullptr
+                   ? symptom.occurs_in(rerun)
+                   : std::ranges::count(rerun.violations, symptom.name,
+                                        &kafka::check::Violation::name) != 0;
+    };
+    auto const scenario = std::make_shared<kafka::Scenario>(finding.full.scenario);
+    scenario->run.max_settle_extension = extension;
+    RunRecord const& run = finding.full.run;
+    auto causes = kafka::explain::settings_behind(has_symptom, {scenario, run.seed}, run.result,
+                                                  context.stop_condition());
+    context.check_budget();
+    if (causes.empty())
+        return false;
+    for (kafka::explain::Cause& cause : causes)
+        cause.reverted_for = symptom.occurs_in != nullptr ? "" : symptom.name;
+    symptom.cause = kafka::explain::Attribution{
+        symptom.name, {}, causes.front(), {causes.begin() + 1, causes.end()}};
+    return true;
+}
+
+void find_setting_cause(Finding& finding, Exploration const& all)
+{
+    PhaseProgress const phase = all.context.begin_phase("searching the settings for a cause");
+    RunRecord& run = finding.full.run;
+    bool const is_effect = finding.symptom.occurs_in != nullptr;
+    // A client that keeps failing prolongs every rerun, although its failures usually show early.
+    if (run.result.settle_extension > finding.full.scenario.run.duration &&
+        (is_effect || finding.symptom.name == "work-mostly-fails") &&
+        name_settings_behind(finding, {}, all.context))
+        return;
+    if (is_effect) {
+        name_settings_behind(finding, finding.full.scenario.run.max_settle_extension, all.context);
+        return;
+    }
+    name_causes(run, {std::make_shared<kafka::Scenario const>(finding.full.scenario), run.seed},
+                all.context.stop_condition());
+    all.context.check_budget();
+    if (auto const symptom =
+            find_symptom(run, finding.symptom, all.topics_of(finding), all.context.outage))
+        finding.symptom.cause = symptom->cause;
+}
+
+}  // namespace odradek::cli::explore

@@ -1,0 +1,38 @@
+// The user's scenario without its own faults, and a record of everything that was removed.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tools/cli/explore/space/faults.h"
+
+namespace odradek::cli::explore {
+
+struct Baseline {
+    kafka::Scenario scenario;
+    sim::Instant start;                // Faults can begin here: all clients are running.
+    std::vector<std::string> changes;  // Differences from the file that permit a pass.
+    std::vector<std::string> gaps;     // Differences that do not.
+    kafka::Scenario original;
+};
+
+Baseline make_baseline(kafka::Scenario scenario);
+
+// The indices of the steps that change only the set of brokers and the placement of replicas.
+std::set<std::uint32_t> operation_steps(kafka::Scenario const& scenario);
+
+bool is_loss_invariant(std::string const& name);
+
+// Zero if `expect.metrics` limits no outage.
+sim::Duration longest_outage_bound(kafka::Scenario const& scenario);
+
+// The longest times until a fault is noticed.
+struct DetectionTimes {
+    sim::Duration session;
+    sim::Duration partial_cut;  // A follower leaves the ISR, or a produce request times out.
+};
+DetectionTimes detection_times(kafka::Scenario const& scenario);
+
+}  // namespace odradek::cli::explore
