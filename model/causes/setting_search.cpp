@@ -116,7 +116,7 @@ private:
     {
         auto scenario = std::make_shared<Scenario>(*run_.scenario);
         for (std::size_t const index : reverted)
-            revert(settings_[index], *scenario);
+            settings_[index].apply(*scenario);
         for (Workload& workload : scenario->workloads)
             workload.start += sim::Duration{137'000'000} * std::max(variation - other_seeds, 0);
         std::uint64_t const before = events_;

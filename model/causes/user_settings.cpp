@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <functional>
+#include <string>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/config/keys.h"
+#include "model/base/versions/metadata_version.h"
 
 namespace odradek::kafka::explain {
 
@@ -26,126 +29,254 @@ constexpr std::string_view placement_keys =
     "share.coordinator.state.topic.num.partitions "
     "rlmm.config.remote.log.metadata.topic.num.partitions";
 
-// Offers each setting to `reverts`, and reverts it if that returns true.
-class SettingVisitor {
-public:
-    SettingVisitor(Scenario& scenario, std::function<bool(UserSetting const&)> reverts)
-        : scenario_(scenario), reverts_(std::move(reverts))
+// A part of a scenario. `find` locates it in any copy, and returns null if the copy lacks it.
+template <class Part>
+struct ScenarioPart {
+    std::string place;
+    std::string pointer;
+    std::function<Part*(Scenario&)> find;
+
+    template <class Select>
+    auto select(std::string const& path, Select selected) const
     {
+        using Inner = std::remove_pointer_t<std::invoke_result_t<Select, Part&>>;
+        return ScenarioPart<Inner>{place, pointer + path, [outer = find, selected](Scenario& in) {
+                                       Part* const part = outer(in);
+                                       return part == nullptr ? nullptr : selected(*part);
+                                   }};
     }
 
-    void visit_all()
+    template <class Member>
+    auto field(std::string const& name, Member member) const
     {
-        ClusterSpec& cluster = scenario_.cluster;
-        visit(cluster.config, Scope::broker, "the cluster");
-        for (auto& [id, config] : cluster.broker_config)
-            visit(config, Scope::broker, fmt::format("broker {}", id));
-        for (auto& [index, config] : cluster.controller_config)
-            visit(config, Scope::controller, fmt::format("controller {}", index));
-        if (cluster.supervisor) {
-            visit(cluster.supervisor->startup_probe, {"startupProbe", "", "the supervisor"});
-            visit(cluster.supervisor->liveness_probe, {"livenessProbe", "", "the supervisor"});
+        return select("/" + name, [member](Part& part) { return &(part.*member); });
+    }
+};
+
+template <class Item>
+Item* item_at(std::vector<Item>& items, std::size_t index)
+{
+    return index < items.size() ? &items[index] : nullptr;
+}
+
+template <class Item>
+Item* item_named(std::vector<Item>& items, std::string const& name, std::size_t likely_index)
+{
+    if (Item* const item = item_at(items, likely_index); item != nullptr && item->name == name)
+        return item;
+    auto const found = std::ranges::find(items, name, &Item::name);
+    return found == items.end() ? nullptr : &*found;
+}
+
+template <class Key>
+ConfigMap* config_at(std::map<Key, ConfigMap>& configs, Key const& key)
+{
+    auto const found = configs.find(key);
+    return found == configs.end() ? nullptr : &found->second;
+}
+
+std::string escaped_for_pointer(std::string const& name)
+{
+    std::string escaped;
+    for (char const c : name)
+        escaped += c == '~' ? "~0" : c == '/' ? "~1" : std::string(1, c);
+    return escaped;
+}
+
+class SettingCollector {
+public:
+    explicit SettingCollector(Scenario scenario) : scenario_(std::move(scenario)) {}
+
+    std::vector<UserSetting> collect() &&
+    {
+        add_cluster();
+        add_field(ScenarioPart<kafka::Network>{"the network", "/network",
+                                               [](Scenario& in) { return &in.network; }},
+                  "loadBalancer", &kafka::Network::load_balancer);
+        for (std::size_t i = 0; i < scenario_.topics.size(); ++i) {
+            std::string const& name = scenario_.topics[i].name;
+            std::string const& pointer = scenario_.topics[i].source.pointer;
+            add_topic({"", pointer.empty() ? "/topics/" + name : pointer,
+                       [name, i](Scenario& in) { return item_named(in.topics, name, i); }});
         }
-        visit(scenario_.network.load_balancer, {"loadBalancer", "", "the network"});
-        for (Topic& topic : scenario_.topics)
-            visit(topic);
-        for (auto& [name, config] : scenario_.groups)
-            visit(config, Scope::group, "group " + name);
-        for (QuotaSpec& quota : scenario_.quotas)
-            visit(quota.config, Scope::quota, "the quotas");
-        for (Workload& workload : scenario_.workloads)
-            visit(workload);
-        for (kafka::Step& step : scenario_.timeline)
-            if (auto* const change = std::get_if<ConfigDetails>(&step.action.with))
-                visit(change->set, change->topic.empty() ? Scope::broker : Scope::topic,
-                      "a config step");
-            else if (auto* const creation = std::get_if<CreateTopicDetails>(&step.action.with))
-                visit(creation->topic);
+        for (auto const& group : scenario_.groups)
+            add_config({"group " + group.first,
+                        "/groups/" + escaped_for_pointer(group.first) + "/config",
+                        [name = group.first](Scenario& in) { return config_at(in.groups, name); }},
+                       Scope::group);
+        for (std::size_t i = 0; i < scenario_.quotas.size(); ++i) {
+            ScenarioPart<QuotaSpec> const quota{
+                "the quotas", fmt::format("/quotas/{}", i),
+                [i](Scenario& in) { return item_at(in.quotas, i); }};
+            add_config(quota.field("config", &QuotaSpec::config), Scope::quota);
+        }
+        for (std::size_t i = 0; i < scenario_.workloads.size(); ++i) {
+            std::string const& name = scenario_.workloads[i].name;
+            add_workload({"workload " + name, "/workloads/" + name,
+                          [name, i](Scenario& in) { return item_named(in.workloads, name, i); }});
+        }
+        for (std::size_t i = 0; i < scenario_.timeline.size(); ++i)
+            add_step({"a config step", fmt::format("/timeline/{}/with", i),
+                      [i](Scenario& in) { return item_at(in.timeline, i); }});
+        return std::move(settings_);
     }
 
 private:
-    void visit(ConfigMap& config, Scope scope, std::string const& place)
+    template <class Part, class Revert>
+    UserSetting& add(ScenarioPart<Part> const& part, std::string const& key,
+                     std::string const& value, Revert revert)
     {
-        std::erase_if(config, [&](auto const& entry) {
-            auto const& [name, value] = entry;
+        auto const apply = [find = part.find, revert](Scenario& in) {
+            if (Part* const found = find(in))
+                revert(*found);
+        };
+        return settings_.emplace_back(
+            UserSetting{{key, value, "", part.place, part.pointer + "/" + key, apply}});
+    }
+
+    UserSetting& add_key(ScenarioPart<ConfigMap> const& part, std::string const& key,
+                         std::string const& value)
+    {
+        return add(part, key, value, [key](ConfigMap& config) { config.erase(key); });
+    }
+
+    template <class Part, class Field>
+    void add_field(ScenarioPart<Part> const& part, std::string const& name, Field Part::*member,
+                   bool is_deliberate = false)
+    {
+        Part const* const found = part.find(scenario_);
+        if (found == nullptr || found->*member == Field{})
+            return;
+        auto const reset = [member](Part& in) { in.*member = Field{}; };
+        add(part, name, std::is_same_v<Field, bool> ? "true" : "", reset).is_deliberate =
+            is_deliberate;
+    }
+
+    void add_config(ScenarioPart<ConfigMap> const& part, Scope scope)
+    {
+        ConfigMap const* const config = part.find(scenario_);
+        if (config == nullptr)
+            return;
+        for (auto const& [name, value] : *config) {
             ConfigKey const* const key = find_key(name, scope);
             // The default of a topic's key can override another value on the brokers.
             bool const is_inert =
                 key != nullptr && (key->fidelity == Fidelity::no_effect ||
                                    (key->default_in(scenario_.run.kafka) == value &&
                                     !scenario_.cluster.config.contains(key->broker_synonym)));
-            bool const is_deliberate = lists_name(deliberate_values, name + "=" + value) ||
-                                       lists_name(placement_keys, name);
-            return !is_inert && !lists_name(structural_keys, name) &&
-                   reverts_({name, value, place, is_deliberate});
-        });
-    }
-
-    template <class Field>
-    void visit(Field& field, UserSetting const& setting)
-    {
-        if (field != Field{} && reverts_(setting))
-            field = Field{};
-    }
-
-    void visit(Topic& topic)
-    {
-        constexpr std::int32_t usual_replicas = 3;
-        std::string const place = "topic " + topic.name;
-        visit(topic.config, Scope::topic, place);
-        if (topic.assignment.empty() && topic.replication_factor < usual_replicas &&
-            scenario_.cluster.brokers.initial_count() >= usual_replicas &&
-            reverts_({"replicationFactor", std::to_string(topic.replication_factor), place}))
-            topic.replication_factor = usual_replicas;
-    }
-
-    void visit(Workload& workload)
-    {
-        std::string const place = "workload " + workload.name;
-        auto const visit_processing = [&](auto& consumer) {
-            visit(consumer.processing,
-                  {consumer.per_record ? "processingPerRecord" : "processing", "", place, true});
-        };
-        if (auto* const producer = std::get_if<ProducerWorkload>(&workload.is)) {
-            visit(producer->config, Scope::producer, place);
-            visit(producer->transactions.shared_id, {"sharedId", "true", place});
-            visit(producer->transactions, {"transactions", "", place, true});
-        } else if (auto* const reader = std::get_if<ReaderWorkload>(&workload.is)) {
-            visit(reader->config, Scope::consumer, place);
-            visit(reader->work, {"work", "", place});
-            visit_processing(*reader);
-        } else if (auto* const transform = std::get_if<TransformWorkload>(&workload.is)) {
-            visit(transform->consumer_config, Scope::consumer, place);
-            visit(transform->producer_config, Scope::producer, place);
-            visit_processing(*transform);
+            if (!is_inert && !lists_name(structural_keys, name))
+                add_key(part, name, value).is_deliberate =
+                    lists_name(deliberate_values, fmt::format("{}={}", name, value)) ||
+                    lists_name(placement_keys, name);
         }
     }
 
-    Scenario& scenario_;
-    std::function<bool(UserSetting const&)> reverts_;
-};
+    void add_cluster()
+    {
+        ScenarioPart<ClusterSpec> const cluster{"the cluster", "/cluster",
+                                                [](Scenario& in) { return &in.cluster; }};
+        add_config(cluster.field("config", &ClusterSpec::config), Scope::broker);
+        add_features(cluster.field("features", &ClusterSpec::features));
+        auto const add_nodes = [&](std::string_view role, auto configs, Scope scope) {
+            for (auto const& node : scenario_.cluster.*configs)
+                add_config({fmt::format("{} {}", role, node.first),
+                            fmt::format("/cluster/nodeConfig/{}:{}", role, node.first),
+                            [configs, id = node.first](Scenario& in) {
+                                return config_at(in.cluster.*configs, id);
+                            }},
+                           scope);
+        };
+        add_nodes("broker", &ClusterSpec::broker_config, Scope::broker);
+        add_nodes("controller", &ClusterSpec::controller_config, Scope::controller);
+        ScenarioPart<SupervisorSpec> const supervisor{
+            "the supervisor", "/cluster/supervisor",
+            [](Scenario& in) { return in.cluster.supervisor ? &*in.cluster.supervisor : nullptr; }};
+        add_field(supervisor, "startupProbe", &SupervisorSpec::startup_probe);
+        add_field(supervisor, "livenessProbe", &SupervisorSpec::liveness_probe);
+    }
 
-bool is_same_setting(UserSetting const& a, UserSetting const& b)
-{
-    return a.key == b.key && a.value == b.value && (!a.value.empty() || a.place == b.place);
-}
+    // Only levels below the default count: the scenario can depend on a feature that it enables.
+    void add_features(ScenarioPart<ConfigMap> const& part)
+    {
+        ConfigMap const& features = scenario_.cluster.features;
+        MetadataVersion const latest = latest_metadata_version(scenario_.run.kafka);
+        for (auto const& [name, level] : feature_levels(scenario_.run.kafka, features))
+            if (features.contains(name) && level < default_feature_level(latest, name))
+                add_key(part, name, features.at(name));
+    }
+
+    void add_topic(ScenarioPart<Topic> part)
+    {
+        constexpr std::int32_t usual_replicas = 3;
+        Topic const* const topic = part.find(scenario_);
+        if (topic == nullptr)
+            return;
+        part.place = "topic " + topic->name;
+        add_config(part.field("config", &Topic::config), Scope::topic);
+        auto const replicate = [](Topic& in) { in.replication_factor = usual_replicas; };
+        if (topic->assignment.empty() && topic->replication_factor < usual_replicas &&
+            scenario_.cluster.brokers.initial_count() >= usual_replicas)
+            add(part, "replicationFactor", std::to_string(topic->replication_factor), replicate)
+                .replacement = std::to_string(usual_replicas);
+    }
+
+    template <class Kind>
+    static ScenarioPart<Kind> of_kind(ScenarioPart<Workload> const& workload)
+    {
+        return workload.select("", [](Workload& in) { return std::get_if<Kind>(&in.is); });
+    }
+
+    template <class Consumer>
+    void add_processing(ScenarioPart<Consumer> const& part)
+    {
+        if (Consumer const* const consumer = part.find(scenario_))
+            add_field(part, consumer->per_record ? "processingPerRecord" : "processing",
+                      &Consumer::processing, true);
+    }
+
+    void add_workload(ScenarioPart<Workload> const& workload)
+    {
+        auto const producer = of_kind<ProducerWorkload>(workload);
+        add_config(producer.field("config", &ProducerWorkload::config), Scope::producer);
+        add_field(producer.field("transactions", &ProducerWorkload::transactions), "sharedId",
+                  &TransactionsSpec::shared_id);
+        add_field(producer, "transactions", &ProducerWorkload::transactions, true);
+
+        auto const reader = of_kind<ReaderWorkload>(workload);
+        add_config(reader.field("config", &ReaderWorkload::config), Scope::consumer);
+        add_field(reader, "work", &ReaderWorkload::work);
+        add_processing(reader);
+
+        auto const transform = of_kind<TransformWorkload>(workload);
+        add_config(transform.field("consumerConfig", &TransformWorkload::consumer_config),
+                   Scope::consumer);
+        add_config(transform.field("producerConfig", &TransformWorkload::producer_config),
+                   Scope::producer);
+        add_processing(transform);
+    }
+
+    void add_step(ScenarioPart<kafka::Step> const& step)
+    {
+        auto const config = step.select(
+            "", [](kafka::Step& in) { return std::get_if<ConfigDetails>(&in.action.with); });
+        if (ConfigDetails const* const details = config.find(scenario_))
+            add_config(config.field("set", &ConfigDetails::set),
+                       details->topic.empty() ? Scope::broker : Scope::topic);
+        add_topic(step.select("", [](kafka::Step& in) {
+            auto* const creation = std::get_if<CreateTopicDetails>(&in.action.with);
+            return creation == nullptr ? nullptr : &creation->topic;
+        }));
+    }
+
+    Scenario scenario_;
+    std::vector<UserSetting> settings_;
+};
 
 }  // namespace
 
 std::vector<UserSetting> user_settings(Scenario scenario)
 {
-    std::vector<UserSetting> all;
-    SettingVisitor(scenario, [&](UserSetting const& found) {
-        if (std::ranges::none_of(all, std::bind_front(is_same_setting, found)))
-            all.push_back(found);
-        return false;
-    }).visit_all();
-    return all;
-}
-
-void revert(UserSetting const& setting, Scenario& scenario)
-{
-    SettingVisitor(scenario, std::bind_front(is_same_setting, setting)).visit_all();
+    return SettingCollector(std::move(scenario)).collect();
 }
 
 }  // namespace odradek::kafka::explain
