@@ -1,3 +1,4 @@
 subdir('output')
 subdir('search')
+subdir('settings')
 subdir('space')

@@ -1,0 +1,1 @@
+sources += files('safe_settings.cpp')

@@ -1,0 +1,30 @@
+// The changes that can make a scenario safer: the candidates for remedies, and for the control with
+// which `assess` compares a cluster.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "model/causes/experiment.h"
+
+namespace odradek::cli::explore {
+
+// Some changes are valid only together, as three replicas need three brokers.
+struct SafeSetting : kafka::explain::Change {
+    enum class Tier : std::uint8_t {
+        usual,        // Three replicas across racks, a minimum ISR of 2, acks=all, and so on.
+        revert,       // Restores a default of Kafka.
+        further,      // Goes beyond the usual settings, as flush.messages=1 does.
+        application,  // Removes a property of the application, such as its processing time.
+    };
+
+    Tier tier{Tier::usual};
+    std::string price{};      // A cost that runs do not show: "needs more disk space".
+    std::string operation{};  // Set if a running cluster needs more than a new value.
+};
+
+// In the order of their tiers. Includes those of user_settings() that weaken no durability.
+std::vector<SafeSetting> safe_settings(kafka::Scenario const& scenario);
+
+}  // namespace odradek::cli::explore
