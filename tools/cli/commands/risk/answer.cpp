@@ -9,7 +9,6 @@
 #include "model/base/words/name.h"
 #include "model/scenario/extensions.h"
 #include "sim/trace/one_line.h"
-#include "tools/cli/commands/risk/interval.h"
 #include "tools/cli/commands/risk/ties.h"
 #include "tools/cli/output/csv_line.h"
 #include "tools/cli/output/json_text.h"
@@ -20,6 +19,7 @@
 #include "tools/cli/runner/results/delays/delay_json.h"
 #include "tools/cli/runner/results/delays/delay_text.h"
 #include "tools/cli/runner/results/failed_sends.h"
+#include "tools/cli/runner/trials/interval.h"
 
 namespace odradek::cli {
 

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "tools/cli/commands/risk/interval.h"
+#include "tools/cli/runner/trials/interval.h"
 
 namespace odradek::cli {
 

@@ -1,1 +1,1 @@
-sources += files('grid.cpp', 'read_for_trial.cpp')
+sources += files('grid.cpp', 'interval.cpp', 'read_for_trial.cpp')

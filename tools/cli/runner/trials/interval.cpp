@@ -1,4 +1,4 @@
-#include "tools/cli/commands/risk/interval.h"
+#include "tools/cli/runner/trials/interval.h"
 
 #include <algorithm>
 #include <cmath>
