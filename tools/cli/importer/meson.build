@@ -1,4 +1,5 @@
 cli_deps += dependency('yaml-cpp')
+sources += files('import.cpp')
 subdir('application')
 subdir('clients')
 subdir('input')

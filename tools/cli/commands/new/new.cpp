@@ -1,24 +1,9 @@
 // `odradek new`: generates a scenario from options, configuration files or a running cluster.
 #include <cstdio>
-#include <filesystem>
-#include <set>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
-#include "model/base/config/values.h"
-#include "sim/trace/one_line.h"
-#include "tools/cli/host/user_error.h"
-#include "tools/cli/host/whole_file.h"
-#include "tools/cli/importer/input/input_error.h"
-#include "tools/cli/importer/input/read_inputs.h"
-#include "tools/cli/importer/live/live_reader.h"
-#include "tools/cli/importer/output/import_report.h"
-#include "tools/cli/importer/output/scenario.h"
-#include "tools/cli/output/counted.h"
-#include "tools/cli/output/terminal.h"
-#include "tools/cli/output/values.h"
-#include "tools/cli/runner/loading/load.h"
+#include "tools/cli/importer/import.h"
 #include "tools/cli/runner/options/verb.h"
 
 namespace odradek::cli {
@@ -26,284 +11,30 @@ namespace odradek::cli {
 namespace {
 
 struct NewArguments : OutputArguments {
-    std::string command_line;
-    std::vector<std::string> from;
-    std::string name;
-    std::string kafka;
-    std::string brokers;
-    std::string racks;
-    std::string controllers;
-    std::string topics;
-    std::string replication_factor;
-    std::string min_isr;
-    bool machine{false};
-    std::vector<std::string> variables;
-    std::vector<std::string> profiles;
-    std::string client_library;
-    std::string bootstrap_server;
-    std::string command_config;
-    std::string timeout;
-    std::string sample_interval;
-    std::string import_report;
-
-    bool imports() const { return !from.empty() || !bootstrap_server.empty(); }
+    ImportArguments inputs;
 };
 
-std::int32_t read_small(std::string_view option, std::string const& value)
+ExitCode write_new(NewArguments const& arguments)
 {
-    constexpr unsigned limit = 1'000;
-    unsigned const count = value.empty() ? 0 : read_count(option, value);
-    if (count > limit)
-        throw usage_error(fmt::format("{}: {} exceeds the maximum of {}", option, count, limit));
-    return static_cast<std::int32_t>(count);
-}
-
-// "3", or their names: "az1,az2,az3".
-std::vector<std::string> read_racks(std::string const& value)
-{
-    std::vector<std::string> racks;
-    if (value.empty())
-        return racks;
-    if (!kafka::to_number(value)) {
-        for (std::string_view const rack : kafka::split(value, ',')) {
-            if (rack.empty())
-                throw usage_error(fmt::format("--racks {}: a rack name must not be empty", value),
-                                  "for example, --racks az1,az2,az3");
-            racks.emplace_back(rack);
-        }
-        return racks;
-    }
-    for (std::int32_t i = 0; i < read_small("--racks", value); ++i)
-        racks.push_back(fmt::format("rack-{}", i + 1));
-    return racks;
-}
-
-importer::ClusterOptions read_cluster_options(NewArguments const& arguments)
-{
-    return {.name = arguments.name,
-            .kafka = arguments.kafka,
-            .brokers = read_small("--brokers", arguments.brokers),
-            .racks = read_racks(arguments.racks),
-            .controllers = read_small("--controllers", arguments.controllers),
-            .replication_factor = read_small("--rf", arguments.replication_factor),
-            .min_isr = read_small("--min-isr", arguments.min_isr),
-            .topics = arguments.topics,
-            .machine = arguments.machine};
-}
-
-importer::ReadOptions read_import_options(NewArguments const& arguments)
-{
-    importer::ReadOptions options;
-    for (std::string const& variable : arguments.variables) {
-        std::size_t const equals = variable.find('=');
-        if (equals == 0 || equals == std::string::npos)
-            throw usage_error("--var: expected NAME=VALUE", "for example, --var MIN_ISR=2");
-        options.variables[variable.substr(0, equals)] = variable.substr(equals + 1);
-    }
-    for (std::string const& list : arguments.profiles)
-        for (std::string_view const profile : kafka::split(list, ','))
-            options.profiles.emplace_back(profile);
-    if (!arguments.client_library.empty())
-        options.client_library =
-            choose("--client-library", arguments.client_library, {"java", "librdkafka"});
-    return options;
-}
-
-importer::LiveOptions read_live_options(NewArguments const& arguments)
-{
-    importer::LiveOptions options{arguments.bootstrap_server, arguments.command_config};
-    if (!arguments.timeout.empty())
-        options.timeout = read_time("--timeout", arguments.timeout) - sim::Instant{};
-    if (!arguments.sample_interval.empty())
-        options.sample_interval =
-            read_time("--sample-interval", arguments.sample_interval) - sim::Instant{};
-    return options;
-}
-
-void check_import_arguments(NewArguments const& a)
-{
-    if (a.bootstrap_server.empty() && !(a.command_config + a.timeout + a.sample_interval).empty())
-        throw usage_error("--command-config, --timeout and --sample-interval apply only to a "
-                          "running cluster",
-                          "add --bootstrap-server HOST:PORT");
-    if (a.from.empty() && !(a.variables.empty() && a.profiles.empty() && a.client_library.empty()))
-        throw usage_error("--var, --profile and --client-library apply only to imported files",
-                          "add --from FILE");
-    if (a.import_report.empty())
-        return;
-    if (a.import_report == "-")
-        throw usage_error("--import-report: the scenario is written to stdout", "name a file");
-    std::vector<std::string> inputs = a.from;
-    inputs.push_back(a.command_config);
-    for (std::string const& input : inputs)
-        if (std::error_code error; std::filesystem::equivalent(input, a.import_report, error))
-            throw usage_error("--import-report would overwrite an input", "name another file");
-    check_writable(a.import_report);
-}
-
-importer::Facts read_imported_inputs(NewArguments const& arguments)
-{
-    std::set<std::string> const paths{arguments.from.begin(), arguments.from.end()};
-    importer::Facts imported;
-    if (!paths.empty())
-        imported =
-            importer::read_inputs({paths.begin(), paths.end()}, read_import_options(arguments));
-    if (arguments.bootstrap_server.empty())
-        return imported;
-    importer::LiveOptions const live = read_live_options(arguments);
-#ifdef ODRADEK_WITHOUT_LIBRDKAFKA
-    throw usage_error("--bootstrap-server: this build lacks librdkafka 2.0",
-                      "build with -Dlibrdkafka=enabled, or import the output of Kafka's tools");
-#else
-    importer::read_running_cluster(live, imported);
-    return imported;
-#endif
-}
-
-// The command line is not repeated if it has variables, because their values can be secrets.
-std::string scenario_provenance(NewArguments const& arguments)
-{
-    return arguments.variables.empty()
-               ? "Generated by: odradek new " + arguments.command_line
-               : fmt::format("Imported from: {}", fmt::join(arguments.from, ", "));
-}
-
-// Without inputs there is no real cluster to make assumptions about.
-void clear_assumptions(importer::Element& element)
-{
-    element.assumed.clear();
-    for (importer::Element& child : element.children)
-        clear_assumptions(child);
-}
-
-// Returns the warnings. Throws for the first error, and names the input that caused it.
-std::vector<kafka::Diagnostic> validate_new_scenario(std::string const& text,
-                                                     importer::Element const& scenario)
-{
-    std::vector<kafka::Diagnostic> diagnostics = read_text({"scenario", text}, {}).diagnostics;
-    for (kafka::Diagnostic const& diagnostic : diagnostics) {
-        if (diagnostic.severity != kafka::Severity::error)
-            continue;
-        importer::Origin const origin = origin_at(scenario, diagnostic.pointer);
-        if (!origin.file.empty())
-            importer::refuse(origin, diagnostic.message, diagnostic.suggestion);
-        fmt::print("{}", text);  // No input is at fault, so the user can correct the scenario.
-        throw UserError{ExitCode::invalid, "",
-                        fmt::format("{}: {}", diagnostic.pointer, diagnostic.message),
-                        diagnostic.suggestion};
-    }
-    return diagnostics;
-}
-
-std::string scenario_warnings(std::vector<kafka::Diagnostic> const& warnings,
-                              importer::Element const& scenario)
-{
-    constexpr std::size_t limit = 5;
-    std::string text;
-    for (std::size_t i = 0; i < std::min(warnings.size(), limit); ++i) {
-        kafka::Diagnostic const& warning = warnings[i];
-        importer::Origin const origin = origin_at(scenario, warning.pointer);
-        text += sim::one_line(fmt::format(
-            "{}: warning: {}{}{}", origin.file.empty() ? "odradek" : place_of(origin),
-            warning.message, warning.suggestion.empty() ? "" : "; ", warning.suggestion));
-        text += '\n';
-    }
-    if (warnings.size() > limit)
-        text += fmt::format("odradek: `odradek run FILE` shows {}\n",
-                            counted(warnings.size() - limit, "more warning"));
-    return text;
-}
-
-}  // namespace
-
-static ExitCode write_new(NewArguments const& arguments)
-{
-    importer::ClusterOptions const options = read_cluster_options(arguments);
-    check_import_arguments(arguments);
-    importer::Facts const imported = read_imported_inputs(arguments);
-    importer::Ledger ledger;
-    importer::ClusterPlan const plan = plan_cluster(imported, options, ledger);
-    importer::Element scenario = make_scenario(imported, plan, ledger);
-    if (!arguments.imports())
-        clear_assumptions(scenario);
-    std::string const text = leading_comments(plan, ledger, scenario_provenance(arguments)) +
-                             render_document(scenario) + ignored_comments(ledger);
-    std::vector<kafka::Diagnostic> const warnings = validate_new_scenario(text, scenario);
-    if (!arguments.import_report.empty())
-        write_file(arguments.import_report, import_report_json(ledger, scenario));
-    fmt::print("{}", text);
+    ImportedScenario const scenario = import_scenario(arguments.inputs, arguments);
+    fmt::print("{}", scenario.text);
     std::fflush(stdout);
-    if (arguments.quiet)
-        return ExitCode::held;
-    if (arguments.imports())
-        fmt::print(stderr, "odradek: imported {}\nodradek: review the {} marked \"assumed\"\n",
-                   cluster_summary(plan), counted(assumptions_in(scenario).size(), "value"));
-    for (std::string const& warning : option_warnings(plan))
-        fmt::print(stderr, "odradek: warning: {}\n", sim::one_line(warning));
-    for (std::string const& message : difference_messages(ledger))
-        fmt::print(stderr, "odradek: difference: {}\n", sim::one_line(message));
-    fmt::print(stderr,
-               "{}odradek: save this scenario to a file, then run it with `odradek run FILE`\n",
-               paint_diagnostics(scenario_warnings(warnings, scenario),
-                                 Paint{shows_color(arguments.color, stderr)}));
+    if (!arguments.quiet)
+        fmt::print(stderr,
+                   "{}odradek: save this scenario to a file, then run it with `odradek run FILE`\n",
+                   scenario.messages);
     return ExitCode::held;
 }
 
-static void declare_import_options(Options& options, NewArguments& a)
+void new_options(Options& options, NewArguments& a)
 {
-    options.value("--from", a.from, "FILE",
-                  "Import server or client properties, the output of Kafka's tools, or a Strimzi, "
-                  "Helm, Compose or Spring file. Use - for stdin. May be repeated.");
-    options.value("--var", a.variables, "NAME=VALUE",
-                  "Define a variable of the imported files. May be repeated.");
-    options.value("--profile", a.profiles, "NAME",
-                  "Activate a Spring or Compose profile. May be repeated.");
-    options.value("--client-library", a.client_library, "java|librdkafka",
-                  "Read client properties as those of this library (default: detected).");
-    options.value("--bootstrap-server", a.bootstrap_server, "HOST:PORT",
-                  "Import a running cluster. This changes nothing and reads no records.");
-    options.value("--command-config", a.command_config, "FILE",
-                  "Connect with the TLS and SASL settings of this properties file.");
-    options.value("--timeout", a.timeout, "TIME",
-                  "Limit each request to the running cluster (default: 15s).");
-    options.value("--sample-interval", a.sample_interval, "TIME",
-                  "Estimate rates from two samples of the offsets, this far apart (default: 5s). "
-                  "0s skips the estimate.");
-    options.value(
-        "--import-report", a.import_report, "FILE",
-        "Write the status of every setting, the assumptions and the differences as JSON.");
-}
-
-static void new_options(Options& options, NewArguments& a)
-{
-    a.command_line = options.line();
-    declare_import_options(options, a);
-    options.value("--brokers", a.brokers, "N",
-                  "Set the number of brokers (default: imported, or 3).");
-    options.value("--racks", a.racks, "N|NAME,NAME,...",
-                  "Spread the brokers over N racks, or over the named racks.");
-    options.value("--topics", a.topics, "40x12|NAME:12,...",
-                  "Define the topics: 40x12 creates 40 topics with 12 partitions each, and "
-                  "orders:12 creates one named topic.");
-    options.value("--rf", a.replication_factor, "N",
-                  "Set the replication factor of topics that are not imported (default: the "
-                  "cluster's, or 3).");
-    options.value("--min-isr", a.min_isr, "N",
-                  "Set min.insync.replicas for topics that are not imported (default: the "
-                  "cluster's, or the replication factor minus 1).");
-    options.value(
-        "--controllers", a.controllers, "N",
-        "Set the number of KRaft controllers or ZooKeeper servers (default: imported, or 3).");
-    options.value("--kafka", a.kafka, "VERSION",
-                  "Simulate this Kafka version, such as 3.9 (default: imported, or the latest).");
-    options.value("--name", a.name, "NAME",
-                  "Set the scenario name (default: imported, or my-cluster).");
-    options.flag(
-        "--machine", a.machine,
-        "Simulate the servers' hardware, so that thread, queue and socket settings apply.");
+    a.inputs.command_line = "odradek new " + options.line();
+    declare_import_options(options, a.inputs);
     options.quiet(a, "warnings or hints");
     options.color(a);
 }
+
+}  // namespace
 
 Subcommand new_verb() { return {new_options, write_new}; }
 

@@ -1,0 +1,47 @@
+// Generates a scenario from options, files or a running cluster, for `new` and `assess`.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "tools/cli/runner/options/options.h"
+
+namespace odradek::cli {
+
+struct ImportArguments {
+    std::string command_line;
+    std::vector<std::string> from;
+    std::string name;
+    std::string kafka;
+    std::string brokers;
+    std::string racks;
+    std::string controllers;
+    std::string topics;
+    std::string replication_factor;
+    std::string min_isr;
+    bool machine{false};
+    std::vector<std::string> variables;
+    std::vector<std::string> profiles;
+    std::string client_library;
+    std::string bootstrap_server;
+    std::string command_config;
+    std::string timeout;
+    std::string sample_interval;
+    std::string import_report;
+
+    bool imports() const { return !from.empty() || !bootstrap_server.empty(); }
+    bool operator==(ImportArguments const&) const = default;
+};
+
+struct ImportedScenario {
+    std::string text;
+    std::string messages;  // For stderr: the summary, the warnings and the differences.
+    // "file:line" of the input that a JSON pointer comes from; empty if there is none.
+    std::function<std::string(std::string const&)> origin_of;
+};
+
+void declare_import_options(Options& options, ImportArguments& a);
+ImportedScenario import_scenario(ImportArguments const& arguments, OutputArguments const& output);
+
+}  // namespace odradek::cli
