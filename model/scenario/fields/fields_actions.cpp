@@ -240,7 +240,7 @@ void check_action_target(Decoder& decoder, Node const& target, Action const& act
             (client || (controller && !decoder.scenario().cluster.controllers.combined)))
             decoder.error(target, fmt::format("\"{}\" can target only brokers", verb),
                           "for example, \"broker:1\" or \"leader:orders-0\"");
-        if (target_kind == ActionTargetKind::servers && client)
+        if (target_kind == ActionTargetKind::servers && client && !term.negated)
             decoder.error(target,
                           fmt::format("\"{}\" can target only brokers and controllers, not {}",
                                       verb, program ? "programs" : "clients"),
