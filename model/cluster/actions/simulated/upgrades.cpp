@@ -15,6 +15,8 @@ void SimulatedUpgrades::upgrade(NodeId server, KafkaVersion version)
 
 bool SimulatedUpgrades::is_ready(NodeId server, Offset metadata)
 {
+    if (auto const* const member = cluster_.engine.process(server).as<zookeeper::Server>())
+        return cluster_.engine.running(server) && member->serves();
     MetadataImage const* const known = cluster_.engine.process(server).image();
     return cluster_.engine.running(server) && known != nullptr &&
            (!is_in_kraft_mode(server) || known->end_offset() >= metadata);
