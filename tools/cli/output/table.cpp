@@ -424,6 +424,8 @@ Json table_json(Table const& table)
         Json row_json{{"cells", std::move(cells)}};
         if (row.run)
             row_json["run"] = *row.run;
+        for (std::optional<std::size_t> const& run : row.cell_runs)
+            row_json["cellRuns"].push_back(run ? nlohmann::ordered_json(*run) : nullptr);
         json["rows"].push_back(std::move(row_json));
     }
     return json;

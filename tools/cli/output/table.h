@@ -40,8 +40,9 @@ using TableCell = std::variant<std::monostate, std::string, std::int64_t>;
 
 struct TableRow {
     std::vector<TableCell> cells;
-    std::size_t group{0};              // Only rows of one group are compared.
-    std::optional<std::size_t> run{};  // The index of the row's run in a report.
+    std::size_t group{0};                                 // Only rows of one group are compared.
+    std::optional<std::size_t> run{};                     // The index of the row's run in a report.
+    std::vector<std::optional<std::size_t>> cell_runs{};  // The same for single cells.
 };
 
 struct Table {

@@ -30,7 +30,7 @@ export type Cell = string | number | null;
 export interface Table {
   title?: string;
   columns: Column[];
-  rows: { cells: Cell[]; run?: number }[];
+  rows: { cells: Cell[]; run?: number; cellRuns?: (number | null)[] }[];
 }
 
 export interface Lesson {

@@ -123,20 +123,23 @@ function TableOf({ viewer, table }: { viewer: Viewer; table: Table }) {
           {order.map((place) => {
             const row = table.rows[place];
             if (!row) return null;
-            const opens = row.run !== undefined && viewer.report.runs[row.run] !== undefined;
+            const runs = (row.cellRuns ?? [row.run]).map((index) =>
+              viewer.report.runs[index ?? -1] ? index : null,
+            );
             return (
-              <tr key={place} aria-current={opens && row.run === run ? 'true' : undefined}>
+              <tr key={place} aria-current={runs.includes(run) ? 'true' : undefined}>
                 {row.cells.map((cell, i) => {
                   const mark = marks[i]?.[place] ?? '';
+                  const opens = runs[i] ?? null;
                   const text = typeof cell === 'number' ? figure(cell) : (cell ?? '–');
                   return (
                     <td key={i} class={`${isNumeric[i] ? 'number' : ''} ${mark}`}>
-                      {i === 0 && opens ? (
+                      {opens !== null ? (
                         <button
                           type="button"
                           class="link"
                           onClick={() => {
-                            viewer.showRun(row.run ?? 0);
+                            viewer.showRun(opens);
                           }}
                         >
                           {text}
