@@ -163,6 +163,7 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
         quorum.see(fact, verdicts);
     } else if (holds_alternative<ZnodesCommitted>(fact.is)) {
         ensemble.see(fact, verdicts);
+        registrations.see_znodes(fact);
         zookeeper.see(fact, names, verdicts);
         migration.see(fact, names, verdicts);
     } else {

@@ -6,8 +6,11 @@
 #include <fmt/format.h>
 
 #include "model/base/catalog/law_table.h"
+#include "model/base/messages/zk/zab.h"
 #include "model/base/observations/quorum.h"
 #include "model/base/protocol/list_of_brokers.h"
+#include "model/check/metadata/state_path.h"
+#include "model/check/metadata/zookeeper.h"
 #include "sim/trace/describe.h"
 
 namespace odradek::kafka::check {
@@ -50,6 +53,28 @@ void RegistrationLaws::see(Fact const& fact, Ledger& ledger, ReplicationLaws& re
         for (auto& [broker, partitions] : eligible_)
             partitions.erase(partitions.lower_bound({deleted->topic, 0}),
                              partitions.lower_bound({deleted->topic.next(), 0}));
+    }
+}
+
+void RegistrationLaws::see_znodes(Fact const& fact)
+{
+    auto const& committed = *get_if<ZnodesCommitted>(&fact.is);
+    if (committed.zxid <= last_zxid_)
+        return;
+    last_zxid_ = committed.zxid;
+    auto const& transaction = static_cast<zookeeper::Transaction const&>(*committed.transaction);
+    for (zookeeper::ZnodeChange const& change : transaction->changes) {
+        StatePath const path(change.path);
+        if (path.partition < 0 || change.verb != zookeeper::OpCode::set_data)
+            continue;
+        auto const& state = read<TopicPartitionStateZNode>(change.data);
+        WrittenState& written = written_[{std::string{path.topic}, path.partition}];
+        if (std::exchange(written.leader, state.leader) != state.leader)
+            written.elected = fact.time;
+        std::erase_if(written.joined_isr,
+                      [&](auto const& member) { return !contains(state.isr, member.first); });
+        for (BrokerId const member : state.isr)
+            written.joined_isr.try_emplace(member, fact.time);
     }
 }
 
@@ -169,16 +194,21 @@ void RegistrationLaws::check_elr(Fact const& fact, PartitionChanged const& chang
 void RegistrationLaws::check_alive(Fact const& fact, PartitionChanged const& change,
                                    Known const& before, Names const& names, Verdicts& verdicts)
 {
-    auto const is_fenced = [&](BrokerId broker) {
+    WrittenState written;
+    if (auto const found =
+            written_.find({names.topic(change.partition.topic), change.partition.partition});
+        found != written_.end() && !from_log_now_)
+        written = found->second;
+    auto const is_fenced = [&](BrokerId broker, sim::Instant decided) {
         auto const at = fences().find(broker);
-        return at != fences().end() && at->second.has_value();
+        return at != fences().end() && at->second && at->second->time <= decided;
     };
     auto const tell_fenced = [&](BrokerId broker) {
         return Proof{*fences()[broker], fmt::format("broker-{} is fenced", broker.value)};
     };
     if (change.leader_changed && change.leader != no_broker) {
         verdicts.exercised(law("elected-leader-alive"));
-        if (is_fenced(change.leader))
+        if (is_fenced(change.leader, written.leader == change.leader ? written.elected : fact.time))
             verdicts.violated(
                 law("elected-leader-alive"),
                 violation_at(
@@ -198,7 +228,8 @@ void RegistrationLaws::check_alive(Fact const& fact, PartitionChanged const& cha
         if (change.leader == no_broker)
             continue;
         verdicts.exercised(law("isr-members-alive"));
-        if (is_fenced(member))
+        auto const joined = written.joined_isr.find(member);
+        if (is_fenced(member, joined != written.joined_isr.end() ? joined->second : fact.time))
             verdicts.violated(
                 law("isr-members-alive"),
                 violation_at(fact, change.partition,

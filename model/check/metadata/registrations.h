@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -27,8 +28,16 @@ public:
     // The ledger and the laws of replication have seen the fact already.
     void see(Fact const& fact, Ledger& ledger, ReplicationLaws& replication, Names const& names,
              Verdicts& verdicts);
+    void see_znodes(Fact const& fact);  // For ZnodesCommitted.
 
 private:
+    // A controller that misses the response to a write reports the new state only when it, or its
+    // successor, reads it again. These are the times at which ZooKeeper committed the decisions.
+    struct WrittenState {
+        BrokerId leader{no_broker};
+        sim::Instant elected{sim::Instant::never()};
+        std::map<BrokerId, sim::Instant> joined_isr;
+    };
     // A partition as it was last registered.
     struct Known {
         bool seen{false};
@@ -55,6 +64,8 @@ private:
     void on_registered(Fact const& fact, BrokerRegistered const& broker, Verdicts& verdicts);
 
     ByPartition<Known> partitions_;
+    std::map<std::pair<std::string, std::int32_t>, WrittenState> written_;  // By topic name.
+    std::int64_t last_zxid_{0};
     // During a migration ZooKeeper and the metadata log can disagree on which brokers are fenced.
     // A decision is checked against the view of the controller that made it.
     using Fences = std::map<BrokerId, std::optional<Moment>>;
