@@ -299,6 +299,14 @@ void put_profile(Node& scenario, Diagnostics& diagnostics)
     if (Node const* const brokers = value_at(scenario, "/cluster/brokers/count");
         brokers != nullptr && brokers->text == "1")
         thin_out_broker_faults(is.member("faults")->value);
+    // The brokers are the controllers, so sparing these would rule out the faults of brokers too.
+    if (Node const* const combined = value_at(scenario, "/cluster/controllers/combined");
+        combined != nullptr && combined->truth) {
+        constexpr std::string_view budget =
+            R"json({ "budget": { "controllersDown": null, "keepQuorum": true } })json";
+        int const source = diagnostics.add_text("chaos budget of combined nodes", budget);
+        is = merge_patch(std::move(is), parse_json(budget, source, diagnostics).value());
+    }
     Node given = std::move(chaos->value);
     std::erase_if(given.members, [](Member const& member) { return member.name == "profile"; });
     Member* const own = given.member("faults");

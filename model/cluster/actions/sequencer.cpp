@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/cluster/faults/chaos_budget.h"
 #include "model/cluster/ticks.h"
 #include "model/scenario/verbs.h"
 
@@ -93,8 +94,12 @@ void Sequencer::perform(sim::Timeline::Due due)
         step.sides.push_back(drivers_.steps.resolve(side, selection, due.step));
     step.fault.impact = impact_of(action, step.targets, step.sides, layout_.roster);
     step.planned_end = script.timeline().end_of_last_step();
-    if (step.is_chaos && !drivers_.steps.admits(step))
+    if (step.is_chaos && !drivers_.steps.admits(step)) {
+        TimelineState::SkippedFault& skipped = state_.skipped[due.step];
+        if (skipped.times++ == 0 || !skipped.limit.empty())
+            skipped.limit = forbidding_limit(action.verb, step.fault.impact, layout_);
         return script.timeline().skipped(agenda_, random_, due);
+    }
     state_.applied.push_back({due.step, due.occurrence, step.is_chaos, agenda_.now(), std::nullopt,
                               as_done(action, step.targets, step.sides, layout_)});
     drivers_.steps.before_step(step, state_.applied.back());

@@ -6,7 +6,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <string_view>
 #include <vector>
 
 #include "model/cluster/actions/rolling_restarts.h"
@@ -32,6 +34,11 @@ struct TimelineState {
     Scalings scalings;
     std::vector<ActiveFault> active_faults;
     std::vector<Deed> applied;
+    struct SkippedFault {
+        std::uint64_t times{0};
+        std::string_view limit;  // The forbidding_limit(), if there was one every time.
+    };
+    std::map<std::uint32_t, SkippedFault> skipped;  // The random faults, by step.
 
 private:
     void watch_triggers(std::uint32_t first_step);

@@ -4,6 +4,7 @@
 
 #include "model/base/config/server_config.h"
 #include "model/cluster/process.h"
+#include "model/scenario/verbs.h"
 
 namespace odradek::kafka {
 
@@ -69,6 +70,37 @@ static bool keeps_joined_majority(Verb verb, Impact const& impact,
     return margin > 0;
 }
 
+// The limit that is exceeded while these servers are down, or an empty string.
+static std::string_view exceeded_server_limit(std::vector<NodeId> const& down,
+                                              Situation const& cluster)
+{
+    Budget const& budget = cluster.scenario.chaos->budget;
+    std::int32_t brokers = 0;
+    std::int32_t controllers = 0;
+    for (NodeId const node : down) {
+        brokers += cluster.roster.is_broker(node) ? 1 : 0;
+        controllers += cluster.roster.is_in_quorum(node) ? 1 : 0;
+    }
+    if (brokers > budget.brokers_down.value_or(brokers))
+        return "brokersDown";
+    if (controllers > budget.controllers_down.value_or(controllers))
+        return "controllersDown";
+    if (budget.keep_quorum &&
+        static_cast<std::size_t>(controllers) > cluster.controllers().tolerated_failures())
+        return "keepQuorum";
+    return {};
+}
+
+std::string_view forbidding_limit(Verb verb, Impact const& impact, Situation const& cluster)
+{
+    if (cluster.scenario.chaos->budget.keep_in_sync && verb_row(verb).has(VerbRow::loses_data) &&
+        std::ranges::any_of(impact.touched, [&](NodeId node) {
+            return cluster.roster.is_broker(node) && cluster.roster.is_in_quorum(node);
+        }))
+        return "keepInSync";
+    return exceeded_server_limit(impact.impaired, cluster);
+}
+
 bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
                          ServerHealth const& health) const
 {
@@ -93,17 +125,10 @@ bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFaul
     std::sort(nodes.begin(), nodes.end());
     nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
     std::vector<BrokerId> down;  // Sorted, because broker IDs ascend with node IDs.
-    std::size_t controllers = 0;
-    for (NodeId const node : nodes) {
+    for (NodeId const node : nodes)
         if (cluster.roster.is_broker(node))
             down.push_back(cluster.roster.broker_id(node));
-        controllers += cluster.roster.is_in_quorum(node) ? 1 : 0;
-    }
-    if (budget.brokers_down && down.size() > static_cast<std::size_t>(*budget.brokers_down))
-        return false;
-    if (budget.controllers_down && controllers > static_cast<std::size_t>(*budget.controllers_down))
-        return false;
-    if (budget.keep_quorum && controllers > cluster.controllers().tolerated_failures())
+    if (!exceeded_server_limit(nodes, cluster).empty())
         return false;
     bool within_budget = true;
     if (budget.replicas_down_per_partition)

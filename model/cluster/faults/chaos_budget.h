@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "model/cluster/faults/faults.h"
@@ -34,6 +35,9 @@ public:
 // Whether budget.avoidTimelineDataLoss rules out a fault that lasts from now until `end`.
 bool overlaps_timeline_data_loss(Impact const& impact, sim::Instant end,
                                  ServerHealth const& health);
+
+// The field of the budget that rules out the fault even in a healthy cluster; empty if none does.
+std::string_view forbidding_limit(Verb verb, Impact const& impact, Situation const& cluster);
 
 class ChaosBudget {
 public:

@@ -18,6 +18,7 @@
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/process.h"
 #include "model/cluster/scaling/scaling_report.h"
+#include "model/scenario/verbs.h"
 
 namespace odradek::kafka {
 
@@ -255,9 +256,47 @@ void add_unfired_fault_notices(Script const& script, RequestFaults const& faults
     });
 }
 
+// The budget skips some faults in every run. This reports those that it can never admit, and a run
+// in which it let no fault take a process down.
+static void add_skipped_fault_notice(TimelineState const& steps, Chaos const& chaos,
+                                     std::vector<Notice>& notices)
+{
+    constexpr std::uint64_t many_attempts = 5;
+    auto const disables = [&](std::uint32_t step) {
+        return verb_row(steps.script.action(step).verb).has(VerbRow::disables);
+    };
+    std::set<std::uint32_t> injected;
+    for (Deed const& step : steps.applied)
+        if (step.chaos)
+            injected.insert(step.step);
+    std::uint64_t attempts = 0;
+    for (auto const& [step, skipped] : steps.skipped)
+        attempts += disables(step) ? skipped.times : 0;
+    bool const is_starved =
+        !chaos.swarm && attempts >= many_attempts && std::ranges::none_of(injected, disables);
+    std::map<std::string, std::set<std::string_view>> verbs;  // By target and limit.
+    for (auto const& [step, skipped] : steps.skipped) {
+        if (injected.contains(step) || (skipped.limit.empty() && !(is_starved && disables(step))))
+            continue;
+        Action const& action = steps.script.action(step);
+        Selector const& target = action.between.empty() ? action.target : action.between.front();
+        verbs[fmt::format("{} (chaos.budget{}{})", to_string(target),
+                          skipped.limit.empty() ? "" : ".", skipped.limit)]
+            .insert(to_string(action.verb));
+    }
+    std::vector<std::string> parts;
+    for (auto const& [target, names] : verbs)
+        parts.push_back(fmt::format("{} of {}", fmt::join(names, ", "), target));
+    if (!parts.empty())
+        notices.push_back({"fault-never-injected", "",
+                           fmt::format("chaos could not inject {}", fmt::join(parts, "; "))});
+}
+
 void add_step_notices(TimelineState const& steps, Situation const& layout,
                       std::vector<Notice>& notices)
 {
+    if (layout.scenario.chaos)
+        add_skipped_fault_notice(steps, *layout.scenario.chaos, notices);
     std::map<std::uint32_t, Deed const*> first_runs;
     std::set<std::uint32_t> had_target;
     for (Deed const& applied : steps.applied) {
