@@ -170,7 +170,8 @@ ScreenSection sweep_notice_section(std::span<Report const> reports, bool counts_
     ScreenSection section{"notice"};
     for (auto const& [key, count] : count_notices(reports)) {
         auto const& [conclusive, name] = key;
-        bool const essential = !conclusive || name == "protocol-differs" || name == "model-differs";
+        bool const essential = !conclusive || name == "protocol-differs" ||
+                               name == "model-differs" || name == "fault-never-injected";
         if (!essential && !shows_all)
             continue;
         std::string line = sim::one_line(
@@ -194,7 +195,7 @@ bool is_essential_notice(std::string_view name)
         "idle-connection-dropped", "address-unreachable", "records-rejected", "disk-too-small",
         "consumer-too-slow", "records-deleted", "retention-pending", "retention-not-applied",
         "records-compacted", "compaction-pending", "replication-factor-lowered",
-        "throttle-not-applied",
+        "throttle-not-applied", "fault-never-injected",
         // For external clients:
         "not-checked", "transactions-not-checked", "retry-not-checked", "sequence-reused",
         "probable-duplicates", "acks-0-dropped", "batch-replaced", "stale-committed-offset",
