@@ -18,6 +18,7 @@
 #include "model/base/protocol/types.h"
 #include "model/base/text/message_parts.h"
 #include "model/check/offset_ranges.h"
+#include "model/check/records/attempt.h"
 #include "model/check/subject.h"
 #include "model/kafka/metadata/image.h"
 #include "sim/containers/long_list.h"
@@ -126,8 +127,7 @@ struct ClusterEnd {
     // For partitions without a leading replica: logs that are on a disk, but that their broker has
     // not loaded. Their files give only the batches; all of them count as replicated.
     std::multimap<TopicPartition, ReplicaEnd> unloaded{};
-    // Whether a fault can have affected work between the two times.
-    std::function<bool(sim::Instant, sim::Instant)> had_fault = [](auto, auto) { return true; };
+    std::function<Excuse(Attempt const&)> excuse_of = [](Attempt const&) { return Excuse::fault; };
 
     // Those of one partition: the first, and behind the last.
     std::pair<ReplicaEnd const*, ReplicaEnd const*> replicas_of(TopicPartition partition) const

@@ -86,7 +86,8 @@ struct Judges::Bench {
     OpenTransactionLaws open_transactions;
     FencingLaws fencing;
     GroupLaws groups;
-    GroupAccounts group_accounts;
+    GroupProgress progress;
+    std::vector<Account> consumer_accounts;
     TransformationLaws transformations;
     std::optional<RunHistory> run;  // Nothing: nobody will ask for it.
     PollLaws polls;
@@ -155,7 +156,7 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
             return true;
         key_order.see(fact);
         groups.see(*consumed);
-        group_accounts.see(fact);
+        progress.see(fact);
         resets.see(fact, names, verdicts);
         transformations.see(fact, removals);
     } else if (holds_alternative<MetadataAppended>(fact.is) ||
@@ -203,7 +204,7 @@ void Judges::see(Fact const& fact, Names const& names)
     bench_->open_transactions.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->fencing.see(fact, names, bench_->verdicts);
     bench_->key_order.see(fact);
-    bench_->group_accounts.see(fact);
+    bench_->progress.see(fact);
     bench_->resets.see(fact, names, bench_->verdicts);
     bench_->transformations.see(fact, bench_->removals);
 }
@@ -219,7 +220,8 @@ static bool is_without_quorum(ClusterEnd const& end)
     return runs(false) && !runs(true);
 }
 
-void Judges::finish(ClusterEnd const& end, Names const& names)
+void Judges::finish(ClusterEnd const& end, Names const& names,
+                    std::vector<Subscription> const& subscriptions)
 {
     bench_->replication.finish(end, bench_->ledger, names, bench_->verdicts);
     if (!is_without_quorum(end))
@@ -234,8 +236,11 @@ void Judges::finish(ClusterEnd const& end, Names const& names)
     bench_->open_transactions.finish(end, bench_->ledger, names, bench_->verdicts);
     bench_->deletion.finish(end, names, bench_->verdicts);
     bench_->groups.finish(end, names, bench_->verdicts);
-    bench_->group_accounts.finish(end, bench_->clients, bench_->removals, names, bench_->verdicts);
     bench_->transformations.finish(end, bench_->removals, names, bench_->verdicts);
+    bench_->consumer_accounts = audit_consumers(
+        subscriptions,
+        {end, bench_->progress, bench_->clients, bench_->transformations, bench_->removals}, names,
+        bench_->verdicts);
     bench_->polls.finish(end, names, bench_->verdicts);
     bench_->key_order.finish(end, names, bench_->verdicts);
     bench_->zookeeper.finish(end, names, bench_->verdicts);
@@ -252,28 +257,11 @@ PartitionAccount& Judges::account_of(TopicPartition partition)
 
 std::vector<Violation> const& Judges::asides() const { return bench_->verdicts.asides(); }
 
-void Judges::for_each_written(Written const& visit) const
-{
-    bench_->clients.for_each_written(visit);
-}
-
 RecordAccount const& Judges::account() const { return bench_->clients.account(); }
 
 SendOutcomes const& Judges::send_outcomes() const { return bench_->clients.outcomes(); }
 
-Delivery Judges::delivery(std::string const& group, Delivery by_members) const
-{
-    auto const& by_output = bench_->transformations.deliveries();
-    Delivery delivery = by_output.contains(group) ? by_output.at(group) : by_members;
-    delivery.lost += bench_->group_accounts.never_received(group);
-    return delivery;
-}
-
-std::optional<GroupAccount> Judges::account(std::string const& group,
-                                            std::set<TopicPartition> const& partitions) const
-{
-    return bench_->group_accounts.of(group, partitions);
-}
+std::vector<Account> const& Judges::consumer_accounts() const { return bench_->consumer_accounts; }
 
 std::vector<Violation> const& Judges::violations() const { return bench_->verdicts.violations(); }
 

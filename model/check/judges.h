@@ -1,14 +1,11 @@
 // All judges of a run, behind one door.
 #pragma once
 
-#include <functional>
 #include <memory>
-#include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
-#include "model/check/groups/delivery.h"
+#include "model/check/groups/subscription.h"
 #include "model/check/history.h"
 #include "model/check/records/account.h"
 #include "model/check/records/record_account.h"
@@ -49,25 +46,18 @@ public:
     // One fact, at the moment it is stated. `names` must know what the fact mentions.
     void see(Fact const& fact, Names const& names);
     // The run is over and the cluster had its time to become well.
-    void finish(ClusterEnd const& end, Names const& names);
+    void finish(ClusterEnd const& end, Names const& names,
+                std::vector<Subscription> const& subscriptions = {});
 
     // What clients do and are told is kept from here on, for history().
     void keep_history();
     // All of it as operations, and somebody who reads everything in the end, which is `end`.
     history::History history(ClusterEnd const& end, Names const& names) const;
 
-    // What producers were told is written and is to be read, batch by batch; when all is judged.
-    using Written = std::function<void(TopicPartition partition, Offset base,
-                                       RecordBatch const& batch, bool compacted)>;
-    void for_each_written(Written const& visit) const;
     // After finish(); it does not depend on the options.
     RecordAccount const& account() const;
     SendOutcomes const& send_outcomes() const;
-    // Completes the members' own count with the group's output and its skipped records.
-    Delivery delivery(std::string const& group, Delivery by_members) const;
-    // Nothing: the group has external members.
-    std::optional<GroupAccount> account(std::string const& group,
-                                        std::set<TopicPartition> const& partitions) const;
+    std::vector<Account> const& consumer_accounts() const;  // One for each subscription.
 
     Verdicts& verdicts();  // For checkers in other components.
     Ledger& ledger();

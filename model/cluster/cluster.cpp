@@ -9,10 +9,10 @@
 #include "model/check/history/operations.h"
 #include "model/cluster/action_wiring.h"
 #include "model/cluster/external/initial_state.h"
-#include "model/cluster/faults/fault_periods.h"
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/making/populate.h"
 #include "model/cluster/outcome/cluster_end.h"
+#include "model/cluster/outcome/excuses.h"
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/outcome/network_results.h"
 #include "model/cluster/ticks.h"
@@ -191,7 +191,8 @@ check::ClusterEnd Cluster::state() const
         cluster_end(situation(), settling_ ? now() - quiet_since : sim::Duration{});
     for (auto const& monitor : parts_->figures.monitors())
         monitor->complete(end, situation());
-    end.had_fault = std::bind_front(&FaultPeriods::overlaps, FaultPeriods(deeds(), heal_time_));
+    end.excuse_of =
+        excuses_of({*scenario_, names_, parts_->figures.limits().brokers, deeds(), heal_time_});
     return end;
 }
 history::History Cluster::history() const { return judges().history(state(), names_); }

@@ -20,6 +20,7 @@ struct Deed {
     std::optional<sim::Instant> undone;  // Before the end of the scenario's duration.
     // Whom a selector meant is named, and what was drawn is written out.
     Action action;
+    std::optional<sim::Instant> completed{};  // When the last server of a restart was back in sync.
 };
 
 struct Situation;

@@ -128,8 +128,6 @@ void Cluster::collect_results(check::ClusterEnd const& end)
     result_.violations = judges().violations();
     result_.properties = judges().properties();
     result_.groups = parts_->figures.groups().results(now());
-    for (GroupResult& group : result_.groups)
-        group.delivery = judges().delivery(group.name, group.delivery);
     result_.clients = client_results(cluster, parts_->figures.reading());
     add_external_clients(parts_->figures.external(), cluster, result_.clients);
     for (auto const& [client, throttling] : parts_->figures.throttled().clients()) {
@@ -161,18 +159,22 @@ void Cluster::finish(check::ClusterEnd const& end)
     if (parts_->figures.outages().has_changes())
         parts_->figures.outages().reevaluate(cluster, parts_->links);
     if (result_.inconclusive_because.empty()) {
-        judges().finish(end, names_);
+        judges().finish(end, names_, subscriptions_of(parts_->figures.groups(), cluster));
         for (auto& monitor : parts_->figures.monitors())
             monitor->finish(end, cluster, judges());
         if (gateway_) {
             gateway_->check_end(end, names_, judges().verdicts());
-            result_.accounts = gateway_->accounts(FaultPeriods(deeds(), heal_time_), names_);
+            std::vector<Deed> steps = deeds();
+            std::erase_if(steps, is_negligible_fault);
+            result_.accounts = gateway_->accounts(FaultPeriods(steps, heal_time_), names_);
         }
     }
     collect_results(end);
     if (result_.inconclusive_because.empty()) {
         result_.records = record_account(judges(), result_.clients);
-        result_.receipts = receipt_results(parts_->figures.receipts(), judges(), end, cluster);
+        ensure_sends_add_up(judges().send_outcomes(), result_);
+        for (check::Account const& account : judges().consumer_accounts())
+            result_.accounts.push_back(account);
         result_.notices =
             notices_of({parts_->steps, parts_->request_faults, parts_->operators, parts_->incidents,
                         parts_->saturation, judges(), parts_->figures.limits()},

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -12,7 +13,6 @@
 #include <vector>
 
 #include "model/base/protocol/topic_operation.h"
-#include "model/check/groups/delivery.h"
 #include "model/check/history.h"
 #include "model/check/records/record_account.h"
 #include "model/cluster/result_section.h"
@@ -127,29 +127,9 @@ struct GroupResult {
     std::uint64_t records{0};   // That members have worked on,
     std::uint64_t repeated{0};  // of which somebody of the group had before.
     std::vector<Lag> lag;       // Over time.
-    check::Delivery delivery;
     // An external client used it. Only the rebalances and the lag include external members.
     bool external{false};
 };
-
-// What a group, or a reader outside any, was given of the records that producers were told are
-// written.
-struct ReceiptResult {
-    // Why a record was never received.
-    enum class Why : std::uint8_t { reset, passed, deleted, compacted, not_yet, skipped };
-
-    std::string name;  // "billing", "audit[0]"
-    bool group{false};
-    std::uint64_t acknowledged{0};  // In the partitions that it reads.
-    std::uint64_t received{0};
-    std::map<Why, std::uint64_t> missed;
-    std::optional<std::uint64_t> unfinished{};  // Set only for a share group.
-    std::uint64_t missed_tombstones{0};  // Among the records that were compacted away.
-    std::uint64_t stale_keys{0};         // It has a value for them, and missed their deletion.
-    std::optional<check::GroupAccount> account{};  // Set for a simulated consumer group.
-};
-
-std::string_view to_string(ReceiptResult::Why why);  // "reset", "notYet".
 
 struct PartitionResult {
     std::string name;  // "orders-0"
@@ -296,7 +276,6 @@ struct RunResult {
     std::vector<ClientErrorResult> client_errors;
     std::vector<PartitionResult> partitions;
     std::vector<GroupResult> groups;
-    std::vector<ReceiptResult> receipts;
     std::vector<Notice> notices;  // Those that decide come first.
     std::optional<ExternalResult> external;  // Only if the run served external clients.
     AvailabilityResult availability;
@@ -317,6 +296,11 @@ struct RunResult {
     std::uint64_t faults_skipped{0};  // Over the chaos budget.
     std::uint64_t messages{0};
     std::uint64_t bytes_on_the_wire{0};
+
+    // The accounts of groups and readers. A run that stopped early has none.
+    std::vector<std::reference_wrapper<check::Account const>> consumers() const;
+    // That of one group or reader, or an empty account without a name.
+    check::Account const& consumer(std::string_view name) const;
 
     // Defined in outcome/run_result.cpp, because they are slow to compile.
     RunResult();

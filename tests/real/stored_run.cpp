@@ -184,7 +184,7 @@ kafka::RunResult StoredRun::evaluate()
     end.at = after_stored_run + end.settled_for;
     for (cli::ServerFolder const& server : servers_)
         end.running.push_back(server.name);
-    end.faults.emplace(std::vector<kafka::Deed>{}, after_stored_run);
+    end.applied_steps.emplace();
     end.metadata_loss = metadata_.loss();
     return cli::evaluate_run(journal_.value(), disks, end).record.result;
 }

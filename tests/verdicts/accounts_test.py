@@ -36,6 +36,28 @@ class Accounts(unittest.TestCase):
             self.assertEqual((shop["done"], billing["done"] + billing["repeated"]), (200, 200))
             self.assertEqual([sum(map(each.get, OUTCOMES)) for each in (shop, billing)], [200] * 2)
 
+    def test_a_retry_in_a_recreated_topic_counts_once(self):
+        run = first_run("topic-deleted-while-written", code=0)
+        self.assertEqual(run["records"]["sent"],
+                         sum(client.get("recordsSent", 0) for client in run["clients"]))
+
+    def test_a_reader_has_an_account(self):
+        given = healthy()
+        given["workloads"]["audit"] = {"type": "reader", "topics": ["orders"], "start": "25s"}
+        audit = account(first_run(given, code=0), "audit[0]")
+        self.assertEqual((audit["kind"], audit["done"] + audit["skipped"]), ("reader", 200))
+        self.assertAlmostEqual(audit["skipped"], 100, delta=5)
+
+    def test_processed_records_of_aborted_transactions_are_counted(self):
+        for consumer in CONSUMERS:
+            given = healthy(consumer)
+            given["workloads"]["shop"] |= {"config": {"transactional.id": "t"},
+                                           "transactions": {"records": 4, "abort": 0.2}}
+            run = first_run(given, code=0)
+            aborted = account(run, "billing")["abortedProcessed"]
+            self.assertEqual(aborted > 0, consumer != "transform")  # It has read_committed.
+            self.assertLessEqual(aborted, account(run, "shop")["aborted"])
+
     def test_retention_loses_records_for_every_kind_of_group(self):
         for consumer in CONSUMERS:
             with self.subTest(consumer):

@@ -136,11 +136,15 @@ void ClientHistory::Hearing::see(Fact const& fact)
         else if (acknowledged->base_offset != no_offset)
             sight(partition, acknowledged->partition, send, logged, send->offset, false, now);
     } else if (auto const* failed = get_if<RecordsFailed>(&fact.is)) {
+        Error const first_error =
+            history.transaction_errors_.try_emplace(failed->client, failed->error).first->second;
+        Error const error =
+            failed->error == Error::transaction_aborted ? first_error : failed->error;
         if (failed->partition.partition < 0) {  // send() threw before it had found a partition.
             history.account_.failed += records_of(*failed->batch);
             constexpr std::int64_t second = 1'000'000'000;
-            history.refused_[{failed->client, sim::Instant{(now.time.ns / second + 1) * second}}] +=
-                records_of(*failed->batch);
+            sim::Instant const time{(now.time.ns / second + 1) * second};
+            history.refused_[{failed->client, time, error}] += records_of(*failed->batch);
             return;
         }
         Partition& partition = history.partitions_[failed->partition];
@@ -149,11 +153,13 @@ void ClientHistory::Hearing::see(Fact const& fact)
         if (send == nullptr || send->batch->record_count != failed->batch->record_count)
             send = &partition.account.sends.add(failed->batch, now);
         send->settled = now;
+        send->error = error;
         send->outcome = failed->definite ? Outcome::failed : Outcome::unknown;
     } else if (auto const* ended = get_if<TransactionEnded>(&fact.is)) {
         if (ended->outcome == TransactionOutcome::aborted)
             history.aborted_at_[ended->client] = fact.time;
         decide(ended->client, ended->outcome);
+        history.transaction_errors_.erase(ended->client);
     } else if (auto const* consumed = get_if<RecordsConsumed>(&fact.is)) {
         Partition& partition = history.partitions_[consumed->partition];
         for (BatchRef const& batch : consumed->batches)
@@ -172,8 +178,11 @@ void ClientHistory::Hearing::decide(std::uint32_t client, TransactionOutcome out
     for (Acknowledged const& one : std::exchange(known->second, {})) {
         Partition& partition = history.partitions_[one.partition];
         Send* const send = partition.account.sends.change(one.identity);
-        if (outcome == TransactionOutcome::aborted)
+        if (outcome == TransactionOutcome::aborted) {
+            if (history.transaction_errors_.contains(client))
+                send->error = history.transaction_errors_.at(client);
             partition.account.sends.mark(one.identity, marks::aborted);
+        }
         if (outcome != TransactionOutcome::committed)
             send->outcome = Outcome::unknown;
         else if (send->offset != no_offset)
@@ -300,8 +309,7 @@ void ClientHistory::Hearing::tell_duplicate(TopicPartition id, Send const* send,
                                             Offset other, Moment at) const
 {
     history.account_.duplicated += records_of(batch);
-    if (history.repeated_batches_.emplace(batch.client, batch.first_number).second)
-        history.outcomes_[batch.client].inputs[InputOutcome::repeated] += records_of(batch);
+    history.partitions_[id].account.sends.mark(BatchIdentity(batch), marks::duplicated);
     if (verdicts.violated_again(law("duplicate"), id, records_of(batch)))
         return;
     std::string const records = records_text(batch, names);
@@ -349,20 +357,19 @@ void ClientHistory::Hearing::finish(ClusterEnd const& end)
         if (auto const gone = history.deleted_.find(id.topic); gone != history.deleted_.end())
             account.removals.delete_topic(gone->second, ledger.of(id), account.sends);
         account.removals.finish(leader, ledger.of(id), account.sends);
-        history.account_ += account.close({id, leader, partition.highest_read, end},
-                                          history.outcomes_, ledger, names, verdicts);
+        PartitionAccount::Ending ending{id, leader, partition.highest_read, end};
+        for (TopicId const topic : names.topic_ids(names.topic(id.topic)))
+            if (TopicPartition const later{topic, id.partition};
+                topic > id.topic && history.partitions_.has(later))
+                ending.successors.push_back(&history.partitions_[later].account.sends);
+        history.account_ += account.close(ending, history.outcomes_, ledger, names, verdicts);
     });
     for (auto const& [key, records] : history.refused_) {
-        auto const [client, time] = key;
-        history.outcomes_[client].inputs[InputOutcome::rejected] += records;
-        if (!end.had_fault(time - longest_buffering, time))
-            history.outcomes_[client].without_faults[InputOutcome::rejected] += records;
-    }
-    // A repeated record is also in the log, where it was counted as done.
-    for (auto& [client, outcomes] : history.outcomes_) {
-        std::uint64_t& repeated = outcomes.inputs[InputOutcome::repeated];
-        repeated = std::min(repeated, outcomes.inputs[InputOutcome::done]);
-        outcomes.inputs[InputOutcome::done] -= repeated;
+        auto const [client, time, error] = key;
+        Attempt const attempt{client, {}, {metadata_topic, -1}, time - longest_buffering,
+                              time, InputOutcome::rejected, error};
+        history.outcomes_[client].inputs[attempt.outcome] += records;
+        history.outcomes_[client].add_attempts(attempt.outcome, records, end.excuse_of(attempt));
     }
     order.finish(now, names, verdicts);
 }

@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -106,9 +107,9 @@ private:
     std::map<TopicId, Moment> deleted_;
     RecordAccount account_;
     SendOutcomes outcomes_;
-    std::set<std::pair<std::uint32_t, std::uint64_t>> repeated_batches_;  // By client and number.
+    std::map<std::uint32_t, Error> transaction_errors_;  // By client: its first failed send in one.
     // The records that send() refused without a partition, by client and second of the run.
-    std::map<std::pair<std::uint32_t, sim::Instant>, std::uint64_t> refused_;
+    std::map<std::tuple<std::uint32_t, sim::Instant, Error>, std::uint64_t> refused_;
 };
 
 }  // namespace odradek::kafka::check

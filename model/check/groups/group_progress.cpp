@@ -22,6 +22,17 @@ void forget_skips_from(GroupProgress::Partition& partition, std::int64_t offset)
     partition.committed = std::min(partition.committed, offset);
 }
 
+void mark_processed(GroupProgress::Partition& partition, Offset from, Offset to)
+{
+    partition.processed.for_each(from.value, to.value, [&](std::int64_t begin, std::int64_t end) {
+        partition.reprocessed.add(begin, end);
+    });
+    partition.processed.add(from.value, to.value);
+    partition.position = to.value;
+    partition.passed_to = std::max(partition.passed_to, to.value);
+    partition.started = true;
+}
+
 }  // namespace
 
 GroupProgress::LogStart GroupProgress::log_start(TopicPartition partition) const
@@ -30,24 +41,17 @@ GroupProgress::LogStart GroupProgress::log_start(TopicPartition partition) const
     return known != logs_.end() ? known->second : LogStart{};
 }
 
-GroupProgress::Partition* GroupProgress::progress_of_member(std::uint32_t client,
-                                                            TopicPartition partition)
-{
-    return groups_.is_member(client) ? &groups_.of_client(client).partitions[partition] : nullptr;
-}
-
 void GroupProgress::see(Fact const& fact)
 {
     now_ = {fact.time, fact.event};
     if (auto const* poll = get_if<RecordsConsumed>(&fact.is)) {
         on_poll(*poll);
     } else if (auto const* processed = get_if<RecordsProcessed>(&fact.is)) {
-        if (Partition* const partition =
-                progress_of_member(processed->client, processed->partition)) {
-            resume(processed->partition, *partition, processed->from.value);
-            partition->processed.add(processed->from.value, processed->to.value);
-            partition->position = processed->to.value;
-            partition->passed_to = std::max(partition->passed_to, processed->to.value);
+        if (groups_.is_member(processed->client)) {
+            Partition& partition =
+                groups_.of_client(processed->client).partitions[processed->partition];
+            resume(processed->partition, partition, processed->from.value);
+            mark_processed(partition, processed->from, processed->to);
         }
     } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
         groups_.join(assigned->client, assigned->group);
@@ -58,12 +62,12 @@ void GroupProgress::see(Fact const& fact)
     } else if (auto const* reset = get_if<OffsetReset>(&fact.is)) {
         on_reset(*reset);
     } else if (auto const* moved = get_if<PositionMoved>(&fact.is)) {
-        Partition* const partition = progress_of_member(moved->client, moved->partition);
-        if (partition == nullptr || moved->to < Offset{0})
+        Partition& partition = groups_.of_client(moved->client).partitions[moved->partition];
+        if (moved->to < Offset{0})
             return;
         if (moved->truncated)
-            forget_skips_from(*partition, moved->to.value);
-        move(moved->partition, *partition, moved->to.value,
+            forget_skips_from(partition, moved->to.value);
+        move(moved->partition, partition, moved->to.value,
              moved->truncated ? SkipReason::log_diverged : SkipReason::seek);
     } else {
         observe_commits(fact.is);
@@ -73,44 +77,42 @@ void GroupProgress::see(Fact const& fact)
 
 void GroupProgress::on_poll(RecordsConsumed const& poll)
 {
-    Partition* const partition = progress_of_member(poll.client, poll.partition);
-    if (partition == nullptr)
-        return;
-    if (partition->received.empty())
+    Partition& partition = groups_.of_client(poll.client).partitions[poll.partition];
+    if (partition.received.empty())
         groups_.of_client(poll.client).first_polls.try_emplace(poll.partition.topic, now_.time);
     bool const reused = poll.to.value > logs_[poll.partition].reused_from;
     for (BatchRef const& batch : poll.batches) {
         if (reused)
-            partition->received_batches.emplace(batch->client, batch->first_number);
-        else if (auto& last = partition->last_batches[batch->client]; last < batch->first_number)
+            partition.received_batches.emplace(batch->client, batch->first_number);
+        else if (auto& last = partition.last_batches[batch->client]; last < batch->first_number)
             last = batch->first_number;
-        add_records(partition->received[batch->leader_epoch], *batch, poll.from, poll.to);
-        partition->read_uncommitted |= batch->transactional && !poll.read_committed;
+        add_records(partition.received[batch->leader_epoch], *batch, poll.from, poll.to);
+        partition.read_uncommitted |= batch->transactional && !poll.read_committed;
     }
-    partition->received_to = std::max(partition->received_to, poll.to.value);
+    partition.received_to = std::max(partition.received_to, poll.to.value);
+    if (!groups_.is_member(poll.client))  // A reader outside a group only receives records.
+        mark_processed(partition, poll.from, poll.to);
 }
 
 void GroupProgress::on_reset(OffsetReset const& reset)
 {
     using words::ResetReason;
-    Partition* const partition = progress_of_member(reset.client, reset.partition);
-    if (partition == nullptr)
-        return;
+    Partition& partition = groups_.of_client(reset.client).partitions[reset.partition];
     // A group that reads a topic is expected to read its new partitions from their beginning.
     auto const& first_polls = groups_.of_client(reset.client).first_polls;
     if (auto const first = first_polls.find(reset.partition.topic); first != first_polls.end())
-        partition->started |= logs_[reset.partition].created > first->second;
+        partition.started |= logs_[reset.partition].created > first->second;
     SkipReason reason = SkipReason::offset_reset;
     if (reset.reason == ResetReason::out_of_range || reset.reason == ResetReason::log_truncated)
-        forget_skips_from(*partition, reset.to.value);
-    else if (reset.reason == ResetReason::seeks_there || partition->commit_deleted)
+        forget_skips_from(partition, reset.to.value);
+    else if (reset.reason == ResetReason::seeks_there || partition.commit_deleted)
         reason = SkipReason::seek;
-    else if (partition->last_commit && !partition->commit_expired)
+    else if (partition.last_commit && !partition.commit_expired)
         reason = SkipReason::lost_commit;
     if (reason != SkipReason::seek)
-        skip(reset.partition, *partition,
+        skip(reset.partition, partition,
              std::min(logs_[reset.partition].removed_to, reset.to.value), SkipReason::retention);
-    move(reset.partition, *partition, reset.to.value, reason);
+    move(reset.partition, partition, reset.to.value, reason);
 }
 
 void GroupProgress::observe_commits(Observation const& observation)
@@ -200,6 +202,7 @@ void GroupProgress::skip(TopicPartition id, Partition& partition, std::int64_t o
                                .at = now_,
                                .unintended = reason == SkipReason::lost_commit ||
                                              (partition.started && reason != SkipReason::seek),
+                               .requested = reason == SkipReason::seek && !partition.commit_deleted,
                                .commit_expired = partition.commit_expired,
                                .deletion_requested_to = logs_[id].requested_to,
                                .last_commit = partition.last_commit});

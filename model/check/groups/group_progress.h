@@ -1,5 +1,5 @@
-// Follows each consumer group through its partitions, and records why it moved past offsets that it
-// had not processed. The checker and the cause detector both use it.
+// Follows each group and reader through its partitions, and records why it moved past offsets that
+// it had not processed. The checker and the cause detector both use it.
 #pragma once
 
 #include <cstdint>
@@ -11,8 +11,8 @@
 
 #include "model/base/observations/clients.h"
 #include "model/check/clients/readers.h"
-#include "model/check/groups/delivery.h"
 #include "model/check/history.h"
+#include "model/check/records/consumption.h"
 
 namespace odradek::kafka::check {
 
@@ -25,6 +25,7 @@ public:
         SkipReason reason{};
         Moment at;
         bool unintended{false};  // The group had started, and the move was not requested.
+        bool requested{false};   // By a seek or a committed offset, not by auto.offset.reset.
         bool commit_expired{false};
         std::int64_t deletion_requested_to{0};
         std::optional<Moment> last_commit;
@@ -36,6 +37,7 @@ public:
         // Below `reused_from`: the first record number of the last received batch, by client.
         std::map<std::uint32_t, std::uint64_t> last_batches;
         OffsetRanges processed;
+        OffsetRanges reprocessed;
         std::vector<Skip> skips;  // Ascending and disjoint.
         std::int64_t received_to{0};
         std::int64_t truncated_end{0};  // The highest `received_to` that a truncation undid.
@@ -72,7 +74,6 @@ public:
     bool is_exactly_once(std::uint32_t client) const { return exactly_once_.contains(client); }
 
 private:
-    Partition* progress_of_member(std::uint32_t client, TopicPartition partition);
     void on_poll(RecordsConsumed const& poll);
     void on_reset(OffsetReset const& reset);
     void observe_commits(Observation const& observation);

@@ -9,6 +9,7 @@
 
 #include "model/base/catalog/law_table.h"
 #include "model/check/verdicts.h"
+#include "sim/ensure.h"
 
 namespace odradek::kafka::check {
 
@@ -27,7 +28,8 @@ constexpr std::array<std::pair<InputOutcome, char const*>, 4> failure_outcomes{{
 Violation failure_of(Account const& account, OutcomeCounts const& counts, char const* period,
                      sim::Instant end)
 {
-    constexpr std::array nouns{"producer", "group", "share group", "group", "flow", "caller"};
+    constexpr std::array nouns{"producer", "group",  "share group", "group",
+                               "flow",     "caller", "reader"};
     std::vector<std::string> parts;
     for (auto const& [outcome, text] : failure_outcomes)
         if (counts[outcome] != 0)
@@ -83,19 +85,49 @@ std::uint64_t OutcomeCounts::failed() const
     return sum;
 }
 
+void Account::add_attempts(InputOutcome outcome, std::uint64_t count, Excuse excuse)
+{
+    if (excuse == Excuse::none)
+        without_faults[outcome] += count;
+    else if (excuse == Excuse::wrong_error)
+        unexcused[outcome] += count;
+    else if (excuse == Excuse::fault)
+        excused += count;
+}
+
+void Account::add_attempts(Account const& other)
+{
+    without_faults += other.without_faults;
+    unexcused += other.unexcused;
+    excused += other.excused;
+}
+
 void check_account(Account const& account, sim::Instant end, Verdicts& verdicts)
 {
-    // Without any success, the setup may be wrong, so notices make the run inconclusive.
-    if (account.kind != Account::Kind::share_group &&
-        account.inputs.failed() == account.inputs.total() &&
-        account.without_faults[InputOutcome::aborted] == 0)
-        return;
+    std::uint64_t reached = account.consumption.received;
+    for (auto const& [reason, count] : account.consumption.missed)
+        reached += count;
+    ENSURE(!account.is_consumer() || reached == account.inputs.total(),
+           "each record that a consumer received or missed has one outcome");
     OutcomeCounts const& healthy = account.without_faults;
-    verdicts.exercised(law("work-mostly-fails"), healthy.total());
-    if (healthy.failed() > healthy.succeeded() && healthy.failed() >= min_failures_without_faults &&
-        !is_statistically_insignificant(account))
+    OutcomeCounts whole_run = healthy;
+    whole_run += account.unexcused;
+    whole_run[InputOutcome::done] += account.excused;
+    // Without any success, the setup may be wrong, so notices make the run inconclusive.
+    if (!account.is_consumer() && account.inputs.failed() == account.inputs.total() &&
+        whole_run[InputOutcome::aborted] == 0)
+        return;
+    auto const mostly_fails = [](OutcomeCounts const& counts) {
+        return counts.failed() > counts.succeeded() &&
+               counts.failed() >= min_failures_without_faults;
+    };
+    verdicts.exercised(law("work-mostly-fails"), healthy.total() + account.unexcused.total());
+    if (account.unexcused.failed() != 0 && mostly_fails(whole_run))
         verdicts.violated(law("work-mostly-fails"),
-                          failure_of(account, healthy, "while no fault was active", end));
+                          failure_of(account, whole_run, "for a reason other than a fault", end));
+    else if (mostly_fails(healthy) && !is_statistically_insignificant(account))
+        verdicts.violated(law("work-mostly-fails"),
+                          failure_of(account, healthy, "while no fault affected it", end));
     OutcomeCounts const& healed = account.after_healing;
     verdicts.exercised(law("work-not-resumed"), healed.total());
     if (account.is_degraded || (healed.failed() != 0 && healed.succeeded() == 0))

@@ -123,16 +123,19 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
     list_missing_records(send, missing, names, verdicts.find(invariant, end.partition));
 }
 
-bool ended_without_fault(BatchSend const& send, ClusterEnd const& end)
+Attempt attempt_of(BatchSend const& send, TopicPartition partition, InputOutcome outcome)
 {
     bool const has_failed = send.outcome != BatchSend::Outcome::acknowledged;
     bool const never_sent = has_failed && send.sent.time == send.settled.time;
     // A transaction can fail long after its records were acknowledged.
-    sim::Duration const undecided =
-        has_failed && send.batch->transactional ? longest_transaction : sim::Duration{};
-    return send.settled.time != sim::Instant{} &&
-           !end.had_fault(never_sent ? send.sent.time - longest_buffering : send.sent.time,
-                          send.settled.time + undecided);
+    bool const fails_later =
+        has_failed && send.batch->transactional && outcome != InputOutcome::rejected;
+    return {.client = send.identity.client,
+            .partition = partition,
+            .begin = never_sent ? send.sent.time - longest_buffering : send.sent.time,
+            .end = fails_later ? send.settled.time + longest_transaction : send.settled.time,
+            .outcome = outcome,
+            .error = send.error};
 }
 
 }  // namespace
@@ -203,20 +206,28 @@ RecordAccount PartitionAccount::close(Ending const& end, SendOutcomes& outcomes,
         find_latest_offsets();
     RecordAccount account;
     sends.for_each([&](BatchSend const& send, BatchMarks marked) {
+        if (send.outcome == BatchSend::Outcome::unknown &&
+            std::ranges::any_of(end.successors, [&](SentBatches* later) {
+                return later->find(send.identity) != nullptr;
+            }))
+            return;  // Its last attempt decides its outcome.
         bool const acknowledged = send.outcome == BatchSend::Outcome::acknowledged;
         bool const uniform = marked.by_record == nullptr && (marked.common & marks::cleaned) == 0;
         std::int32_t const step = uniform ? send.batch->record_count : 1;
         Account& producer = outcomes[send.identity.client];
-        bool const is_undisturbed = ended_without_fault(send, end.cluster);
         MissingRecords missing;
         for (std::int32_t index = 0; index < send.batch->record_count; index += step) {
             State const state = state_of(send, marked.of(index), index);
             account.*state += static_cast<std::uint64_t>(step);
-            InputOutcome const outcome =
+            InputOutcome outcome =
                 std::ranges::find(record_states, state, &RecordState::count)->outcome;
+            if (outcome == InputOutcome::done && (marked.of(index) & marks::duplicated) != 0)
+                outcome = InputOutcome::repeated;
             producer.inputs[outcome] += static_cast<std::uint64_t>(step);
-            if (is_undisturbed)
-                producer.without_faults[outcome] += static_cast<std::uint64_t>(step);
+            if (send.settled.time != sim::Instant{})
+                producer.add_attempts(
+                    outcome, static_cast<std::uint64_t>(step),
+                    end.cluster.excuse_of(attempt_of(send, end.partition, outcome)));
             bool const unreadable = acknowledged && state == &RecordAccount::in_log &&
                                     (marked.of(index) & marks::readable) == 0;
             if (unreadable)

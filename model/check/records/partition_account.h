@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <vector>
 
 #include "model/check/records/account.h"
 #include "model/check/records/record_account.h"
@@ -30,6 +31,8 @@ public:
         // A missing record up to here is a `lost-write`, above it `unseen`, as in Jepsen.
         Offset highest_read;
         ClusterEnd const& cluster;
+        // The same partition of later topics with this name. A batch can be retried there.
+        std::vector<SentBatches*> successors{};
     };
     // Counts the records by state, and adds them to their producers' `outcomes`. Call it once,
     // after the final logs have been marked in `sends`.

@@ -1,5 +1,5 @@
 // The final state of every record that an application passed to send(). Each record is in exactly
-// one state. Every report takes its numbers from here, whichever invariants the scenario checks.
+// one state. The state also decides the record's outcome in its producer's Account.
 #pragma once
 
 #include <array>

@@ -7,6 +7,7 @@
 #include <map>
 #include <vector>
 
+#include "model/base/protocol/errors.h"
 #include "model/check/replication/ledger.h"
 
 namespace odradek::kafka::check {
@@ -21,22 +22,24 @@ struct BatchSend {
     Offset offset{no_offset};  // As acknowledged.
     Offset place{no_offset};   // The base offset at which a log first had it.
     std::int16_t acks{-1};
+    Error error{Error::none};  // As in Attempt.
     Outcome outcome{Outcome::unknown};
 
     Offset base() const { return place != no_offset ? place : offset; }
 };
-DESCRIBE(BatchSend, identity, batch, sent, settled, offset, place, acks, outcome)
+DESCRIBE(BatchSend, identity, batch, sent, settled, offset, place, acks, error, outcome)
 
 // A set of bits for each record: a record that was written twice can have several.
 using Marks = std::uint8_t;
 namespace marks {
-inline constexpr Marks readable = 1;   // The final read returned it.
-inline constexpr Marks stored = 2;     // In a final log, but the final read could not reach it.
-inline constexpr Marks undecided = 4;  // In a final log, in a transaction that is still open.
-inline constexpr Marks aborted = 8;    // By its producer, or by a marker in the final log.
-inline constexpr Marks expired = 16;   // Retention deleted it.
-inline constexpr Marks deleted = 32;   // An operator deleted it.
-inline constexpr Marks cleaned = 64;   // The log cleaner dropped it.
+inline constexpr Marks readable = 1;      // The final read returned it.
+inline constexpr Marks stored = 2;        // In a final log, but the final read could not reach it.
+inline constexpr Marks undecided = 4;     // In a final log, in a transaction that is still open.
+inline constexpr Marks aborted = 8;       // By its producer, or by a marker in the final log.
+inline constexpr Marks expired = 16;      // Retention deleted it.
+inline constexpr Marks deleted = 32;      // An operator deleted it.
+inline constexpr Marks cleaned = 64;      // The log cleaner dropped it.
+inline constexpr Marks duplicated = 128;  // It was seen at two offsets.
 }  // namespace marks
 
 // The marks of the records of one batch.

@@ -22,6 +22,15 @@ void Account::update(Offset from, Offset to, Change const& change)
     });
 }
 
+void Account::Record::offer(sim::Instant now)
+{
+    if (first_offer != sim::Instant::never())
+        second_offer = std::min(second_offer, now);
+    first_offer = std::min(first_offer, now);
+    last_offer = now;
+    ended = sim::Instant::never();
+}
+
 void Account::expect_from(Offset offset, check::Proof reason)
 {
     if (first_offset_)
@@ -141,6 +150,7 @@ void Account::deliver(Scope const& scope, ShareConsumerEvent const& event, sim::
                                   {record.finalized, "the acknowledgement succeeds"});
             if (event.delivery_count >= scope.config.share_delivery_count_limit)
                 record.requested = Fate::exhausted;
+            record.offer(scope.now.time);
             record.read_committed = scope.config.read_committed;
             record.freed = Redelivery::unknown;
         }
@@ -208,6 +218,7 @@ void Account::acquire(Scope const& scope, SharePartitionChanged const& event,
             if (record.batch_epoch != no_epoch && record.batch_epoch != entry.epoch)
                 record = {};
             record.batch_epoch = entry.epoch;
+            record.offer(scope.now.time);
             record.read_committed = event.read_committed;
             record.reason = std::exchange(record.freed, Redelivery::unknown);
             if (record.reason == Redelivery::unknown)
@@ -262,6 +273,8 @@ void Account::transition(Scope const& scope, SharePartitionChanged const& event,
         if (record.batch_epoch == no_epoch ||
             (change >= ShareChange::aborted && change <= ShareChange::compacted))
             return;
+        if (ends)
+            record.ended = std::min(record.ended, scope.now.time);
         if (ends && record.outcome == Fate::unfinished)
             record.requested = outcome_of(record, range, event.delivery_limit);
         if (record.requested == Fate::exhausted && record.deliveries == 0 && ends && !record.passed)
@@ -293,6 +306,7 @@ void Account::on_stored(Scope const& scope, ShareState const& state)
     for (ShareStateBatch const& range : state.batches)
         if (range.state > RecordState::acquired)
             update(range.first, range.last + 1, [&](Offset, Offset, Record& record) {
+                record.ended = std::min(record.ended, scope.now.time);
                 record.outcome = outcome_of(record, range, scope.config.share_delivery_count_limit);
             });
     start_ = std::max(start_, state.start);

@@ -81,7 +81,8 @@ public:
     void expect_from(Offset offset, check::Proof reason);
     // Assigns each record its Fate at the end of the run. `leader` is null if the partition is
     // offline or deleted. `members_are_idle`: members are running, but have no records to work on.
-    void finish(Scope const& scope, check::ReplicaEnd const* leader, bool members_are_idle);
+    void finish(Scope const& scope, check::ReplicaEnd const* leader, bool members_are_idle,
+                check::ClusterEnd const& cluster);
 
     bool has_start() const { return first_offset_.has_value(); }
     bool observes_leader() const { return leader_epoch_ != no_epoch; }
@@ -93,6 +94,8 @@ public:
     // Records that reached the delivery limit, though no application released them or crashed on
     // them.
     std::int64_t exhausted_without_fault() const { return exhausted_without_fault_; }
+    // The attempts that count for `work-mostly-fails`, and `aborted_processed`.
+    check::Account const& totals() const { return totals_; }
 
 private:
     struct Record {
@@ -100,6 +103,12 @@ private:
         Stamp finalized;  // An ACCEPT or REJECT succeeded.
         Stamp passed;     // The leader gave up on it while it was unfinished and readable.
         Stamp expired;    // The group moved past it, because retention had deleted it.
+        // The first, second and last time that it was offered to a member, and when it got its
+        // outcome.
+        sim::Instant first_offer{sim::Instant::never()};
+        sim::Instant second_offer{sim::Instant::never()};
+        sim::Instant last_offer;
+        sim::Instant ended{sim::Instant::never()};
         std::uint32_t client{0};
         std::int32_t deliveries{0};
         std::int32_t uncounted{0};  // Deliveries that the leader took back from the count.
@@ -116,6 +125,7 @@ private:
         bool external{false};  // It may be acquired by a client whose polls are not observed.
         bool read_committed{false};
 
+        void offer(sim::Instant now);
         bool operator==(Record const&) const = default;
     };
 
@@ -134,6 +144,8 @@ private:
     static void check_isolation(Scope const& scope, Offset from, Offset to, Record const& record);
     // account_end.cpp
     Fate fate_of(Record const& record, Offset offset, bool in_log) const;
+    void add_attempts(Scope const& scope, Fate fate, std::int64_t records, Record const& record,
+                      check::ClusterEnd const& cluster);
     void add_final(Scope const& scope, Offset begin, Offset end, Record const& record, bool in_log);
     void report_missed(Scope const& scope, FinalRange const& range, Record const& record) const;
 
@@ -148,6 +160,7 @@ private:
     std::array<std::int64_t, redelivery_names.size()> redeliveries_{};
     std::vector<FinalRange> final_ranges_;
     std::int64_t exhausted_without_fault_{0};
+    check::Account totals_;
     std::vector<std::pair<std::size_t, Record>> losses_;  // With their index in `final_ranges_`.
 };
 

@@ -8,7 +8,8 @@
 
 namespace odradek::kafka::share_check {
 
-void Account::finish(Scope const& scope, check::ReplicaEnd const* leader, bool members_are_idle)
+void Account::finish(Scope const& scope, check::ReplicaEnd const* leader, bool members_are_idle,
+                     check::ClusterEnd const& cluster)
 {
     Offset limit = scope.log.high_watermark();
     RangeMap<bool> in_log;
@@ -38,6 +39,8 @@ void Account::finish(Scope const& scope, check::ReplicaEnd const* leader, bool m
                 record = {};
             if (!observes_leader())
                 check_isolation(scope, first, last, record);
+            if (entry.kind == LogEntry::Kind::aborted && record.deliveries > 0)
+                totals_.aborted_processed += static_cast<std::uint64_t>(last - first);
             if (entry.kind != LogEntry::Kind::committed &&
                 (record.read_committed || scope.config.read_committed))
                 return;
@@ -45,6 +48,8 @@ void Account::finish(Scope const& scope, check::ReplicaEnd const* leader, bool m
                 in_log.for_each(first, std::min(last, bound),
                                 [&](Offset begin, Offset end, bool kept) {
                                     add_final(scope, begin, end, record, kept);
+                                    add_attempts(scope, fate_of(record, begin, kept), end - begin,
+                                                 record, cluster);
                                 });
                 first = std::max(first, bound);
             }
@@ -75,6 +80,28 @@ Fate Account::fate_of(Record const& record, Offset offset, bool in_log) const
     return offset < start_ || (offset < delivered_end_ && record.deliveries == 0)
                ? Fate::skipped
                : Fate::unfinished;
+}
+
+// A record reaches the delivery limit only if every delivery fails. Faults explain that only if
+// they affected both the first and the last one. Failures that the application chose do not count.
+void Account::add_attempts(Scope const& scope, Fate fate, std::int64_t records,
+                           Record const& record, check::ClusterEnd const& cluster)
+{
+    if (fate != Fate::accepted && (fate != Fate::exhausted || record.failed || record.external))
+        return;
+    auto const outcome =
+        fate == Fate::accepted ? check::InputOutcome::done : check::InputOutcome::rejected;
+    // Without a report of its outcome, the last delivery ended with its lock.
+    sim::Instant const ended = record.ended != sim::Instant::never()
+                                   ? record.ended
+                                   : record.last_offer + scope.config.share_record_lock_duration;
+    auto const excuse_of = [&](sim::Instant begin, sim::Instant end) {
+        return cluster.excuse_of({0, scope.key.group, scope.key.partition, begin, end, outcome});
+    };
+    check::Excuse excuse = excuse_of(record.last_offer, ended);
+    if (excuse == check::Excuse::fault && record.second_offer != sim::Instant::never())
+        excuse = std::min(excuse, excuse_of(record.first_offer, record.second_offer));
+    totals_.add_attempts(outcome, static_cast<std::uint64_t>(records), excuse);
 }
 
 void Account::add_final(Scope const& scope, Offset begin, Offset end, Record const& record,

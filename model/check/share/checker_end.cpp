@@ -114,7 +114,7 @@ void Checker::finish_partition(Reporter const& reporter, check::ClusterEnd const
     for (check::PartitionEnd const& partition : end.partitions)
         if (partition.partition == id)
             leader = end.replica(id, partition.leader);
-    checks.account.finish(scope, leader, polling && !working);
+    checks.account.finish(scope, leader, polling && !working, end);
     for (auto const& [instance, entry] : checks.leaders)
         entry.checker.finish(scope, healed);
     if (!subscribers.empty())

@@ -53,8 +53,11 @@ void TransformationLaws::see(Fact const& fact, Removals const& removals)
                 ++number;
             }
     } else if (auto const* sent = get_if<RecordsSent>(&fact.is)) {
-        if (made_.contains(sent->client))
+        if (auto const made = made_.find(sent->client);
+            made != made_.end() && !made->second.empty()) {
             outputs_.insert(sent->partition);
+            groups_[made->second.begin()->second.group].outputs.insert(sent->partition);
+        }
     } else if (!made_.empty()) {
         see_progress(fact, removals);
         see_output(fact);
@@ -176,39 +179,40 @@ TransformationLaws::match(ClusterEnd const& end) const
     return matched;
 }
 
-bool TransformationLaws::outputs_have_leaders(ClusterEnd const& end) const
+bool TransformationLaws::outputs_have_leaders(Group const& group, ClusterEnd const& end)
 {
-    return std::all_of(outputs_.begin(), outputs_.end(), [&](TopicPartition partition) {
+    return std::ranges::all_of(group.outputs, [&](TopicPartition partition) {
         return std::any_of(end.replicas.begin(), end.replicas.end(), [&](ReplicaEnd const& one) {
             return one.partition == partition && one.leads && one.running;
         });
     });
 }
 
-void TransformationLaws::count(CommittedOffsets const& committed,
+void TransformationLaws::count(std::size_t of, CommittedOffsets const& committed,
+                               std::set<Input> const& removed,
                                std::map<Input, std::vector<Output>> const& matched)
 {
-    std::set<std::size_t> transforming;
-    for (auto const& [client, outputs] : made_)
-        for (auto const& [number, made] : outputs)
-            transforming.insert(made.group);
-    for (std::size_t const of : transforming)
-        for (auto const& [partition, records] : groups_[of].inputs) {
-            auto const done = committed.of(groups_[of].name, partition);
-            if (!done)
-                continue;
-            Delivery& delivery = deliveries_[groups_[of].name];
-            delivery.by_results = true;
-            OffsetRanges accounted = groups_[of].progress[partition].unavailable;
-            for (auto at = matched.lower_bound({of, partition, Offset{0}});
-                 at != matched.end() && at->first < Input{of, partition, *done}; ++at) {
-                ++(repetition(at->second) ? delivery.repeated : delivery.once);
-                accounted.add(at->first.offset.value, at->first.offset.value + 1);
-            }
-            records.for_each(0, done->value, [&](std::int64_t from, std::int64_t to) {
-                delivery.lost += static_cast<std::uint64_t>(to - from - accounted.count(from, to));
-            });
-        }
+    Group& group = groups_[of];
+    std::map<TopicPartition, TransformedInputs> inputs;
+    for (Input const& input : removed) {
+        if (input.group != of)
+            continue;
+        if (!group.exactly_once && !group.at_most_once)
+            return;  // The removal may hide duplicates, which the members' own counts show.
+        inputs[input.partition].with_output.add(input.offset.value, input.offset.value + 1);
+    }
+    for (auto const& [input, outputs] : matched) {
+        if (input.group != of)
+            continue;
+        inputs[input.partition].with_output.add(input.offset.value, input.offset.value + 1);
+        if (repetition(outputs))
+            inputs[input.partition].repeated.add(input.offset.value, input.offset.value + 1);
+    }
+    for (auto const& [partition, records] : group.inputs) {
+        inputs[partition].unavailable = group.progress[partition].unavailable;
+        inputs[partition].committed = committed.of(group.name, partition).value_or(Offset{0}).value;
+    }
+    counted_[group.name] = std::move(inputs);
 }
 
 void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals, Names const& names,
@@ -248,8 +252,10 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
                             makes(input, second.record, second.made)})),
             {first.record, second.record});
     }
-    if (!outputs_have_leaders(end))
-        return;
+    std::set<std::size_t> readable;  // The transforms whose outputs all have a leader.
+    for (auto const& [client, outputs] : made_)
+        if (!outputs.empty() && outputs_have_leaders(groups_[outputs.begin()->second.group], end))
+            readable.insert(outputs.begin()->second.group);
     CommittedOffsets const committed(end, names);
     // A coordinator that died may never have reported the last commit.
     for (Group& group : groups_)
@@ -259,14 +265,14 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
                 removals.copy(input.first, progress.committed, *done, progress.unavailable);
             }
     std::set<Input> const removed_output = with_removed_output(removals);
-    if (removed_output.empty())
-        count(committed, matched);
+    for (std::size_t const of : readable)
+        count(of, committed, removed_output, matched);
     std::set<Input> said;
     for (auto const& [client, outputs] : made_)
         for (auto const& [number, made] : outputs) {
             Group& group = groups_[made.group];
             auto const done = committed.of(group.name, made.from);
-            if (!done)
+            if (!done || !readable.contains(made.group))
                 continue;
             for (std::uint64_t i = 0; i < made.count; ++i) {
                 Offset const offset = made.first + static_cast<std::int64_t>(i);

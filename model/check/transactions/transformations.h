@@ -12,21 +12,30 @@
 #include <vector>
 
 #include "model/check/groups/committed_offsets.h"
-#include "model/check/groups/delivery.h"
 #include "model/check/offset_ranges.h"
 #include "model/check/storage/removals.h"
 #include "model/check/verdicts.h"
 
 namespace odradek::kafka::check {
 
+// The input offsets of a transform in one partition, by the outputs that they have in the end.
+struct TransformedInputs {
+    OffsetRanges with_output;
+    OffsetRanges repeated;
+    OffsetRanges unavailable;  // Removed or skipped before a failed attempt could be repeated.
+    std::int64_t committed{0};
+};
+
 class TransformationLaws {
 public:
     void see(Fact const& fact, Removals const& removals);
     void finish(ClusterEnd const& end, Removals const& removals, Names const& names,
                 Verdicts& verdicts);
-    // Of each group, when all is judged; none of those of whose results something is not there any
-    // more.
-    std::map<std::string, Delivery> const& deliveries() const { return deliveries_; }
+    // After finish(). Null if the group is no transform, or its outputs cannot be counted.
+    std::map<TopicPartition, TransformedInputs> const* inputs_of(std::string const& group) const
+    {
+        return counted_.contains(group) ? &counted_.at(group) : nullptr;
+    }
 
 private:
     struct Progress {
@@ -51,6 +60,7 @@ private:
         bool at_most_once{false};
         std::map<TopicPartition, OffsetRanges> inputs{};  // Which records it was given.
         std::map<TopicPartition, Progress> progress{};
+        std::set<TopicPartition> outputs{};
     };
     // Consecutive records of a producer, made into records with consecutive numbers.
     struct Made {
@@ -93,8 +103,8 @@ private:
     std::optional<std::pair<Input, Made const*>> origin_of(RecordId record) const;
     // Inputs whose output was written and then removed by compaction, retention or an operator.
     std::set<Input> with_removed_output(Removals const& removals) const;
-    bool outputs_have_leaders(ClusterEnd const& end) const;
-    void count(CommittedOffsets const& committed,
+    static bool outputs_have_leaders(Group const& group, ClusterEnd const& end);
+    void count(std::size_t of, CommittedOffsets const& committed, std::set<Input> const& removed,
                std::map<Input, std::vector<Output>> const& matched);
 
     std::vector<Group> groups_;
@@ -102,7 +112,7 @@ private:
     std::set<TopicPartition> outputs_;              // Where they were sent to.
     std::map<std::uint32_t, std::size_t> members_;  // Clients: of which group.
     std::map<std::uint32_t, Writer> writers_;       // By client.
-    std::map<std::string, Delivery> deliveries_;
+    std::map<std::string, std::map<TopicPartition, TransformedInputs>> counted_;
 };
 
 }  // namespace odradek::kafka::check

@@ -69,13 +69,29 @@ void Sequencer::on_event(sim::Event const& event)
     if (tick == TickKind::restart)
         processes_.start(node);
     else if (tick == TickKind::restart_in_order)
-        restarts_.advance(event.payload);
+        advance_restart(event.payload);
     else if (tick == TickKind::scaling)
         scaling_steps().poll();
     else if (tick == TickKind::close_client || tick == TickKind::kill_client)
         processes_.bounce(node, tick == TickKind::kill_client,
                           sim::Duration{1'000'000} *
                               static_cast<std::int64_t>(event.payload >> 16));
+}
+
+void Sequencer::advance_restart(std::size_t number)
+{
+    restarts_.advance(number);
+    std::vector<Restarts::Round> const& rounds = state_.restarts.rounds();
+    if (number >= rounds.size())
+        return;
+    std::uint32_t const step = rounds[number].by.step;
+    if (std::ranges::any_of(rounds, [&](Restarts::Round const& round) {
+            return round.by.step == step && !round.left.empty();
+        }))
+        return;
+    for (Deed& applied : state_.applied)
+        if (applied.step == step && !applied.completed && applied.action.verb != Verb::migrate)
+            applied.completed = agenda_.now();
 }
 
 void Sequencer::perform(sim::Timeline::Due due)

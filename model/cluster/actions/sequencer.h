@@ -63,6 +63,7 @@ public:
 
 private:
     void perform(sim::Timeline::Due due);
+    void advance_restart(std::size_t number);
     void apply(ResolvedStep& step);
     void apply_to_process(ResolvedStep& step, NodeId node);
     void heal_network(ResolvedStep const& step);

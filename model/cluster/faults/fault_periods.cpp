@@ -1,6 +1,7 @@
 #include "model/cluster/faults/fault_periods.h"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "model/scenario/verbs.h"
 
@@ -8,7 +9,6 @@ namespace odradek::kafka {
 
 FaultPeriods::FaultPeriods(std::vector<Deed> const& applied, sim::Instant heal_time)
 {
-    constexpr sim::Duration recovery{45'000'000'000};  // The default session.timeout.ms.
     for (Deed const& step : applied) {
         VerbRow const& row = verb_row(step.action.verb);
         // The purpose of these steps is to make requests fail, and healing does not undo them.
@@ -17,15 +17,24 @@ FaultPeriods::FaultPeriods(std::vector<Deed> const& applied, sim::Instant heal_t
         if (!denies && !row.has(VerbRow::fault) && !row.ends_by_itself())
             continue;
         bool const lasts = row.has(VerbRow::undoable) || row.ends_by_itself();
-        sim::Instant const end =
-            denies && !step.undone
-                ? sim::Instant::never()
-                : std::max(step.at, step.undone.value_or(lasts ? heal_time : step.at)) + recovery;
-        if (!periods_.empty() && step.at <= periods_.back().second)
-            periods_.back().second = std::max(periods_.back().second, end);
-        else
-            periods_.emplace_back(step.at, end);
+        add(step.at, step.undone.value_or(denies  ? sim::Instant::never()
+                                          : lasts ? heal_time
+                                                  : step.at));
     }
+}
+
+void FaultPeriods::add(sim::Instant begin, sim::Instant end)
+{
+    constexpr sim::Duration recovery{45'000'000'000};  // The default session.timeout.ms.
+    if (end != sim::Instant::never())
+        end = std::max(begin, end) + recovery;
+    auto next = std::partition_point(periods_.begin(), periods_.end(),
+                                     [&](auto const& period) { return period.second < begin; });
+    for (; next != periods_.end() && next->first <= end; next = periods_.erase(next)) {
+        begin = std::min(begin, next->first);
+        end = std::max(end, next->second);
+    }
+    periods_.emplace(next, begin, end);
 }
 
 bool FaultPeriods::overlaps(sim::Instant begin, sim::Instant end) const
@@ -34,6 +43,15 @@ bool FaultPeriods::overlaps(sim::Instant begin, sim::Instant end) const
         std::partition_point(periods_.begin(), periods_.end(),
                              [&](auto const& period) { return period.second < begin; });
     return next != periods_.end() && next->first <= end;
+}
+
+bool is_negligible_fault(Deed const& step)
+{
+    constexpr sim::Duration noticeable{100'000'000};
+    if (auto const* const clock = std::get_if<ClockDetails>(&step.action.with))
+        return !clock->freeze && clock->drift_ppm == 0 && std::abs(clock->step.ns) < noticeable.ns;
+    return (step.action.verb == Verb::pause || step.action.verb == Verb::hold) && step.undone &&
+           *step.undone - step.at < noticeable;
 }
 
 }  // namespace odradek::kafka

@@ -10,7 +10,12 @@ namespace odradek::kafka {
 
 class FaultPeriods {
 public:
+    FaultPeriods() = default;
+    // All faults, whatever they affect. This is for programs, whose dependencies are unknown.
     FaultPeriods(std::vector<Deed> const& applied, sim::Instant heal_time);
+
+    // Adds a fault, and the time to recover from it.
+    void add(sim::Instant begin, sim::Instant end);
 
     bool empty() const { return periods_.empty(); }
     bool overlaps(sim::Instant begin, sim::Instant end) const;
@@ -18,5 +23,8 @@ public:
 private:
     std::vector<std::pair<sim::Instant, sim::Instant>> periods_;  // Ascending and disjoint.
 };
+
+// A pause or a clock skew that is too small to make a timeout expire.
+bool is_negligible_fault(Deed const& step);
 
 }  // namespace odradek::kafka

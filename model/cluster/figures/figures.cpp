@@ -32,7 +32,6 @@ void Figures::observe_infrequent(sim::Instant now, Observation const& observatio
                                  RunResult& result)
 {
     groups_.see(now, observation);
-    receipts_.observe(observation);
     failures_.observe(observation);
     limits_.observe(now, observation);
     transactions_.see(now, observation);

@@ -11,7 +11,6 @@
 #include "model/cluster/figures/group_figures.h"
 #include "model/cluster/figures/outage_figures.h"
 #include "model/cluster/figures/reading_figures.h"
-#include "model/cluster/figures/receipts.h"
 #include "model/cluster/figures/throttle_figures.h"
 #include "model/cluster/figures/topic_limits.h"
 #include "model/cluster/figures/transaction_figures.h"
@@ -49,9 +48,9 @@ public:
     TransactionFigures const& transactions() const { return transactions_; }
     ThrottleFigures const& throttled() const { return throttled_; }
     ExternalFigures const& external() const { return external_; }
-    Receipts const& receipts() const { return receipts_; }
     ClientErrors const& failures() const { return failures_; }
     TopicLimitFigures& limits() { return limits_; }
+    TopicLimitFigures const& limits() const { return limits_; }
     // Null: not measured.
     ReadingFigures const* reading() const { return reading_ ? &*reading_ : nullptr; }
     using Monitors = std::vector<sim::Cloned<ExtensionMonitor>>;
@@ -67,7 +66,6 @@ private:
     TransactionFigures transactions_;
     ThrottleFigures throttled_;
     ExternalFigures external_;
-    Receipts receipts_;
     ClientErrors failures_;
     TopicLimitFigures limits_;
     std::optional<ReadingFigures> reading_;

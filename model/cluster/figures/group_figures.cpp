@@ -73,7 +73,6 @@ void GroupFigures::processed(RecordsProcessed const& fact)
     group.result.records += count(from, to);
     partition.processed.for_each(from, to, [&](std::int64_t begin, std::int64_t end) {
         group.result.repeated += count(begin, end);
-        partition.again.add(begin, end);
     });
     partition.processed.add(from, to);
     if (partition.worker == fact.client)
@@ -93,35 +92,15 @@ void GroupFigures::committed(OffsetCommitted const& fact)
     partition.committed = fact.offset.value;
 }
 
-// Of what was given to members and is committed.
-check::Delivery GroupFigures::delivery_of(Group const& group)
+check::FinalPosition GroupFigures::position(std::string const& group, TopicPartition id) const
 {
-    check::Delivery delivery;
-    for (auto const& [id, partition] : group.partitions) {
-        std::int64_t const end = partition.committed;
-        auto const records_in = [&records = partition.records](check::OffsetRanges const& ranges,
-                                                               std::int64_t from, std::int64_t to) {
-            std::int64_t count = 0;
-            ranges.for_each(from, to, [&](std::int64_t begin, std::int64_t until) {
-                count += records.count(begin, until);
-            });
-            return count;
-        };
-        std::int64_t const done = records_in(partition.processed, 0, end);
-        std::int64_t const again = records_in(partition.again, 0, end);
-        std::int64_t under_way = 0;  // Somebody is at work on the last ones.
-        if (std::int64_t const from = partition.working_from,
-            to = std::min(partition.working_to, end);
-            partition.owner == partition.worker)
-            under_way =
-                partition.records.count(from, to) - records_in(partition.processed, from, to);
-        delivery.once += static_cast<std::uint64_t>(done - again);
-        // A group that fails to commit repeats the same records for ever.
-        delivery.repeated += static_cast<std::uint64_t>(records_in(partition.again, 0, INT64_MAX));
-        delivery.lost +=
-            static_cast<std::uint64_t>(partition.records.count(0, end) - done - under_way);
-    }
-    return delivery;
+    Group const* const known = group.empty() ? nullptr : groups_.find({group, 0});
+    if (known == nullptr || !known->partitions.contains(id))
+        return {};
+    Owned const& partition = known->partitions.at(id);
+    if (partition.owner != partition.worker)
+        return {partition.committed};
+    return {partition.committed, partition.working_from, partition.working_to};
 }
 
 void GroupFigures::assigned(sim::Instant now, PartitionsAssigned const& fact)
@@ -219,7 +198,6 @@ std::vector<GroupResult> GroupFigures::results(sim::Instant now) const
         result.name = name.group;
         result.external = external_.contains(name.group);
         result.partitions = group.partitions.size();
-        result.delivery = delivery_of(group);
         for (auto const& [id, partition] : group.partitions)
             if (partition.idle_since && !group.working.empty())
                 result.idle = result.idle + (now - *partition.idle_since);

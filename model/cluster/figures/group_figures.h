@@ -14,6 +14,7 @@
 
 #include "model/base/observations/any.h"
 #include "model/check/clients/readers.h"
+#include "model/check/groups/subscription.h"
 #include "model/check/offset_ranges.h"
 #include "model/cluster/result.h"
 #include "sim/time.h"
@@ -33,6 +34,7 @@ public:
     std::set<std::string> const& external_groups() const { return external_; }
     // The committed offset of each partition for which the group has one.
     std::map<TopicPartition, std::int64_t> committed_offsets(std::string const& group) const;
+    check::FinalPosition position(std::string const& group, TopicPartition id) const;
 
     // As of now: what is not over counts up to here.
     std::vector<GroupResult> results(sim::Instant now) const;
@@ -47,7 +49,6 @@ private:
                                         no_offset};  // Its record in the coordinator's log.
         check::OffsetRanges records;  // That members were given: markers and gaps are none.
         check::OffsetRanges processed;
-        check::OffsetRanges again;  // Worked on twice or more.
         // What a member was given last and is not done with yet.
         std::uint32_t worker{0};
         std::int64_t working_from{0};
@@ -64,7 +65,6 @@ private:
     void given(RecordsConsumed const& fact);
     void processed(RecordsProcessed const& fact);
     void committed(OffsetCommitted const& fact);
-    static check::Delivery delivery_of(Group const& group);
     void assigned(sim::Instant now, PartitionsAssigned const& fact);
     void gave_back(sim::Instant now, std::string const& group, std::uint32_t client,
                    std::vector<TopicPartition> const& partitions);

@@ -10,7 +10,6 @@ sources += files(
   'metrics.cpp',
   'outage_figures.cpp',
   'reading_figures.cpp',
-  'receipts.cpp',
   'topic_limits.cpp',
   'transaction_figures.cpp',
 )

@@ -23,6 +23,7 @@ void TopicLimitFigures::observe(sim::Instant now, Observation const& observation
         compacted.insert(compaction->partition.topic);
     } else if (auto const* const change = get_if<PartitionChanged>(&observation)) {
         initial_replication_factors.try_emplace(change->partition.topic, change->replicas.size());
+        brokers[change->partition.topic].insert(change->replicas.begin(), change->replicas.end());
         std::size_t& smallest =
             smallest_isrs.try_emplace(change->partition.topic, change->replicas.size())
                 .first->second;

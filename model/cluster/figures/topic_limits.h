@@ -32,7 +32,8 @@ struct TopicLimitFigures {
     std::map<TopicId, Deletions> deletions;
     std::set<TopicId> compacted;
     std::map<TopicId, std::size_t> initial_replication_factors;
-    std::map<TopicId, std::size_t> smallest_isrs;  // Of the partitions that had a leader.
+    std::map<TopicId, std::set<BrokerId>> brokers;  // Those that have ever had a replica.
+    std::map<TopicId, std::size_t> smallest_isrs;   // Of the partitions that had a leader.
     // The errors that brokers returned, each with the topic's configuration when it first occurred.
     std::map<std::pair<Error, TopicId>, sim::Ref<TopicConfig>> rejections;
     std::set<std::pair<Error, TopicId>> failures;  // Failed sends.

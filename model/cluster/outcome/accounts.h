@@ -8,10 +8,13 @@
 
 namespace odradek::kafka {
 
-// Adds the accounts of producers, groups and transforms to `result`, checks all accounts, and
-// updates its violations. `result` must already have its clients, groups and receipts, and the
-// accounts of share groups and programs.
+// Adds the producers' accounts and the transforms' sends to `result`, checks all accounts, and
+// updates its violations. `result` must already have its clients and all other accounts.
 void close_accounts(Scenario const& scenario, check::ClusterEnd const& end, check::Judges& checkers,
                     RunResult& result);
+
+// Asserts that each record of a simulated producer has one outcome, or never left its buffer. The
+// reports of real clients can be incomplete, so this is only for a simulated cluster.
+void ensure_sends_add_up(check::SendOutcomes const& sends, RunResult const& result);
 
 }  // namespace odradek::kafka

@@ -27,7 +27,7 @@ struct ConsumerStatus {
     sim::Duration timeout;                // The longest that Kafka may keep it waiting.
 };
 
-// By the name in ReceiptResult. For share groups, only the membership is inspected.
+// By the name in check::Account. For share groups, only the membership is inspected.
 std::map<std::string, ConsumerStatus> consumer_statuses(Situation const& cluster);
 
 }  // namespace odradek::kafka

@@ -74,21 +74,29 @@ std::optional<std::string> partition_shortfall(check::PartitionEnd const& partit
     return std::nullopt;
 }
 
-bool has_unread_records(ReceiptResult const& receipt)
+std::uint64_t unfinished_share_records(check::Account const& account)
 {
-    return receipt.unfinished.value_or(0) != 0 ||
-           receipt.missed.contains(ReceiptResult::Why::not_yet);
+    return account.kind == check::Account::Kind::share_group
+               ? account.inputs[check::InputOutcome::unknown]
+               : 0;
+}
+
+bool has_unread_records(check::Account const& account)
+{
+    return unfinished_share_records(account) != 0 ||
+           account.consumption.missed.contains(check::MissReason::not_yet);
 }
 
 std::optional<FinalState::UnmetState> remaining_lag(FinishedRun const& run)
 {
-    for (ReceiptResult const& receipt : run.result.receipts) {
-        if (receipt.unfinished.value_or(0) != 0)
-            return {{fmt::format("share group {} has not finished {} of {} records", receipt.name,
-                                 *receipt.unfinished, receipt.acknowledged)}};
-        if (receipt.received == 0 && has_unread_records(receipt))
-            return {{fmt::format("{}{} has read none of {} records", receipt.group ? "group " : "",
-                                 receipt.name, receipt.acknowledged)}};
+    for (check::Account const& account : run.result.consumers()) {
+        if (unfinished_share_records(account) != 0)
+            return {{fmt::format("share group {} has not finished {} of {} records", account.name,
+                                 unfinished_share_records(account), account.inputs.total())}};
+        if (account.consumption.received == 0 && has_unread_records(account))
+            return {
+                {fmt::format("{}{} has read none of {} records", account.is_group() ? "group " : "",
+                             account.name, account.inputs.total())}};
     }
     if (run.cluster.lag().value_or(0) != 0)
         return run.cluster.describe_largest_lag();
@@ -98,12 +106,12 @@ std::optional<FinalState::UnmetState> remaining_lag(FinishedRun const& run)
 std::vector<ExpectationResult::Shortfall> places_with_lag(FinishedRun const& run)
 {
     std::vector<ExpectationResult::Shortfall> places;
-    for (ReceiptResult const& receipt : run.result.receipts) {
-        std::vector<TopicPartition> const partitions = run.cluster.lagging_partitions(receipt.name);
+    for (check::Account const& account : run.result.consumers()) {
+        std::vector<TopicPartition> const partitions = run.cluster.lagging_partitions(account.name);
         for (TopicPartition const id : partitions)
-            places.push_back({run.names.partition(id), receipt.name});
-        if (partitions.empty() && has_unread_records(receipt))
-            places.push_back({{}, receipt.name});
+            places.push_back({run.names.partition(id), account.name});
+        if (partitions.empty() && has_unread_records(account))
+            places.push_back({{}, account.name});
     }
     return places;
 }
@@ -159,14 +167,14 @@ std::string missing_consumers(std::string const& state, FinishedRun const& run)
                                                  : "no group has a running member";
     bool const has_positions = run.cluster.lag().has_value();
     bool has_records = false;
-    for (ReceiptResult const& receipt : run.result.receipts) {
-        if (receipt.acknowledged != 0 && (has_positions || !has_unread_records(receipt)))
+    for (check::Account const& account : run.result.consumers()) {
+        if (account.inputs.total() != 0 && (has_positions || !has_unread_records(account)))
             return {};
-        has_records = has_records || receipt.acknowledged != 0;
+        has_records = has_records || account.inputs.total() != 0;
     }
-    return run.result.receipts.empty() ? "there is no consumer"
-           : has_records               ? "all consumers stopped before the last record"
-                                       : "the consumers' topics have no acknowledged record";
+    return run.result.consumers().empty() ? "there is no consumer"
+           : has_records                  ? "all consumers stopped before the last record"
+                                          : "the consumers' topics have no acknowledged record";
 }
 
 // The reason that the state could not have failed. Empty: it was checked.

@@ -285,9 +285,8 @@ void add_consumer_notice(Workload const& workload, Spec const& spec, ConfigMap c
                          std::vector<Notice>& notices)
 {
     std::string const group = delays::any_group_of(workload);
-    auto const receipt = std::ranges::find(
-        result.receipts, group.empty() ? workload.name + "[0]" : group, &ReceiptResult::name);
-    if (!spec.processing || receipt == result.receipts.end())
+    check::Account const& account = result.consumer(group.empty() ? workload.name + "[0]" : group);
+    if (!spec.processing || !account.is_consumer())
         return;
     std::int64_t partitions = 0;
     for (std::string const& name : spec.topics)
@@ -297,7 +296,8 @@ void add_consumer_notice(Workload const& workload, Spec const& spec, ConfigMap c
     for (Workload const& other : cluster.scenario.workloads)
         members +=
             !group.empty() && delays::any_group_of(other) == group ? other.count + other.later : 0;
-    bool const lacks_partitions = !receipt->unfinished && partitions != 0 && partitions <= members;
+    bool const lacks_partitions = account.kind != check::Account::Kind::share_group &&
+                                  partitions != 0 && partitions <= members;
     std::int64_t const working = std::max<std::int64_t>(lacks_partitions ? partitions : members, 1);
     std::int64_t const per_poll =
         spec.per_record
@@ -324,7 +324,7 @@ void add_consumer_notice(Workload const& workload, Spec const& spec, ConfigMap c
                          (time_for(records).ms() + 500) / 1000, count_text(records, "record"),
                          (available.ms() + 500) / 1000, remedy)});
     };
-    std::int64_t const fair_share = static_cast<std::int64_t>(receipt->acknowledged) / working;
+    std::int64_t const fair_share = static_cast<std::int64_t>(account.inputs.total()) / working;
     BusiestMember const member = busiest_member(workload, result, cluster);
     if (is_too_much(member.load.total) &&
         (!is_too_much(fair_share) || member.load.total > 2 * fair_share))

@@ -5,6 +5,7 @@ sources += files(
   'client_work.cpp',
   'cluster_end.cpp',
   'consumer_status.cpp',
+  'excuses.cpp',
   'expectations.cpp',
   'final_states.cpp',
   'load_notices.cpp',

@@ -18,10 +18,10 @@ std::string records(std::uint64_t count)
     return fmt::format("{} record{}", count, count == 1 ? "" : "s");
 }
 
-std::string missed_reason_text(ReceiptResult::Why reason, std::uint64_t count,
+std::string missed_reason_text(check::MissReason reason, std::uint64_t count,
                                std::string const& reset)
 {
-    using Why = ReceiptResult::Why;
+    using Why = check::MissReason;
     std::string const were = fmt::format("{} {}", count, count == 1 ? "was" : "were");
     switch (reason) {
     case Why::reset:
@@ -89,7 +89,7 @@ private:
     }
     void notice_producers();
     void notice_errors();
-    bool has_read_deleted_topic(ReceiptResult const& receipt) const;
+    bool has_read_deleted_topic(check::Account const& account) const;
     void notice_readers();
     void notice_deliveries();
     void notice_optional_invariants();
@@ -170,8 +170,8 @@ void RecordNotices::notice_errors()
     }
 }
 
-// Receipts cover only the topics that exist at the end of the run.
-bool RecordNotices::has_read_deleted_topic(ReceiptResult const& receipt) const
+// Accounts cover only the topics that exist at the end of the run.
+bool RecordNotices::has_read_deleted_topic(check::Account const& account) const
 {
     bool any_deleted = false;
     for (std::uint32_t id = 1; id < inputs_.names.topics().size(); ++id)
@@ -180,81 +180,78 @@ bool RecordNotices::has_read_deleted_topic(ReceiptResult const& receipt) const
     return any_deleted && std::ranges::any_of(result_.clients, [&](ClientResult const& client) {
                auto const workload = std::ranges::find(workloads, client.workload, &Workload::name);
                return client.records_consumed != 0 && workload != workloads.end() &&
-                      receipt.name == (receipt.group ? group_of(*workload) : client.name);
+                      account.name == (account.is_group() ? group_of(*workload) : client.name);
            });
 }
 
 void RecordNotices::notice_readers()
 {
-    for (ReceiptResult const& receipt : result_.receipts) {
-        if (receipt.received == receipt.acknowledged)
+    for (check::Account const& account : result_.consumers()) {
+        if (account.consumption.received == account.inputs.total())
             continue;
         Workload const* workload = nullptr;
         for (Workload const& candidate : inputs_.scenario.workloads)
-            if (receipt.group ? group_of(candidate) == receipt.name
-                              : receipt.name.starts_with(candidate.name + "["))
+            if (account.is_group() ? group_of(candidate) == account.name
+                                   : account.name.starts_with(candidate.name + "["))
                 workload = &candidate;
         std::string const reset = offset_reset_of(*workload);
         std::string explanation;
-        for (auto const& [reason, count] : receipt.missed)
+        for (auto const& [reason, count] : account.consumption.missed)
             explanation +=
                 (explanation.empty() ? "" : ", ") + missed_reason_text(reason, count, reset);
-        if (receipt.missed_tombstones != 0)
-            explanation += fmt::format("; missed tombstones: {}", receipt.missed_tombstones);
-        if (receipt.stale_keys != 0)
+        if (account.consumption.missed_tombstones != 0)
             explanation +=
-                fmt::format("; deleted keys that it still has a value for: {}", receipt.stale_keys);
-        bool const nothing = receipt.received == 0 && !has_read_deleted_topic(receipt);
+                fmt::format("; missed tombstones: {}", account.consumption.missed_tombstones);
+        if (account.stale_keys != 0)
+            explanation +=
+                fmt::format("; deleted keys that it still has a value for: {}", account.stale_keys);
+        bool const nothing = account.consumption.received == 0 && !has_read_deleted_topic(account);
         bool const no_coordinator =
-            receipt.group && nothing && !inputs_.image.topic(consumer_offsets_topic_name);
+            account.is_group() && nothing && !inputs_.image.topic(consumer_offsets_topic_name);
         if (no_coordinator)
             explanation = fmt::format("it has no coordinator because topic {} does not exist",
                                       consumer_offsets_topic_name);
-        std::string const reader_name = (receipt.group ? "group " : "") + receipt.name;
+        std::string const reader_name = (account.is_group() ? "group " : "") + account.name;
         if (nothing)
-            notice("nothing-received", receipt.name,
+            notice("nothing-received", account.name,
                    fmt::format("{} received none of {} acknowledged {}: {}", reader_name,
-                               receipt.acknowledged,
-                               receipt.acknowledged == 1 ? "record" : "records", explanation),
+                               account.inputs.total(),
+                               account.inputs.total() == 1 ? "record" : "records", explanation),
                    true);
         else
-            notice("not-received", receipt.name,
+            notice("not-received", account.name,
                    fmt::format("{} never received {} of {} acknowledged records: {}", reader_name,
-                               receipt.acknowledged - receipt.received, receipt.acknowledged,
-                               explanation),
+                               account.inputs.total() - account.consumption.received,
+                               account.inputs.total(), explanation),
                    false);
     }
 }
 
 void RecordNotices::notice_deliveries()
 {
-    for (GroupResult const& group : result_.groups) {
-        check::Delivery const& delivery = group.delivery;
-        std::uint64_t all = delivery.once + delivery.repeated + delivery.lost;
-        // `delivery` omits the records after the last commit, but the receipt counts them.
-        if (auto const receipt =
-                std::ranges::find(result_.receipts, group.name, &ReceiptResult::name);
-            receipt != result_.receipts.end() && !delivery.by_results)
-            all = std::max(all, receipt->received);
-        if (delivery.lost != 0)
+    for (check::Account const& group : result_.consumers()) {
+        if (!group.is_group())
+            continue;
+        std::uint64_t const lost = group.inputs[check::InputOutcome::lost];
+        std::uint64_t const repeated = group.inputs[check::InputOutcome::repeated];
+        std::uint64_t const all = group.inputs.succeeded() + lost;
+        if (lost != 0)
             notice("lost-work", group.name,
-                   delivery.by_results
+                   group.consumption.by_output
                        ? fmt::format("group {} consumed {}, of which {} {} missing from its output",
-                                     group.name, records(all), delivery.lost,
-                                     delivery.lost == 1 ? "is" : "are")
+                                     group.name, records(all), lost, lost == 1 ? "is" : "are")
                        : fmt::format("group {} lost {} of {}: it committed their offsets without "
                                      "processing them",
-                                     group.name, delivery.lost, records(all)),
+                                     group.name, lost, records(all)),
                    false);
-        if (delivery.repeated != 0)
+        if (repeated != 0)
             notice(
                 "repeated-work", group.name,
-                delivery.by_results
+                group.consumption.by_output
                     ? fmt::format("group {} consumed {}, of which {} {} duplicated in its output",
-                                  group.name, records(all), delivery.repeated,
-                                  delivery.repeated == 1 ? "is" : "are")
+                                  group.name, records(all), repeated, repeated == 1 ? "is" : "are")
                     : fmt::format("group {} processed {} of {} more than once", group.name,
-                                  delivery.repeated, records(all)),
+                                  repeated, records(all)),
                 false);
     }
 }

@@ -1,8 +1,6 @@
 #include "model/cluster/outcome/results.h"
 
 #include <algorithm>
-#include <map>
-#include <set>
 #include <utility>
 
 #include "model/base/text/name_pattern.h"
@@ -10,31 +8,10 @@
 #include "model/client/share_consumer.h"
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/process.h"
-#include "model/kafka/log/offset_map.h"
 
 namespace odradek::kafka {
 
-std::string_view to_string(ReceiptResult::Why reason)
-{
-    using Why = ReceiptResult::Why;
-    switch (reason) {
-    case Why::reset:
-        return "reset";
-    case Why::passed:
-        return "passed";
-    case Why::deleted:
-        return "deleted";
-    case Why::compacted:
-        return "compacted";
-    case Why::not_yet:
-        return "notYet";
-    case Why::skipped:
-        return "skipped";
-    }
-    return "";
-}
-
-// Null for producers, and for share consumers, whose receipts come from their own account.
+// Null for producers, and for share consumers, which have their own checker.
 static ConfigMap const* consumer_config(Workload const& workload)
 {
     if (auto const* reader = std::get_if<ReaderWorkload>(&workload.is))
@@ -176,43 +153,6 @@ check::RecordAccount record_account(check::Judges const& checkers,
     return account;
 }
 
-namespace {
-
-// Finds the keys of which a consumer has a value, and whose deletion it can no longer learn of.
-class StaleKeys {
-public:
-    void add(TopicPartition id, RecordBatch const& batch, std::int32_t index, std::int64_t offset,
-             std::optional<ReceiptResult::Why> missed)
-    {
-        std::optional<CompactionKey> const key = compaction_key(batch, index);
-        if (!key)
-            return;
-        History& history = keys_[{id, *key}];
-        bool const tombstone = batch.tombstone(index);
-        history.deletion_missed =
-            std::max(history.deletion_missed,
-                     {offset, tombstone && missed && missed != ReceiptResult::Why::not_yet});
-        if (!missed)
-            history.has_value = std::max(history.has_value, {offset, !tombstone});
-    }
-    std::uint64_t count() const
-    {
-        return static_cast<std::uint64_t>(
-            std::count_if(keys_.begin(), keys_.end(), [](auto const& key) {
-                return key.second.has_value.second && key.second.deletion_missed.second;
-            }));
-    }
-
-private:
-    struct History {  // Each as of an offset.
-        std::pair<std::int64_t, bool> has_value{-1, false};
-        std::pair<std::int64_t, bool> deletion_missed{-1, false};
-    };
-    std::map<std::pair<TopicPartition, CompactionKey>, History> keys_;
-};
-
-}  // namespace
-
 std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Names const& names)
 {
     std::vector<PartitionResult> results;
@@ -231,126 +171,46 @@ std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Nam
     return results;
 }
 
-std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& checkers,
-                                           check::ClusterEnd const& end, Situation const& cluster)
+std::vector<check::Subscription> subscriptions_of(GroupFigures const& groups,
+                                                  Situation const& cluster)
 {
     std::vector<StartedClient> started;
     for (std::uint32_t i = 0; i < cluster.roster.plans().size(); ++i)
         if (Roster::Client const& client = cluster.roster.plans()[i];
             cluster.engine.incarnation(client.node) != 0)
             started.push_back({i, &cluster.workload(client), cluster.name(client.node)});
-    return receipt_results(receipts, checkers, end, started, cluster.image());
+    return subscriptions_of(groups, started, cluster.image());
 }
 
-std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& checkers,
-                                           check::ClusterEnd const& end,
-                                           std::vector<StartedClient> const& clients,
-                                           MetadataImage const& image)
+std::vector<check::Subscription> subscriptions_of(GroupFigures const& groups,
+                                                  std::vector<StartedClient> const& clients,
+                                                  MetadataImage const& image)
 {
-    struct Reading {
-        Receipts::Reader reader;
-        bool earliest{false};
-        ReceiptResult result;
-        StaleKeys stale{};
-    };
-    std::vector<Reading> readings;
-    std::map<TopicPartition, std::set<std::size_t>> readers;
+    using Kind = check::Account::Kind;
+    std::vector<check::Subscription> all;
     for (StartedClient const& client : clients) {
         Workload const& workload = *client.workload;
         if (consumer_config(workload) == nullptr)
             continue;
         std::string const group = group_of(workload);
-        Receipts::Reader const reader{group, group.empty() ? client.number : 0};
-        auto known = std::find_if(readings.begin(), readings.end(), [&](Reading const& candidate) {
-            return candidate.reader == reader;
-        });
-        if (known == readings.end()) {
-            known = readings.insert(readings.end(), Reading{reader, false, {}});
-            known->earliest = offset_reset_of(workload) == "earliest";
-            known->result.group = !group.empty();
-            known->result.name = group.empty() ? client.name : group;
-        }
+        check::ReaderName const reader{group, group.empty() ? client.number : 0};
+        auto known = std::ranges::find(all, reader, &check::Subscription::reader);
+        if (known == all.end())
+            known = all.insert(all.end(), {reader, group.empty() ? Kind::reader : Kind::group,
+                                           group.empty() ? client.name : group,
+                                           offset_reset_of(workload) == "earliest"});
+        if (std::holds_alternative<TransformWorkload>(workload.is))
+            known->kind = Kind::transform;
         auto const* const plain = std::get_if<ReaderWorkload>(&workload.is);
         for (std::string const& name : topics_read(workload, image))
             if (auto const topic = image.topic(std::string_view(name)))
                 for (std::int32_t p = 0; p < topic->partition_count(); ++p)
                     if (plain == nullptr || plain->partitions.empty() ||
                         std::count(plain->partitions.begin(), plain->partitions.end(), p) != 0)
-                        readers[{topic->id(), p}].insert(
-                            static_cast<std::size_t>(known - readings.begin()));
+                        known->partitions[{topic->id(), p}] =
+                            groups.position(group, {topic->id(), p});
     }
-    if (readings.empty())
-        return {};
-    struct FinalLog {
-        check::OffsetRanges records;
-        std::int64_t start{0};
-        bool known{false};
-    };
-    std::map<TopicPartition, FinalLog> logs;
-    for (check::PartitionEnd const& partition : end.partitions)
-        if (check::ReplicaEnd const* const leader =
-                end.replica(partition.partition, partition.leader);
-            leader != nullptr && readers.contains(partition.partition)) {
-            FinalLog& log = logs[partition.partition];
-            log.known = true;
-            log.start = leader->log_start.value;
-            for (BatchRef const& batch : leader->batches.one_by_one())
-                check::add_records(log.records, *batch, leader->log_start, leader->log_end);
-        }
-    checkers.for_each_written([&](TopicPartition id, Offset base, RecordBatch const& batch,
-                                  bool compacted) {
-        std::int32_t const count = batch.record_count;
-        auto const partition_readers = readers.find(id);
-        if (partition_readers == readers.end())
-            return;
-        FinalLog const& log = logs[id];
-        for (std::size_t const number : partition_readers->second) {
-            Reading& reading = readings[number];
-            ReceiptResult& result = reading.result;
-            std::int64_t const from = base.value;
-            auto const all = static_cast<std::uint64_t>(count);
-            if (!compacted && receipts.received(reading.reader, id, from, from + count) == count) {
-                result.acknowledged += all;
-                result.received += all;
-                continue;
-            }
-            for (std::int64_t offset = from; offset < from + count; ++offset) {
-                using RecordStatus = Receipts::RecordStatus;
-                bool const present = !log.known || log.records.has(offset);
-                RecordStatus const status = present ? RecordStatus::present
-                                            : offset < log.start || !compacted
-                                                ? RecordStatus::deleted
-                                                : RecordStatus::compacted;
-                auto reason = receipts.missed(reading.reader, id, offset, status);
-                if (reason == ReceiptResult::Why::reset && status == RecordStatus::deleted &&
-                    reading.earliest)
-                    reason = ReceiptResult::Why::deleted;
-                auto const index = static_cast<std::int32_t>(offset - from);
-                if (compacted)
-                    reading.stale.add(id, batch, index, offset, reason);
-                if (reason == ReceiptResult::Why::compacted && (batch.shape || batch.external()) &&
-                    batch.tombstone(index))
-                    ++result.missed_tombstones;
-                ++result.acknowledged;
-                if (reason)
-                    ++result.missed[*reason];
-                else
-                    ++result.received;
-            }
-        }
-    });
-    std::vector<ReceiptResult> results;
-    for (Reading& reading : readings) {
-        reading.result.stale_keys = reading.stale.count();
-        std::set<TopicPartition> partitions;
-        for (auto const& [id, numbers] : readers)
-            if (numbers.contains(results.size()))
-                partitions.insert(id);
-        if (reading.result.group)
-            reading.result.account = checkers.account(reading.result.name, partitions);
-        results.push_back(std::move(reading.result));
-    }
-    return results;
+    return all;
 }
 
 }  // namespace odradek::kafka

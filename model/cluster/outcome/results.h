@@ -6,8 +6,8 @@
 
 #include "model/check/judges.h"
 #include "model/cluster/figures/external_figures.h"
+#include "model/cluster/figures/group_figures.h"
 #include "model/cluster/figures/reading_figures.h"
-#include "model/cluster/figures/receipts.h"
 #include "model/cluster/result.h"
 #include "model/cluster/situation.h"
 
@@ -23,20 +23,18 @@ void add_external_clients(ExternalFigures const& figures, Situation const& clust
 check::RecordAccount record_account(check::Judges const& checkers,
                                     std::vector<ClientResult> const& clients);
 std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Names const& names);
-// For each group or standalone consumer, accounts for the records written to its topics, whether
-// they were deleted, compacted or are still in the log.
-std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& checkers,
-                                           check::ClusterEnd const& end, Situation const& cluster);
+// Lists each simulated group and reader that has started, except share groups.
+std::vector<check::Subscription> subscriptions_of(GroupFigures const& groups,
+                                                  Situation const& cluster);
 // Input for the overload below, which also supports real clusters. List only started clients.
 struct StartedClient {
     std::uint32_t number{0};
     Workload const* workload{nullptr};
     std::string name;  // "audit[0]"
 };
-std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judges const& checkers,
-                                           check::ClusterEnd const& end,
-                                           std::vector<StartedClient> const& clients,
-                                           MetadataImage const& image);
+std::vector<check::Subscription> subscriptions_of(GroupFigures const& groups,
+                                                  std::vector<StartedClient> const& clients,
+                                                  MetadataImage const& image);
 
 // The workload's consumer group; empty if it has none.
 std::string group_of(Workload const& workload);

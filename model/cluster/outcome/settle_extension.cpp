@@ -34,21 +34,21 @@ static std::vector<PendingWork> dead_consumers(Situation const& cluster, RunResu
 {
     std::vector<PendingWork> dead;
     std::map<std::string, ConsumerStatus> statuses;
-    for (ReceiptResult const& receipt : result.receipts) {
-        auto const unread = receipt.missed.find(ReceiptResult::Why::not_yet);
-        if (unread == receipt.missed.end())
+    for (check::Account const& account : result.consumers()) {
+        auto const unread = account.consumption.missed.find(check::MissReason::not_yet);
+        if (unread == account.consumption.missed.end())
             continue;
         if (statuses.empty())
             statuses = consumer_statuses(cluster);
-        if (statuses[receipt.name].has_died)
+        if (statuses[account.name].has_died)
             dead.push_back(
                 {PendingWork::Kind::outage,
-                 receipt.name,
+                 account.name,
                  fmt::format("{}{} stopped after a fatal error, with {} records unread",
-                             receipt.group ? "group " : "", receipt.name, unread->second),
+                             account.is_group() ? "group " : "", account.name, unread->second),
                  {},
                  0,
-                 {{}, receipt.name}});
+                 {{}, account.name}});
     }
     return dead;
 }

@@ -64,13 +64,13 @@ public:
     {
         if (!cluster.scenario.expect.final_states.empty())
             consumers_ = consumer_statuses(cluster);
-        for (ReceiptResult const& receipt : result.receipts) {
-            auto const unread = receipt.missed.find(ReceiptResult::Why::not_yet);
-            if (unread == receipt.missed.end() || !consumers_.contains(receipt.name))
+        for (check::Account const& account : result.consumers()) {
+            auto const unread = account.consumption.missed.find(check::MissReason::not_yet);
+            if (unread == account.consumption.missed.end() || !consumers_.contains(account.name))
                 continue;
-            ConsumerStatus const& status = consumers_.at(receipt.name);
+            ConsumerStatus const& status = consumers_.at(account.name);
             if (status.stopped_as_planned &&
-                !had_fatal_error(receipt.name, cluster.scenario, result))
+                !had_fatal_error(account.name, cluster.scenario, result))
                 continue;
             std::string const reason = status.instability      ? status.instability->what
                                        : !status.is_running    ? "it is no longer running"
@@ -79,8 +79,8 @@ public:
             if (!reason.empty())
                 stalled_ = Stalled{static_cast<std::int64_t>(unread->second),
                                    {fmt::format("{}{} has not read {} of {} records; {}",
-                                                receipt.group ? "group " : "", receipt.name,
-                                                unread->second, receipt.acknowledged, reason)}};
+                                                account.is_group() ? "group " : "", account.name,
+                                                unread->second, account.inputs.total(), reason)}};
         }
     }
     MetadataImage const& image() const override { return cluster_.image(); }

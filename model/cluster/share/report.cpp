@@ -1,4 +1,4 @@
-// The result tables, receipts and notices of share groups.
+// The result tables, accounts and notices of share groups.
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -41,8 +41,7 @@ private:
     struct Totals {
         std::map<Fate, std::int64_t> fates;
         std::map<std::string_view, std::int64_t> redeliveries;
-        ReceiptResult receipt;
-        check::OutcomeCounts outcomes;
+        check::Account account{check::Account::Kind::share_group, {}};
         std::int64_t repeated{0};
         std::int64_t exhausted_without_fault{0};
         sim::Duration window_full;
@@ -149,7 +148,9 @@ static check::InputOutcome outcome_of(share_check::FinalRange const& range)
 void GroupMonitor::Report::add_records(SharePartitionKey const& key,
                                        share_check::Account const& account, Totals& totals)
 {
-    using Why = ReceiptResult::Why;
+    using Why = check::MissReason;
+    totals.account.add_attempts(account.totals());
+    totals.account.aborted_processed += account.totals().aborted_processed;
     totals.exhausted_without_fault += account.exhausted_without_fault();
     for (std::size_t i = 0; i < share_check::redelivery_names.size(); ++i)
         if (account.redeliveries()[i] != 0)
@@ -167,10 +168,9 @@ void GroupMonitor::Report::add_records(SharePartitionKey const& key,
                                   : range.fate == Fate::unfinished ? Why::not_yet
                                                                    : Why::skipped;
         auto const size = static_cast<std::uint64_t>(range.records);
-        totals.receipt.acknowledged += size;
-        totals.outcomes[outcome_of(range)] += size;
-        (range.deliveries > 0 ? totals.receipt.received : totals.receipt.missed[missed_reason]) +=
-            size;
+        totals.account.inputs[outcome_of(range)] += size;
+        (range.deliveries > 0 ? totals.account.consumption.received
+                              : totals.account.consumption.missed[missed_reason]) += size;
     }
 }
 
@@ -204,7 +204,7 @@ void GroupMonitor::Report::add_group(std::string const& group, Totals& totals)
         redeliveries_.rows.push_back({group, std::string{reason}, count});
     section_.summary.push_back(
         fmt::format("Group {} accepted {} of {} records, and received {} more than once.", group,
-                    fates[Fate::accepted], totals.receipt.acknowledged, totals.repeated));
+                    fates[Fate::accepted], totals.account.inputs.total(), totals.repeated));
     std::string reasons;
     for (auto const& [reason, count] : totals.redeliveries)
         reasons += fmt::format("{}{} {}", reasons.empty() ? "" : ", ", count, reason);
@@ -218,17 +218,13 @@ void GroupMonitor::Report::add_group(std::string const& group, Totals& totals)
             fmt::format("Its members waited {} for a full window "
                         "(group.share.partition.max.record.locks). More members do not help then.",
                         check::to_ms(totals.window_full)));
-    totals.receipt.name = group;
-    totals.receipt.group = true;
-    totals.receipt.unfinished = static_cast<std::uint64_t>(fates[Fate::unfinished]);
-    result_.receipts.push_back(totals.receipt);
     using enum check::InputOutcome;
-    check::Account account{check::Account::Kind::share_group, group, totals.outcomes};
+    check::Account account = totals.account;
+    account.name = group;
+    // A retry can write a dead letter twice.
     account.inputs[dead_lettered] =
         std::min(account.inputs[rejected], static_cast<std::uint64_t>(dead_letters));
     account.inputs[rejected] -= account.inputs[dead_lettered];
-    account.without_faults[done] = account.inputs.succeeded();
-    account.without_faults[rejected] = static_cast<std::uint64_t>(totals.exhausted_without_fault);
     result_.accounts.push_back(std::move(account));
 }
 
@@ -239,7 +235,7 @@ void GroupMonitor::Report::add_notices(std::string const& group, Totals& totals)
             {name, group, fmt::format("share group {} {}", group, text), inconclusive});
     };
     auto& fates = totals.fates;
-    std::uint64_t const all = totals.receipt.acknowledged;
+    std::uint64_t const all = totals.account.inputs.total();
     std::string reasons;
     auto const add_reason = [&](Fate fate, std::string const& text) {
         if (fates[fate] != 0)
@@ -249,7 +245,7 @@ void GroupMonitor::Report::add_notices(std::string const& group, Totals& totals)
     add_reason(Fate::deleted, "deleted or compacted first");
     add_reason(Fate::unfinished, "unfinished, because " + totals.backlog_reason);
     bool const has_violation = totals.backlog == Backlog::stalled || fates[Fate::skipped] != 0;
-    if (all != 0 && totals.receipt.received == 0 && !has_violation &&
+    if (all != 0 && totals.account.consumption.received == 0 && !has_violation &&
         simulated_groups_.contains(group))
         notice("nothing-received", true,
                fmt::format("received none of {} records{}", all, reasons));

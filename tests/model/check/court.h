@@ -73,10 +73,10 @@ public:
         now_ = now_ + wait;
         see(observation);
     }
-    void finish()
+    void finish(std::vector<Subscription> const& subscriptions = {})
     {
         end.time = now_;
-        judges.finish(end, names);
+        judges.finish(end, names, subscriptions);
         record_coverage();
     }
 

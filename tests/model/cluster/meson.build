@@ -31,4 +31,3 @@ test_sources += files(
   'upgrade_test.cpp',
   'version_rules_test.cpp',
 )
-subdir('outcome')

@@ -14,7 +14,7 @@ namespace odradek::kafka::test {
 namespace {
 
 using Verdict = RunResult::Verdict;
-using Why = ReceiptResult::Why;
+using Why = check::MissReason;
 
 RunResult run_with(std::vector<std::string> const& set)
 {
@@ -27,14 +27,6 @@ Notice find_notice(RunResult const& result, std::string_view name)
     for (Notice const& notice : result.notices)
         if (notice.name == name)
             return notice;
-    return {};
-}
-
-ReceiptResult receipt(RunResult const& result, std::string_view name)
-{
-    for (ReceiptResult const& one : result.receipts)
-        if (one.name == name)
-            return one;
     return {};
 }
 
@@ -125,7 +117,7 @@ TEST_CASE("a group without a coordinator is reported as having received nothing"
     CHECK(notice.about == "billing");
     check_contains(notice.what, "group billing received none of ");
     check_contains(notice.what, "no coordinator because topic __consumer_offsets does not exist");
-    CHECK(receipt(result, "billing").received == 0);
+    CHECK(result.consumer("billing").consumption.received == 0);
     CHECK_FALSE(find_expectation(result, "lag-zero")->held);
     for (ExpectationResult const& one : result.expectations)
         CHECK(one.held == (one.name != "lag-zero"));  // It was required.
@@ -135,12 +127,13 @@ TEST_CASE("records written before a reader starts count as missed by its offset 
 {
     RunResult const result = run_with({R"(/workloads/late={ "type": "reader", "topics": ["orders"],
                                      "start": "25s" })"});
-    ReceiptResult const late = receipt(result, "late[0]");
-    CHECK(late.acknowledged == receipt(result, "audit[0]").acknowledged);
+    check::Account const late = result.consumer("late[0]");
+    CHECK(late.inputs.total() == result.consumer("audit[0]").inputs.total());
     // 100 records a second, from 5 s to 25 s.
-    CHECK(late.missed.at(Why::reset) > 1900);
-    CHECK(late.missed.at(Why::reset) < 2100);
-    CHECK(late.received + late.missed.at(Why::reset) == late.acknowledged);
+    CHECK(late.consumption.missed.at(Why::reset) > 1900);
+    CHECK(late.consumption.missed.at(Why::reset) < 2100);
+    CHECK(late.consumption.received + late.consumption.missed.at(Why::reset) ==
+          late.inputs.total());
     check_contains(find_notice(result, "not-received").what, "auto.offset.reset=latest");
     CHECK(result.verdict == Verdict::held);
 }
@@ -171,33 +164,33 @@ TEST_CASE("compacted records do not count as processed")
                   R"(/workloads/payments/stop=50s)",
                   "/workloads/billing={ " + billing +
                       R"(, "start": "75s", "config": { "auto.offset.reset": "earliest" } })"});
-    ReceiptResult const receipt_of_group = receipt(result, "billing");
+    check::Account const account = result.consumer("billing");
     GroupResult const billed = group(result, "billing");
-    CHECK(billed.records == receipt_of_group.received);
+    CHECK(billed.records == account.consumption.received);
     CHECK(billed.records < 2000);  // Out of 4500.
-    CHECK(receipt_of_group.missed.at(Why::compacted) > 2000);
+    CHECK(account.consumption.missed.at(Why::compacted) > 2000);
 }
 
 TEST_CASE("after a kill, at-most-once loses records and at-least-once repeats them")
 {
     auto const with_pattern = [](std::string const& pattern) {
-        return group(run_with({R"(/run={ "duration": "30s", "settle": "20s" })",
-                               "/workloads/billing={ " + billing + R"(, "pattern": ")" + pattern +
-                                   R"(", "processing": "300ms",
+        return run_with({R"(/run={ "duration": "30s", "settle": "20s" })",
+                         "/workloads/billing={ " + billing + R"(, "pattern": ")" + pattern +
+                             R"(", "processing": "300ms",
                                  "config": { "auto.offset.reset": "earliest",
                                              "session.timeout.ms": 6000,
                                              "heartbeat.interval.ms": 2000 } })",
-                               R"(/timeline=[{ "at": "15s", "do": "kill-client",
-                                          "target": "client:billing[0]", "for": "1s" }])"}),
-                     "billing");
+                         R"(/timeline=[{ "at": "15s", "do": "kill-client",
+                                          "target": "client:billing[0]", "for": "1s" }])"})
+            .consumer("billing");
     };
-    GroupResult const at_most = with_pattern("at-most-once");
-    CHECK(at_most.delivery.lost > 0);
-    CHECK(at_most.delivery.repeated == 0);
-    GroupResult const at_least = with_pattern("at-least-once");
-    CHECK(at_least.delivery.lost == 0);
-    CHECK(at_least.delivery.repeated > 0);
-    CHECK(at_least.delivery.repeated == at_least.repeated);
+    check::Account const at_most = with_pattern("at-most-once");
+    CHECK(at_most.inputs[check::InputOutcome::lost] > 0);
+    CHECK(at_most.inputs[check::InputOutcome::repeated] == 0);
+    check::Account const at_least = with_pattern("at-least-once");
+    CHECK(at_least.inputs[check::InputOutcome::lost] == 0);
+    CHECK(at_least.inputs[check::InputOutcome::repeated] > 0);
+    CHECK(at_least.inputs[check::InputOutcome::repeated] == at_least.consumption.reprocessed);
 }
 
 TEST_CASE("records that are still pending at the end are counted separately")

@@ -383,7 +383,7 @@ private:
             end.interrupted = "after " + moment_text(end.at);
         end.metadata_loss = tail_.loss();
         end.sometimes = stage_->sometimes();
-        end.faults.emplace(stage_->applied(), settling_ ? healed_ : end.at);
+        end.applied_steps = stage_->applied();
         for (kafka::Notice const& notice : notices_)
             if (notice.name == "client-gave-up")
                 end.failed_clients.insert(notice.about);

@@ -1,5 +1,4 @@
 // Tests why a group skips records, and which skips and rewinds are violations.
-#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -50,19 +49,24 @@ struct Group : Court {
         see(OffsetCommitted{BrokerId{1}, "g", "a", 1, orders, Offset{1}});
         see(OffsetsAcknowledged{1, "g", 1, {{orders, Offset{1}}}});
     }
-    GroupAccount close()
+    Account close(FinalPosition position = {})
     {
         ends_well(orders, log);
-        finish();
-        return judges.account("g", {orders}).value();
+        return account_in(orders, position);
+    }
+    Account account_in(TopicPartition partition, FinalPosition position = {})
+    {
+        finish({{{"g"}, Account::Kind::group, "g", false, {{partition, position}}}});
+        return judges.consumer_accounts().at(0);
     }
 
     std::vector<BatchRef> log;
 };
 
-std::uint64_t skipped(GroupAccount const& account, SkipReason reason)
+std::uint64_t skipped(Account const& account, SkipReason reason)
 {
-    return account.skipped.at(static_cast<std::size_t>(reason));
+    auto const& counts = account.consumption.skipped;
+    return counts.contains(reason) ? counts.at(reason) : 0;
 }
 
 }  // namespace
@@ -122,7 +126,7 @@ TEST_CASE("processing an offset does not cover a record that reuses it in the sa
         // A seek from the next offset does not excuse it.
         court.write(stored(3, 2));
         court.see(PositionMoved{1, orders, Offset{2}, Offset{3}});
-        GroupAccount const account = court.close();
+        Account const account = court.close();
         CHECK(skipped(account, SkipReason::seek) == 1);
         CHECK(skipped(account, SkipReason::log_diverged) == (reads_again ? 0 : 1));
         CHECK(violations(court, "lost-processing") == (reads_again ? 0 : 1));
@@ -131,14 +135,28 @@ TEST_CASE("processing an offset does not cover a record that reuses it in the sa
 
 TEST_CASE("a group's account covers the requested partitions, even without a leader")
 {
-    Group court;
-    court.ends_well(orders, court.log);
-    court.end.partitions.front().leader = no_broker;
-    court.finish();
-    CHECK(court.judges.account("g", {orders}).value().processed == 1);
-    CHECK(court.judges.account("g", {refunds}).value().processed == 0);
-    court.see(ExternalGroupUse{"g"});
-    CHECK_FALSE(court.judges.account("g", {orders}).has_value());
+    for (TopicPartition const partition : {orders, refunds}) {
+        Group court;
+        court.ends_well(orders, court.log);
+        court.end.partitions.front().leader = no_broker;
+        CHECK(court.account_in(partition).inputs[InputOutcome::done] ==
+              (partition == orders ? 1 : 0));
+    }
+}
+
+TEST_CASE("committed records are lost unless a member is still working on them, or is external")
+{
+    for (std::string const member : {"stopped", "working", "external"}) {
+        Group court;
+        court.write(stored(1, 1, 0, 3));
+        court.polled({stored(1, 1, 0, 3)});
+        if (member == "external")
+            court.see(ExternalGroupUse{"g"});
+        Account const account = court.close({4, 1, member == "working" ? 4 : 1});
+        CHECK(account.inputs[member == "stopped" ? InputOutcome::lost : InputOutcome::unknown] ==
+              3);
+        CHECK(violations(court, "lost-processing") == account.inputs[InputOutcome::lost]);
+    }
 }
 
 TEST_CASE("only an offset deletion or an external member lets a group resume below its commit")

@@ -117,7 +117,7 @@ TEST_CASE("a worker thread finishes a record while commitSync() waits")
     RunResult const result = run_slow_worker(
         "sync", R"([{"at": "14s", "do": "pause", "target": "broker:1", "for": "2s"}])");
     CHECK(result.inconclusive_because.empty());
-    CHECK(result.groups.at(0).delivery.once == 180);
+    CHECK(result.consumer(result.groups.at(0).name).consumption.committed_once == 180);
 }
 
 }  // namespace odradek::tests::bounded_waits_test

@@ -159,9 +159,13 @@ void RiskRow::add(RunRecord const& run, sim::Duration bound, RiskRow const& firs
     loss.add(run.result.records->lost != 0, run.seed);
     duplicates.add(run.result.records->duplicated != 0, run.seed);
     outage.add(run.result.availability.outages.unwritable.longest > bound, run.seed);
-    skipped.add(std::ranges::count(run.result.violations, skip_invariant,
-                                   &kafka::check::Violation::name) != 0,
-                run.seed);
+    skipped.add(
+        std::ranges::any_of(run.result.accounts,
+                            [](kafka::check::Account const& account) {
+                                return account.kind == kafka::check::Account::Kind::share_group &&
+                                       account.inputs[kafka::check::InputOutcome::lost] != 0;
+                            }),
+        run.seed);
     failed_sends.add(!failed_sends_of(run.result).empty(), run.seed);
     for (ChosenDelay const& entry : notable_delays(run.result))
         if (!longest_delay || entry.delay->total() > longest_delay->delay.total())

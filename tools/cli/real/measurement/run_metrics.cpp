@@ -109,7 +109,8 @@ void add_groups(RunMetricWriter& metrics, kafka::RunResult const& result)
         metrics.add("rebalances", MetricKind::count, group.rebalances);
         metrics.add("without a consumer", MetricKind::total_time, group.idle.ns);
         metrics.add("worked on twice", MetricKind::records, group.repeated);
-        metrics.add("lost", MetricKind::records, group.delivery.lost);
+        metrics.add("lost", MetricKind::records,
+                    result.consumer(group.name).inputs[kafka::check::InputOutcome::lost]);
     }
 }
 

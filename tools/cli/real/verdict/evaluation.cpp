@@ -14,6 +14,7 @@
 #include "model/check/judges.h"
 #include "model/cluster/figures/figures.h"
 #include "model/cluster/outcome/accounts.h"
+#include "model/cluster/outcome/excuses.h"
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/outcome/results.h"
@@ -100,7 +101,7 @@ private:
     std::optional<std::int64_t> feature_metric(kafka::MetricBound const& bound) const;
     void observe(OrderedObservation const& ordered);
     std::vector<kafka::StartedClient> started_clients() const;
-    std::vector<kafka::ReceiptResult> active_group_receipts() const;
+    std::vector<kafka::check::Account> active_group_accounts() const;
 
     Journal::Facts& facts_;
     kafka::Scenario const& scenario_;
@@ -220,9 +221,13 @@ void RunEvaluator::finish_checkers()
 {
     if (tiers_)
         tiers_->finish(end_);
-    if (ending_.faults)
-        end_.had_fault = std::bind_front(&kafka::FaultPeriods::overlaps, *ending_.faults);
-    checkers_.finish(end_, names_);
+    if (ending_.applied_steps)
+        end_.excuse_of =
+            kafka::excuses_of({scenario_, names_, statistics_.limits().brokers,
+                               *ending_.applied_steps, ending_.at - ending_.settled_for});
+    checkers_.finish(
+        end_, names_,
+        kafka::subscriptions_of(statistics_.groups(), started_clients(), disks_.image()));
     compare_log_bytes(disks_, end_, names_, checkers_.verdicts());
     if (share_groups_)
         share_groups_->finish(end_, names_, checkers_.verdicts());
@@ -280,18 +285,18 @@ std::vector<kafka::StartedClient> RunEvaluator::started_clients() const
 }
 
 // A group is active unless the scenario has stopped or killed all of its members.
-std::vector<kafka::ReceiptResult> RunEvaluator::active_group_receipts() const
+std::vector<kafka::check::Account> RunEvaluator::active_group_accounts() const
 {
     std::set<std::string> active;
     for (kafka::StartedClient const& client : started_clients())
         if (consumers_.owned().contains(client.number) ||
             (ending_.failed_clients.contains(client.name) && !client.workload->stop))
             active.insert(kafka::group_of(*client.workload));
-    std::vector<kafka::ReceiptResult> receipts = result_.receipts;
-    std::erase_if(receipts, [&](kafka::ReceiptResult const& receipt) {
-        return !receipt.group || !active.contains(receipt.name);
+    std::vector<kafka::check::Account> accounts = result_.accounts;
+    std::erase_if(accounts, [&](kafka::check::Account const& account) {
+        return !account.is_group() || !active.contains(account.name);
     });
-    return receipts;
+    return accounts;
 }
 
 Evaluation RunEvaluator::evaluate()
@@ -329,15 +334,12 @@ Evaluation RunEvaluator::evaluate()
     result_.violations = checkers_.violations();
     result_.properties = checkers_.properties();
     result_.groups = statistics_.groups().results(ending_.at);
-    for (kafka::GroupResult& group : result_.groups)
-        group.delivery = checkers_.delivery(group.name, group.delivery);
     result_.clients = clients_.results();
     result_.client_errors = statistics_.failures().results(result_.clients);
     result_.partitions = kafka::partition_results(end_, names_);
     if (ended) {
         result_.records = kafka::record_account(checkers_, result_.clients);
-        result_.receipts = kafka::receipt_results(statistics_.receipts(), checkers_, end_,
-                                                  started_clients(), disks_.image());
+        result_.accounts = checkers_.consumer_accounts();
         result_.notices =
             kafka::notices_of_records({scenario_, names_, disks_.image(), checkers_}, result_);
         report_silent_producers(scenario_, result_);
@@ -355,7 +357,7 @@ Evaluation RunEvaluator::evaluate()
     result_.process_halts = facts_.unexpected_exit_count;
     std::vector<std::uint64_t> sometimes_counts = ending_.sometimes;
     sometimes_counts.resize(scenario_.expect.sometimes.size());
-    RealState const state(scenario_, names_, disks_, consumers_, end_, active_group_receipts());
+    RealState const state(scenario_, names_, disks_, consumers_, end_, active_group_accounts());
     kafka::check_run_expectations(scenario_, names_, sometimes_counts,
                                   metrics_.evaluate(ending_.at), end_, state, checkers_, result_);
     // Drop unobservable `sometimes` conditions, because they may have held.

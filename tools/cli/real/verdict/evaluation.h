@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "model/check/history/operations.h"
-#include "model/cluster/faults/fault_periods.h"
+#include "model/cluster/deed.h"
 #include "sim/time.h"
 #include "tools/cli/real/logs/cluster_on_disk.h"
 #include "tools/cli/real/verdict/journal.h"
@@ -24,7 +24,7 @@ struct EndOfRun {
     std::string interrupted{};               // The reason for an early end, or empty.
     std::vector<std::uint64_t> sometimes{};  // How often each `sometimes` condition held.
     std::set<std::string> failed_clients{};  // Clients that stopped with an error.
-    std::optional<kafka::FaultPeriods> faults{};
+    std::optional<std::vector<kafka::Deed>> applied_steps{};
     std::optional<MetadataLoss> metadata_loss{};  // It ends the run early.
 };
 

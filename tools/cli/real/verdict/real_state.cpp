@@ -69,16 +69,16 @@ void ConsumerTracker::revoke(std::uint32_t client, std::vector<TopicPartition> c
 RealState::RealState(kafka::Scenario const& scenario, kafka::Names const& names,
                      ClusterOnDisk const& disks, ConsumerTracker const& consumers,
                      kafka::check::ClusterEnd const& end,
-                     std::vector<kafka::ReceiptResult> const& active_groups)
+                     std::vector<kafka::check::Account> const& active_groups)
     : scenario_(scenario), names_(names), disks_(disks), consumers_(consumers), end_(end)
 {
-    for (kafka::ReceiptResult const& group : active_groups) {
-        auto const unread = group.missed.find(kafka::ReceiptResult::Why::not_yet);
-        if (unread == group.missed.end())
+    for (kafka::check::Account const& group : active_groups) {
+        auto const unread = group.consumption.missed.find(kafka::check::MissReason::not_yet);
+        if (unread == group.consumption.missed.end())
             continue;
         if (std::optional<UnmetState> problem = ownership_problem(group.name)) {
             problem->what = fmt::format("group {} has not read {} of {} records; {}", group.name,
-                                        unread->second, group.acknowledged, problem->what);
+                                        unread->second, group.inputs.total(), problem->what);
             stalled_ = Stalled{static_cast<std::int64_t>(unread->second), *std::move(problem)};
         }
     }

@@ -45,7 +45,7 @@ public:
     RealState(kafka::Scenario const& scenario, kafka::Names const& names,
               ClusterOnDisk const& disks, ConsumerTracker const& consumers,
               kafka::check::ClusterEnd const& end,
-              std::vector<kafka::ReceiptResult> const& active_groups);
+              std::vector<kafka::check::Account> const& active_groups);
     kafka::MetadataImage const& image() const override { return disks_.image(); }
     bool has_topic(std::string const& name) const override;
     bool has_controller() const override { return !end_.controller.empty(); }

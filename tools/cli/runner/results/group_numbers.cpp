@@ -14,6 +14,7 @@ namespace odradek::cli {
 namespace {
 
 using kafka::GroupResult;
+using kafka::check::InputOutcome;
 
 // One group over several runs: sums, and of what is longest or most the highest.
 struct GroupSum {
@@ -28,10 +29,11 @@ struct GroupSum {
     std::int64_t most_behind{0};
     std::int64_t behind{0};  // At the end.
     std::uint64_t partitions{0};
-    kafka::check::Delivery delivery;
+    kafka::check::OutcomeCounts inputs;
+    bool by_output{false};
     bool external{false};
 
-    void add(GroupResult const& group)
+    void add(GroupResult const& group, kafka::check::Account const& account)
     {
         ++runs;
         external |= group.external;
@@ -42,10 +44,8 @@ struct GroupSum {
             stopped = std::max(stopped, time);
         moved += group.moved;
         partitions = std::max(partitions, group.partitions);
-        delivery.once += group.delivery.once;
-        delivery.repeated += group.delivery.repeated;
-        delivery.lost += group.delivery.lost;
-        delivery.by_results |= group.delivery.by_results;
+        inputs += account.inputs;
+        by_output |= account.consumption.by_output;
         records += group.records;
         repeated += group.repeated;
         for (GroupResult::Lag const& lag : group.lag)
@@ -60,7 +60,7 @@ std::map<std::string, GroupSum> sums_of(std::vector<RunRecord const*> const& run
     std::map<std::string, GroupSum> sums;
     for (RunRecord const* run : runs)
         for (GroupResult const& group : run->result.groups)
-            sums[group.name].add(group);
+            sums[group.name].add(group, run->result.consumer(group.name));
     return sums;
 }
 
@@ -103,12 +103,12 @@ std::string groups_text(std::vector<RunRecord const*> const& runs, bool verbose)
                             "committed offsets: max {}, final {}\n",
                             name, counted(sum.records, "record"), sum.repeated, sum.most_behind,
                             sum.behind);
-        kafka::check::Delivery const& delivery = sum.delivery;
-        text += fmt::format(
-            "    group {}: {} committed or repeated; {} {} once, {} repeated, {} lost\n", name,
-            counted(delivery.once + delivery.repeated + delivery.lost, "record"),
-            delivery.by_results ? "in the output:" : "processed:", delivery.once, delivery.repeated,
-            delivery.lost);
+        if (sum.inputs.total() != 0)
+            text += fmt::format("    group {}: {}; {} {} once, {} repeated, {} lost\n", name,
+                                counted(sum.inputs.total(), "record"),
+                                sum.by_output ? "in the output:" : "processed:",
+                                sum.inputs[InputOutcome::done], sum.inputs[InputOutcome::repeated],
+                                sum.inputs[InputOutcome::lost]);
     }
     if (!verbose || runs.size() != 1)
         return text;
@@ -146,8 +146,8 @@ std::string groups_table(Report const& report)
             {name, in_a_run(sum.rebalances, sum.runs), seconds(sum.longest),
              seconds(sim::Duration{sum.idle.ns / static_cast<std::int64_t>(sum.runs)}),
              seconds(sum.stopped), in_a_run(sum.moved, sum.runs),
-             in_a_run(sum.delivery.by_results ? sum.delivery.repeated : sum.repeated, sum.runs),
-             in_a_run(sum.delivery.lost, sum.runs)});
+             in_a_run(sum.inputs[InputOutcome::repeated], sum.runs),
+             in_a_run(sum.inputs[InputOutcome::lost], sum.runs)});
     return aligned_text(rows, "lr") + "\n";
 }
 

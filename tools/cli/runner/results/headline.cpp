@@ -53,7 +53,7 @@ constexpr Harm harms[] = {
     {"share-record-skipped", "record was skipped by a share group",
      "records were skipped by a share group"},
     {"work-not-resumed", "", "The programs did not work again after the faults."},
-    {"work-mostly-fails", "", "Most work failed while no fault was active."},
+    {"work-mostly-fails", "", "Most work failed, and no fault explains it."},
     {"share-group-drains", "", "A share group is stalled."},
     {"share-dead-letter-written", "dead letter was dropped", "dead letters were dropped"},
     {"G1a", "record of an aborted transaction was read",
@@ -163,18 +163,22 @@ std::string longest_outage(cli::RunRecord const& record)
 // Records that consumers missed because of the configuration, which violates no invariant.
 std::string lost_by_readers(kafka::RunResult const& result)
 {
-    for (kafka::GroupResult const& group : result.groups)
-        if (group.delivery.lost != 0)
-            return fmt::format("Group {} failed to process {}; Kafka itself lost none.", group.name,
-                               cli::counted(group.delivery.lost, "record"));
-    for (kafka::ReceiptResult const& receipt : result.receipts)
-        if (auto const deleted = receipt.missed.find(kafka::ReceiptResult::Why::deleted);
-            deleted != receipt.missed.end())
-            return fmt::format(
-                "{} deleted before {}{} could read {}.",
-                deleted->second == 1 ? "1 record was"
-                                     : fmt::format("{} records were", deleted->second),
-                receipt.group ? "group " : "", receipt.name, deleted->second == 1 ? "it" : "them");
+    for (kafka::check::Account const& account : result.consumers())
+        if (std::uint64_t const lost = account.inputs[kafka::check::InputOutcome::lost];
+            lost != 0 && (account.is_group() ||
+                          !account.consumption.missed.contains(kafka::check::MissReason::deleted)))
+            return fmt::format("{} {} failed to process {}; Kafka itself lost none.",
+                               account.is_group() ? "Group" : "Reader", account.name,
+                               cli::counted(lost, "record"));
+    for (kafka::check::Account const& account : result.consumers())
+        if (auto const deleted = account.consumption.missed.find(kafka::check::MissReason::deleted);
+            deleted != account.consumption.missed.end())
+            return fmt::format("{} deleted before {}{} could read {}.",
+                               deleted->second == 1
+                                   ? "1 record was"
+                                   : fmt::format("{} records were", deleted->second),
+                               account.is_group() ? "group " : "", account.name,
+                               deleted->second == 1 ? "it" : "them");
     return {};
 }
 

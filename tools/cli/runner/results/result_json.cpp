@@ -85,6 +85,7 @@ Json groups_json(RunResult const& result)
 {
     Json groups = Json::array();
     for (kafka::GroupResult const& group : result.groups) {
+        kafka::check::Account const& account = result.consumer(group.name);
         Json json{{"name", group.name},
                   {"rebalances", group.rebalances},
                   {"rebalancingNs", group.rebalancing.ns},
@@ -95,10 +96,10 @@ Json groups_json(RunResult const& result)
                   {"repeated", group.repeated},
                   {"stoppedNs", Json::object()},
                   {"delivery",
-                   {{"once", group.delivery.once},
-                    {"repeated", group.delivery.repeated},
-                    {"lost", group.delivery.lost},
-                    {"by", group.delivery.by_results ? "results" : "work"}}},
+                   {{"once", account.consumption.committed_once},
+                    {"repeated", account.inputs[kafka::check::InputOutcome::repeated]},
+                    {"lost", account.inputs[kafka::check::InputOutcome::lost]},
+                    {"by", account.consumption.by_output ? "results" : "work"}}},
                   {"lag", Json::array()}};
         for (auto const& [client, time] : group.stopped)
             json["stoppedNs"][result.clients[client].name] = time.ns;
@@ -111,35 +112,37 @@ Json groups_json(RunResult const& result)
     return groups;
 }
 
-Json group_account_json(kafka::check::GroupAccount const& account, std::uint64_t acknowledged)
+Json group_account_json(kafka::check::Account const& account)
 {
     Json skipped = Json::object();
-    std::uint64_t unread = acknowledged - account.processed;
-    for (std::size_t i = 0; i < account.skipped.size(); ++i)
-        if (std::uint64_t const count = account.skipped.at(i); count != 0) {
-            skipped[kafka::check::skip_reason_keys.at(i)] = count;
-            unread -= count;
-        }
-    return {{"processed", account.processed}, {"skipped", std::move(skipped)}, {"unread", unread}};
+    std::uint64_t const processed = account.consumption.processed;
+    std::uint64_t unread = account.inputs.total() - processed;
+    for (auto const& [reason, count] : account.consumption.skipped) {
+        skipped[kafka::check::skip_reason_keys.at(static_cast<std::size_t>(reason))] = count;
+        unread -= count;
+    }
+    return {{"processed", processed}, {"skipped", std::move(skipped)}, {"unread", unread}};
 }
 
 Json receipts_json(RunResult const& result)
 {
     Json list = Json::array();
-    for (kafka::ReceiptResult const& receipt : result.receipts) {
+    for (kafka::check::Account const& account : result.consumers()) {
+        kafka::check::Consumption const& consumption = account.consumption;
         Json missed = Json::object();
-        for (auto const& [why, count] : receipt.missed)
-            missed[std::string{to_string(why)}] = count;
-        list.push_back({{"name", receipt.name},
-                        {"group", receipt.group},
-                        {"acknowledged", receipt.acknowledged},
-                        {"received", receipt.received},
+        for (auto const& [why, count] : consumption.missed)
+            missed[kafka::check::miss_reason_keys.at(static_cast<std::size_t>(why))] = count;
+        list.push_back({{"name", account.name},
+                        {"group", account.is_group()},
+                        {"acknowledged", account.inputs.total()},
+                        {"received", consumption.received},
                         {"missed", std::move(missed)}});
-        if (receipt.account)
-            list.back()["account"] = group_account_json(*receipt.account, receipt.acknowledged);
-        if (receipt.missed_tombstones + receipt.stale_keys != 0) {
-            list.back()["missedTombstones"] = receipt.missed_tombstones;
-            list.back()["staleKeys"] = receipt.stale_keys;
+        if (account.is_group() && account.kind != kafka::check::Account::Kind::share_group &&
+            !consumption.has_external_members)
+            list.back()["account"] = group_account_json(account);
+        if (consumption.missed_tombstones + account.stale_keys != 0) {
+            list.back()["missedTombstones"] = consumption.missed_tombstones;
+            list.back()["staleKeys"] = account.stale_keys;
         }
     }
     return list;
@@ -280,6 +283,10 @@ static Json outcomes_json(kafka::check::Account const& account)
               {"inputs", account.inputs.total()}};
     for (std::size_t i = 0; i < input_outcome_keys.size(); ++i)
         json[input_outcome_keys.at(i)] = account.inputs[static_cast<kafka::check::InputOutcome>(i)];
+    if (account.is_consumer()) {
+        json["staleKeys"] = account.stale_keys;
+        json["abortedProcessed"] = account.aborted_processed;
+    }
     return json;
 }
 
@@ -379,7 +386,7 @@ Json run_json(RunRecord const& run, std::string const& command)
         json["delays"] = delays_json(*result.delays);
         json["outcomeReasons"] = outcome_reasons_json(*result.delays);
     }
-    if (!result.receipts.empty())
+    if (!result.consumers().empty())
         json["receipts"] = receipts_json(result);
     if (!result.machines.empty())
         json["machines"] = machines_json(result);

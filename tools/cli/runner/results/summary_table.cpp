@@ -111,14 +111,12 @@ std::string rebalance_text(kafka::GroupResult const& group, kafka::RunResult con
 // the lag is nonzero and steady at the end, and the group has processed every acknowledged record.
 std::string final_lag_text(kafka::GroupResult const& group, kafka::RunResult const& result)
 {
-    auto const receipt =
-        std::ranges::find(result.receipts, group.name, &kafka::ReceiptResult::name);
+    kafka::check::Account const& account = result.consumer(group.name);
     bool const has_transactions = std::ranges::count(result.partitions, "__transaction_state-0",
                                                      &kafka::PartitionResult::name) != 0;
     if (!has_transactions || group.lag.size() < 10 || group.lag.back().records == 0 ||
-        group.lag.end()[-10].records != group.lag.back().records ||
-        receipt == result.receipts.end() || receipt->received != receipt->acknowledged ||
-        group.delivery.once < receipt->received)
+        group.lag.end()[-10].records != group.lag.back().records || !account.is_consumer() ||
+        account.consumption.committed_once != account.inputs.total())
         return {};
     return fmt::format(
         "; its lag stays at {}, because transaction markers and aborted records have offsets too",

@@ -204,12 +204,13 @@ std::optional<GroupTotals> group_totals(RunRecord const& run)
     GroupTotals totals;
     for (kafka::GroupResult const& group : run.result.groups) {
         totals.rebalances += group.rebalances;
-        totals.repeated += group.repeated;
+        kafka::check::Account const& account = run.result.consumer(group.name);
+        totals.repeated += account.consumption.reprocessed;
         totals.without_owner = totals.without_owner + group.idle;
-        if (group.delivery.by_results) {
+        if (account.consumption.by_output) {
             totals.has_pipelines = true;
-            totals.results_lost += group.delivery.lost;
-            totals.results_doubled += group.delivery.repeated;
+            totals.results_lost += account.inputs[kafka::check::InputOutcome::lost];
+            totals.results_doubled += account.inputs[kafka::check::InputOutcome::repeated];
         }
     }
     return totals;

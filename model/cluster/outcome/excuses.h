@@ -1,0 +1,29 @@
+// Decides whether a fault or a bound excuses a failure of a simulated workload. A fault does so
+// only if it affects something that the workload depends on, at that time, and can cause that
+// error.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <set>
+#include <vector>
+
+#include "model/base/process/names.h"
+#include "model/check/records/attempt.h"
+#include "model/cluster/deed.h"
+#include "model/scenario/scenario.h"
+
+namespace odradek::kafka {
+
+struct ExcuseInputs {
+    Scenario const& scenario;
+    Names const& names;
+    std::map<TopicId, std::set<BrokerId>> const& brokers;  // Those that have ever had a replica.
+    std::vector<Deed> const& applied;
+    sim::Instant heal_time;
+};
+
+// For ClusterEnd::excuse_of. The function keeps the references in `run`.
+std::function<check::Excuse(check::Attempt const&)> excuses_of(ExcuseInputs const& run);
+
+}  // namespace odradek::kafka

@@ -1,1 +1,0 @@
-test_sources += files('accounts_test.cpp')
