@@ -388,7 +388,7 @@ inline constexpr auto law_table = std::to_array<Law>({
     // -- The success rate of workloads and flows
     {.name = "work-mostly-fails",
      .sentence =
-         "at least half of the inputs of a workload or flow succeed while no fault is active",
+         "at least half of the inputs of a workload or flow succeed, unless faults prevent it",
      .counts = "input"},
     // -- Applications (`odradek test`)
     {.name = "work-not-resumed",
