@@ -31,8 +31,7 @@ bool blocks_state(check::Violation const& violation, std::string const& partitio
 // avoidable ones: injected bugs, and bugs that lose work although they have a workaround.
 bool entry_covers(Allow const& entry, Attribution const& found, Cause const& cause)
 {
-    bool const loses_work =
-        lists_name(record_losses, found.invariant) || found.invariant == "work-mostly-fails";
+    bool const loses_work = has_trait(found.invariant, Law::loses_work);
     bool const is_unavoidable = cause.kind == Cause::Kind::known_bug && !cause.injected &&
                                 (cause.workaround.empty() || !loses_work);
     CauseRow const* const row = find_cause_row(cause.name);

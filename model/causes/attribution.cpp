@@ -92,7 +92,7 @@ private:
                      std::ranges::all_of(fixed.explain(*left), &ExplainedCases::has_pattern));
         };
         // Timing decides which of these two a missing record violates.
-        if (lists_name("lost-write unseen", found.violation.name))
+        if (has_trait(found.violation.name, Law::missing_record))
             for (char const* const loss : {"lost-write", "unseen"})
                 if (replay_.find(loss, found) == nullptr && remains(loss))
                     return false;

@@ -76,8 +76,7 @@ bool CoordinatorScope::transaction_affects(std::string const& id,
         return owner.producers.contains(subject.producer);
     // The members of a group continue from each other's offsets.
     if (std::string const group = group_of(subject);
-        !group.empty() &&
-        lists_name("txn-atomic lost-processing double-processing", violation.name))
+        !group.empty() && has_trait(violation.name, Law::spans_partitions))
         return commits_for(owner, group);
     if (subject.client)
         return owner.clients.contains(*subject.client);

@@ -122,9 +122,9 @@ bool incident_concerns(Incident const& incident, check::Violation const& violati
     if (!incident.group.empty() && !incident.partition)
         return true;
     if (!incident.partition)  // A lost record needs evidence about its partition or its producer.
-        return incident.affects || !lists_name("lost-write unseen", violation.name);
+        return incident.affects || !has_trait(violation.name, Law::missing_record);
     return *incident.partition == violation.partition ||
-           (lists_name("lost-processing double-processing", violation.name) &&
+           (has_trait(violation.name, Law::of_processing) &&
             evidence.hits.feeds(violation.partition, *incident.partition));
 }
 
@@ -132,7 +132,7 @@ bool incident_explains(Incident const& incident, std::string const& invariant,
                        check::Violation const& one)
 {
     // These two carry the time of the acknowledgement, which precedes the loss.
-    bool const is_loss = lists_name("lost-write unseen", invariant);
+    bool const is_loss = has_trait(invariant, Law::missing_record);
     if ((!is_loss && one.time < incident.time) || one.time > incident.until)
         return false;
     if ((incident.client && one.subject.client != incident.client) ||

@@ -78,9 +78,7 @@ LocatedHit const* HitLog::find(std::string_view bug, check::Violation const& vio
     auto const known = hits_.find(bug);
     if (known == hits_.end())
         return nullptr;
-    // These violations have the time of the acknowledgement or poll, so their cause can occur
-    // later.
-    bool const is_backdated = lists_name("lost-write unseen poll-skip", violation.name);
+    bool const is_backdated = has_trait(violation.name, Law::backdated);
     auto const found =
         std::find_if(known->second.rbegin(), known->second.rend(), [&](LocatedHit const& hit) {
             return (is_backdated || hit.time <= violation.time) && is_related(hit, violation);

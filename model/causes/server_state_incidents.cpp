@@ -134,10 +134,10 @@ void ServerStateIncidents::add_for_every_partition(Incident incident)
 void ServerStateIncidents::finish(check::ClusterEnd const& end,
                                   std::vector<check::Violation> const& violations)
 {
-    constexpr auto elections = "metadata-committed-kept controller-unique-per-epoch";
     for (Incident const& loss : voter_losses_)
         if (std::ranges::any_of(violations, [&](check::Violation const& v) {
-                return lists_name(elections, v.name) && loss.time <= v.time && v.time <= loss.until;
+                return has_trait(v.name, Law::of_quorum_election) && loss.time <= v.time &&
+                       v.time <= loss.until;
             })) {
             record_metadata_loss(loss);
             break;

@@ -12,7 +12,7 @@ namespace {
 bool is_batch_of(check::Violation const& violation, RecordBatch const& batch)
 {
     // If the open records were deleted, the checker knows neither producer nor offset.
-    if (lists_name("hanging-transaction one-open-transaction", violation.name))
+    if (has_trait(violation.name, Law::open_transaction))
         return violation.subject.producer == no_producer ||
                violation.subject.offset == batch.base_offset;
     for (std::int32_t place = 0; place < batch.record_count; ++place)
@@ -52,7 +52,7 @@ bool TransactionContents::is_subject_of(check::Violation const& violation) const
     Offset const offset = violation.subject.offset.value_or(no_offset);
     if (violation.name == "fenced-is-told")
         return violation.time <= next_began;
-    if (lists_name("lost-processing double-processing", violation.name))
+    if (has_trait(violation.name, Law::of_processing))
         return inputs.contains(partition) && inputs.at(partition).has(offset.value);
     if (violation.name == "txn-atomic" && violation.records.empty())
         return group_offsets.contains({partition, offset});
@@ -68,7 +68,7 @@ Incident limited_to(std::string const& id, std::vector<TransactionContents::Ref>
     incident.affects = [=](CoordinatorScope const& scope, check::Violation const& violation) {
         // Only these invariants compare the partitions of a transaction with each other.
         if (partition && partition != violation.partition &&
-            !lists_name("txn-atomic lost-processing double-processing", violation.name))
+            !has_trait(violation.name, Law::spans_partitions))
             return false;
         return scope.transaction_affects(id, violation) &&
                std::ranges::any_of(damaged, [&](auto const& transaction) {

@@ -57,7 +57,8 @@ inline constexpr auto law_table = std::to_array<Law>({
          "a broker that registers again with the same incarnation id keeps its broker epoch"},
     // -- The metadata quorum
     {.name = "controller-unique-per-epoch",
-     .sentence = "the metadata quorum elects at most one leader in each epoch"},
+     .sentence = "the metadata quorum elects at most one leader in each epoch",
+     .traits = Law::of_quorum_election},
     {.name = "vote-once-per-epoch",
      .sentence = "a KRaft voter votes for at most one candidate in each epoch, even across "
                  "restarts, unless it loses its disk"},
@@ -70,7 +71,8 @@ inline constexpr auto law_table = std::to_array<Law>({
     {.name = "metadata-committed-kept",
      .sentence = "a new quorum leader has every metadata record committed in earlier epochs, and "
                  "no node truncates its metadata log below its high watermark",
-     .counts = "record"},
+     .counts = "record",
+     .traits = Law::of_quorum_election},
     {.name = "metadata-hw-monotonic",
      .sentence =
          "the high watermark of a node's metadata log never decreases while the node is running"},
@@ -175,8 +177,8 @@ inline constexpr auto law_table = std::to_array<Law>({
          "at the end of the run, unless retention, compaction or an operator removed it",
      .counts = "record",
      .seen = Law::Seen::by_clients,
-     .broken =
-         "an acknowledged record was never read, although later records in the same log were"},
+     .broken = "an acknowledged record was never read, although later records in the same log were",
+     .traits = Law::missing_record | Law::backdated | Law::loses_work},
     {.name = "unseen",
      .sentence = "every acknowledged record above the highest offset read from its partition, or "
                  "with an unknown offset, is readable at the end of the run, unless retention, "
@@ -184,7 +186,8 @@ inline constexpr auto law_table = std::to_array<Law>({
      .counts = "record",
      .seen = Law::Seen::by_clients,
      .kind = sim::PropertyKind::eventually,
-     .broken = "an acknowledged record had not been read when the history ended"},
+     .broken = "an acknowledged record had not been read when the history ended",
+     .traits = Law::missing_record | Law::backdated | Law::loses_work},
     {.name = "duplicate",
      .sentence = "a record that the application sent once appears at no more than one offset",
      .counts = "record",
@@ -278,7 +281,8 @@ inline constexpr auto law_table = std::to_array<Law>({
     {.name = "txn-atomic",
      .sentence = "if a transaction was reported as committed, or any of its records is visible to "
                  "read_committed consumers, all its records and consumer offsets are committed",
-     .counts = "record"},
+     .counts = "record",
+     .traits = Law::spans_partitions},
     {.name = "zombie-never-commits",
      .sentence = "a commit never succeeds if it starts after another producer has completed "
                  "initTransactions() with the same transactional.id"},
@@ -286,10 +290,12 @@ inline constexpr auto law_table = std::to_array<Law>({
      .sentence = "at the end of the run, every transaction that is open in a partition is tracked "
                  "by its coordinator; after a settle phase of at least 10 s, none is still in "
                  "PrepareCommit or PrepareAbort",
-     .kind = sim::PropertyKind::eventually},
+     .kind = sim::PropertyKind::eventually,
+     .traits = Law::open_transaction},
     {.name = "one-open-transaction",
      .sentence = "while a producer has a transaction open in a partition, the leader appends no "
-                 "batch from another epoch of that producer and no marker from an older epoch"},
+                 "batch from another epoch of that producer and no marker from an older epoch",
+     .traits = Law::open_transaction},
     {.name = "coordinator-agrees-with-log",
      .sentence = "at the end of the run, each transaction coordinator's in-memory state matches "
                  "__transaction_state, apart from pending writes"},
@@ -321,7 +327,8 @@ inline constexpr auto law_table = std::to_array<Law>({
      .sentence = "a group processes every record that it moves past after its starting offset, "
                  "unless a seek or an operator skipped it, or compaction removed it",
      .counts = "record",
-     .seen = Law::Seen::by_clients},
+     .seen = Law::Seen::by_clients,
+     .traits = Law::loses_work | Law::of_processing | Law::spans_partitions},
     {.name = "early-commit",
      .sentence = "an at-least-once group commits a record only after it has processed it, so that "
                  "a crash cannot lose the record",
@@ -331,7 +338,8 @@ inline constexpr auto law_table = std::to_array<Law>({
     {.name = "double-processing",
      .sentence = "with at-most-once or exactly-once semantics, a group processes no record twice",
      .counts = "record",
-     .seen = Law::Seen::by_clients},
+     .seen = Law::Seen::by_clients,
+     .traits = Law::of_processing | Law::spans_partitions},
     {.name = "group-owns-all",
      .sentence =
          "if a group has been stable for the last 20 s of the run, each of its partitions has an "
@@ -356,7 +364,8 @@ inline constexpr auto law_table = std::to_array<Law>({
                  "consecutive polls of a partition, unless it seeks or resets its position",
      .counts = "record",
      .seen = Law::Seen::by_clients,
-     .broken = "a process skipped records between two of its operations"},
+     .broken = "a process skipped records between two of its operations",
+     .traits = Law::backdated},
     {.name = "int-poll-skip",
      .sentence = "a consumer outside a group skips no available non-transactional records within a "
                  "single poll of a partition",
@@ -389,7 +398,8 @@ inline constexpr auto law_table = std::to_array<Law>({
     {.name = "work-mostly-fails",
      .sentence =
          "at least half of the inputs of a workload or flow succeed, unless faults prevent it",
-     .counts = "input"},
+     .counts = "input",
+     .traits = Law::loses_work | Law::failed_work},
     // -- Applications (`odradek test`)
     {.name = "work-not-resumed",
      .sentence = "the programs process new inputs again after all faults are healed",
@@ -460,7 +470,8 @@ inline constexpr auto law_table = std::to_array<Law>({
      .judged = Law::Judged::with_tiering},
     {.name = "tiered-offset-lookup",
      .sentence = "a ListOffsets request by timestamp finds a record in either tier",
-     .judged = Law::Judged::with_tiering},
+     .judged = Law::Judged::with_tiering,
+     .traits = Law::leaves_tiers_intact},
     {.name = "remote-upload-valid",
      .sentence = "only offsets below the last stable offset are uploaded, and a segment is in the "
                  "remote store when its copy is recorded as finished",
@@ -479,12 +490,14 @@ inline constexpr auto law_table = std::to_array<Law>({
                  "expired, belong to a deleted topic, or are partly deleted",
      .counts = "segment",
      .kind = sim::PropertyKind::eventually,
-     .judged = Law::Judged::with_tiering},
+     .judged = Law::Judged::with_tiering,
+     .traits = Law::stalled_tiering | Law::leaves_tiers_intact},
     {.name = "tiering-progress",
      .sentence = "after all faults are healed, uploads catch up, local logs shrink to their "
                  "retention, and new replicas complete their rebuild",
      .kind = sim::PropertyKind::eventually,
-     .judged = Law::Judged::with_tiering},
+     .judged = Law::Judged::with_tiering,
+     .traits = Law::stalled_tiering | Law::leaves_tiers_intact},
     // -- Moves between log directories
     {.name = "move-preserves-log",
      .sentence = "a promoted future log has all the records and the end offset of the log that it "
@@ -500,7 +513,8 @@ inline constexpr auto law_table = std::to_array<Law>({
      .sentence = "from its first start offset on, a share group moves past a readable record only "
                  "if it was accepted, was rejected or reached the delivery limit",
      .counts = "record",
-     .judged = Law::Judged::with_share_groups},
+     .judged = Law::Judged::with_share_groups,
+     .traits = Law::loses_work},
     {.name = "share-acknowledged-final",
      .sentence = "after an ACCEPT or REJECT has succeeded, neither that leader nor a later one "
                  "delivers the record again",

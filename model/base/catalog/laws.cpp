@@ -6,6 +6,14 @@ namespace odradek::kafka {
 
 constinit std::span<Law const> const laws{law_table};
 
+bool has_trait(std::string_view invariant, Law::Trait trait)
+{
+    for (Law const& candidate : laws)
+        if ((candidate.traits & trait) != 0 && candidate.name == invariant)
+            return true;
+    return false;
+}
+
 bool covers_invariant(std::string_view entry, std::string_view invariant)
 {
     for (Law const& candidate : laws)

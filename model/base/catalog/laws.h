@@ -29,6 +29,20 @@ struct Law {
         with_security,  // Also if a client uses TLS or SASL although the cluster does not.
     };
 
+    // Properties of a violation that matter in the search for its cause.
+    enum Trait : std::uint16_t {
+        missing_record = 1U << 0U,  // An acknowledged record cannot be read.
+        backdated = 1U << 1U,    // It has the time of an acknowledgement or poll, before its cause.
+        loses_work = 1U << 2U,   // Records do not reach their consumers.
+        failed_work = 1U << 3U,  // It sums up the failed inputs of a workload.
+        of_processing = 1U << 4U,     // It names an input, but the fault can be in the output.
+        spans_partitions = 1U << 5U,  // It compares the partitions of a transaction.
+        open_transaction = 1U << 6U,
+        of_quorum_election = 1U << 7U,
+        stalled_tiering = 1U << 8U,
+        leaves_tiers_intact = 1U << 9U,  // No other violation follows from it.
+    };
+
     std::string_view name;
     std::string_view sentence;        // The property that must hold, as users read it.
     std::string_view counts{"time"};  // The unit in which violations are counted.
@@ -39,6 +53,7 @@ struct Law {
     std::string_view broken{};
     // The invariant that a violation puts at risk. An expectation about that one covers both.
     std::string_view precursor_of{};
+    unsigned traits{0};
 
     constexpr bool needs_feature() const
     {
@@ -52,6 +67,9 @@ extern std::span<Law const> const laws;
 
 // Whether an entry of `expect` that names `entry` applies to `invariant`.
 bool covers_invariant(std::string_view entry, std::string_view invariant);
+
+// False for a name that is not an invariant.
+bool has_trait(std::string_view invariant, Law::Trait trait);
 
 // An index into `laws`.
 struct LawId {

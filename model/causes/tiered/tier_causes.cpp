@@ -75,7 +75,7 @@ void TierDetector::find_final_obstacles(check::Violation const& violation)
             add(violation.partition, "remote-metadata-offline",
                 names_.partition(id) + " has no leader at the end of the run");
     if (!lists_name(broken_by_stale_metadata, violation.name) &&
-        !lists_name("tiering-progress remote-garbage", violation.name) &&
+        !has_trait(violation.name, Law::stalled_tiering) &&
         violation.reason != above_high_watermark)
         return;
     for (auto const& [broker, deletion] : blocked_since_)
@@ -94,7 +94,7 @@ void TierDetector::attribute(check::Violation const& violation)
         find_abandoned_segments(violation.partition);
     find_final_obstacles(violation);
     // These violations have the time of the acknowledgement, which precedes the loss.
-    bool const is_loss = lists_name("lost-write unseen", violation.name);
+    bool const is_loss = has_trait(violation.name, Law::missing_record);
     auto const& pattern_matches = partitions_[violation.partition].pattern_matches;
     PatternMatch const* best = nullptr;
     TieredPattern const* pattern = nullptr;
@@ -126,7 +126,7 @@ void TierDetector::attribute(check::Violation const& violation)
         !evidence_.elected_uncleanly.contains(violation.partition))
         incident.cause = named_cause("last-known-leader-lacks-records");
     evidence_.incidents.insert(evidence_.incidents.begin(), incident);
-    if (lists_name("remote-garbage tiered-offset-lookup tiering-progress", violation.name))
+    if (has_trait(violation.name, Law::leaves_tiers_intact))
         return;
     incident.invariants =
         violation.name == "remote-read-correct"

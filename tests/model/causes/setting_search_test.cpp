@@ -108,7 +108,7 @@ TEST_CASE("a controller's own setting can be reverted, unless it has the default
     config["broker.session.timeout.ms"] = "9000";
     CHECK(user_settings(scenario).empty());
     config["broker.session.timeout.ms"] = "100";
-    revert(user_settings(scenario).at(0), scenario);
+    user_settings(scenario).at(0).apply(scenario);
     CHECK(config.empty());
 }
 

@@ -47,10 +47,6 @@ inline constexpr std::string_view broken_by_stale_metadata =
     "replicas-identical-after-settle unseen hanging-transaction txn-atomic group-rebalance-ends "
     "group-owns-all ";
 
-// Records are lost for their consumers.
-inline constexpr std::string_view record_losses =
-    " lost-write unseen lost-processing share-record-skipped ";
-
 // A violation of one of `invariants` keeps its partition or group from reaching the final `states`
 // (expect.final).
 struct BlockedStates {
