@@ -9,6 +9,7 @@
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/causes/detection.h"
 #include "model/cluster/outcome/expectations.h"
+#include "model/cluster/outcome/failure_subjects.h"
 
 namespace odradek::kafka::explain {
 
@@ -27,34 +28,74 @@ bool blocks_state(check::Violation const& violation, std::string const& partitio
            (partition.empty() || place.partition.empty() || partition == place.partition);
 }
 
-// Whether the `expect.allow` entry accepts this cause. An entry for all known bugs excludes the
-// avoidable ones: injected bugs, and bugs that lose work although they have a workaround.
-bool entry_covers(Allow const& entry, Attribution const& found, Cause const& cause)
+// An entry for all known bugs excludes the avoidable ones: injected bugs, and bugs that lose work
+// although they have a workaround.
+bool entry_names_cause(Allow const& entry, std::string const& invariant, Cause const& cause)
 {
-    bool const loses_work = has_trait(found.invariant, Law::loses_work);
-    bool const is_unavoidable = cause.kind == Cause::Kind::known_bug && !cause.injected &&
-                                (cause.workaround.empty() || !loses_work);
+    bool const is_unavoidable =
+        cause.kind == Cause::Kind::known_bug && !cause.injected &&
+        (cause.workaround.empty() || !has_trait(invariant, Law::loses_work));
     CauseRow const* const row = find_cause_row(cause.name);
-    return (entry.cause == cause.name || (row != nullptr && entry.cause == row->companion) ||
-            (entry.cause == all_known_bugs && is_unavoidable)) &&
-           (entry.violation.empty() || covers_invariant(entry.violation, found.invariant)) &&
-           (entry.topic.empty() ||
-            entry.topic == found.partition.substr(0, found.partition.rfind('-')));
+    return entry.cause == cause.name || (row != nullptr && entry.cause == row->companion) ||
+           (entry.cause == all_known_bugs && is_unavoidable) ||
+           (!cause.special_case_of.empty() &&
+            entry_names_cause(entry, invariant, named_cause(cause.special_case_of)));
 }
 
-// Stores the distinct causes. One that fails the run comes first.
-void set_causes(Attribution& found, std::vector<Cause> causes)
-{
-    std::stable_partition(causes.begin(), causes.end(),
-                          [](Cause const& cause) { return !cause.allowed; });
-    found.cause = causes.front();
-    found.other_causes.clear();
-    for (Cause const& cause : causes)
-        if (cause.name != found.cause.name &&
-            std::ranges::count(found.other_causes, cause.name, &Cause::name) == 0)
-            found.other_causes.push_back(cause);
-    found.accepted = found.cause.allowed && !found.partly_unexplained;
-}
+// The entries of `expect.allow` that name a cause, and the failures that each has covered.
+class AllowedCauses {
+public:
+    explicit AllowedCauses(Scenario const& scenario)
+        : entries_(scenario.expect.allow_causes), covered_(entries_.size())
+    {
+    }
+
+    // Returns the causes of `found`, judged for one subject. `found` must not move afterwards.
+    std::vector<Cause> judge(Attribution const& found, NamedSubject const& subject)
+    {
+        std::vector<Cause> causes = found.causes();
+        for (Cause& cause : causes) {
+            cause.limit_entry_to(subject);
+            for (std::size_t i = 0; i < entries_.size(); ++i) {
+                Allow const& entry = entries_[i];
+                if (!entry_names_cause(entry, found.invariant, cause) ||
+                    !(entry.violation.empty() ||
+                      covers_invariant(entry.violation, found.invariant)) ||
+                    !(covers_subject(entry, subject) || covers_subject(entry, cause.origin)))
+                    continue;
+                // A bound is the user's own limit, so it is enforced whatever the cause.
+                cause.allowed = !found.bound;
+                if (std::ranges::count(covered_[i].failures, &found) == 0) {
+                    covered_[i].failures.push_back(&found);
+                    covered_[i].count += found.count;
+                }
+            }
+        }
+        return causes;
+    }
+
+    // A violation with several causes counts in full for each of them.
+    void check_counts(RunResult& result) const
+    {
+        for (std::size_t i = 0; i < entries_.size(); ++i) {
+            Allow const& entry = entries_[i];
+            std::uint64_t const count = covered_[i].count;
+            result.expectations.push_back(
+                {ExpectationResult::Kind::allow, entry.cause,
+                 !entry.max || count <= static_cast<std::uint64_t>(*entry.max),
+                 fmt::format("{} found; allowed because {}", count, entry.because)});
+        }
+    }
+
+private:
+    struct Covered {
+        std::vector<Attribution const*> failures;
+        std::uint64_t count{0};
+    };
+
+    std::vector<Allow> const& entries_;
+    std::vector<Covered> covered_;
+};
 
 // Makes the violation describe an occurrence that the first cause explains.
 void show_example(check::Violation example, check::Violation& violation)
@@ -64,51 +105,92 @@ void show_example(check::Violation example, check::Violation& violation)
     violation = std::move(example);
 }
 
+// The failures with evidence of their own. Other failures can follow from them.
+struct DirectCauses {
+    Scenario const& scenario;
+    AllowedCauses allowed;
+    std::vector<Attribution> failures;
+};
+
 // Returns nothing if no known cause explains the failure in some partition or group.
 std::optional<Attribution>
-attribute_final_state(std::string const& state,
+attribute_consequence(std::string const& name, std::string const& owner,
                       std::vector<ExpectationResult::Shortfall> const& places,
-                      RunResult const& result, std::vector<Attribution> const& attributions)
+                      RunResult const& result, DirectCauses& direct)
 {
-    Attribution found{state, {}, {}};
+    Attribution found{.invariant = name, .owner = owner};
     std::vector<Cause> causes;
     for (ExpectationResult::Shortfall const& place : places) {
         std::size_t const before = causes.size();
-        for (Attribution const& source : attributions) {
+        for (Attribution const& source : direct.failures) {
             bool const applies = source.violation
                                      ? blocks_state(result.violations[*source.violation],
-                                                    source.partition, state, place)
-                                     : source.invariant == state &&
+                                                    source.partition, name, place)
+                                     : source.invariant == name && source.owner == owner &&
                                            (source.group.empty() || source.group == place.group);
             if (!applies)
                 continue;
             found.partly_unexplained = found.partly_unexplained || source.partly_unexplained;
-            for (Cause const& cause : source.causes())
-                causes.emplace_back(cause).evidence =
-                    source.violation ? "it follows from " + source.invariant : cause.evidence;
+            if (source.violation)
+                for (Cause const& cause : source.causes())
+                    causes.emplace_back(cause).evidence = "it follows from " + source.invariant;
+            else
+                std::ranges::copy(
+                    direct.allowed.judge(source, failure_subject(place, direct.scenario)),
+                    std::back_inserter(causes));
         }
         if (causes.size() == before)
             return std::nullopt;
     }
     if (causes.empty())
         return std::nullopt;
-    set_causes(found, std::move(causes));
+    found.set_causes(std::move(causes));
     return found;
 }
 
-// A violation with several causes counts in full for each of them.
-ExpectationResult check_allowed_count(Allow const& entry,
-                                      std::vector<Attribution> const& attributions)
+// The partitions that the subject writes and that end without a leader. Empty if a send failed for
+// any reason other than a timeout.
+std::vector<ExpectationResult::Shortfall>
+offline_outputs(NamedSubject const& subject, RunResult const& result, Scenario const& scenario)
 {
-    std::uint64_t count = 0;
-    for (Attribution const& found : attributions)
-        if (std::ranges::any_of(found.causes(), [&](Cause const& cause) {
-                return entry_covers(entry, found, cause);
-            }))
-            count += found.count;
-    return {ExpectationResult::Kind::allow, entry.cause,
-            !entry.max || count <= static_cast<std::uint64_t>(*entry.max),
-            fmt::format("{} found; allowed because {}", count, entry.because)};
+    std::vector<ExpectationResult::Shortfall> places;
+    for (Workload const& workload : scenario.workloads) {
+        if (!belongs_to_subject(workload, subject))
+            continue;
+        for (ClientErrorResult const& error : result.client_errors)
+            if (error.workload == workload.name && error.call == "send" &&
+                error.error != to_string(Error::request_timed_out))
+                return {};
+        for (PartitionResult const& partition : result.partitions)
+            if (partition.controller.leader == no_broker &&
+                std::ranges::count(declared_outputs(workload),
+                                   topic_of_partition_name(partition.name)) != 0)
+                places.push_back({partition.name, {}});
+    }
+    return places;
+}
+
+// Gives failed work the cause of an offline partition. That cause may have no fix to rerun with.
+void attribute_failed_work(RunResult const& result, DirectCauses& direct)
+{
+    for (std::size_t i = 0; i < result.violations.size(); ++i) {
+        check::Violation const& violation = result.violations[i];
+        if (!has_trait(violation.name, Law::failed_work) ||
+            std::ranges::any_of(direct.failures,
+                                [&](Attribution const& known) { return known.violation == i; }))
+            continue;
+        NamedSubject const subject = failure_subject(violation, {}, result, direct.scenario);
+        auto found = attribute_consequence(violation.name, violation.subject.workload,
+                                           offline_outputs(subject, result, direct.scenario),
+                                           result, direct);
+        if (!found)
+            continue;
+        found->violation = i;
+        found->group = violation.subject.group;
+        found->count = violation.count;
+        found->subject = subject;
+        direct.failures.push_back(std::move(*found));
+    }
 }
 
 // Drops the attributions of violations that the replay did not repeat exactly.
@@ -122,6 +204,7 @@ std::vector<Attribution> match_violations(std::vector<Attribution> replayed,
         auto const same = std::ranges::find_if(replayed, [&](Attribution const& candidate) {
             return candidate.invariant == violation.name && candidate.partition == partitions[i] &&
                    candidate.group == violation.subject.group &&
+                   candidate.owner == violation.subject.workload &&
                    candidate.count == violation.count && candidate.time == violation.time;
         });
         if (same == replayed.end())
@@ -129,25 +212,20 @@ std::vector<Attribution> match_violations(std::vector<Attribution> replayed,
         matched.emplace_back(std::move(*same)).violation = i;
         replayed.erase(same);
     }
-    for (std::string const& name : unreached_states(result))
-        std::ranges::copy_if(
-            replayed, std::back_inserter(matched),
-            [&](Attribution const& candidate) { return candidate.invariant == name; });
+    std::vector<std::string> const unreached = unreached_states(result);
+    std::ranges::copy_if(replayed, std::back_inserter(matched), [&](Attribution const& candidate) {
+        return std::ranges::count(unreached, candidate.invariant) != 0;
+    });
     return matched;
 }
 
-// Replaces the attributions for single groups with one for each explained final state.
-void accept_final_states(std::vector<Attribution>& attributions, RunResult& result)
+// Adds one attribution for each explained final state and notice.
+void accept_final_states(DirectCauses& direct, std::vector<Attribution>& attributions,
+                         RunResult& result)
 {
-    std::vector<Attribution> const sources = attributions;
-    std::erase_if(attributions, [](Attribution const& candidate) { return !candidate.violation; });
     std::set<std::pair<std::string, std::string>> accepted_places;
     for (ExpectationResult& state : result.expectations) {
-        // A bound is the user's own limit, so it is enforced whatever the cause.
-        if (auto const bound = std::ranges::find(sources, state.name, &Attribution::invariant);
-            state.bound && bound != sources.end())
-            attributions.push_back(*bound);
-        auto const found = attribute_final_state(state.name, state.shortfalls, result, sources);
+        auto const found = attribute_consequence(state.name, {}, state.shortfalls, result, direct);
         if (state.held || !found)
             continue;
         attributions.push_back(*found);
@@ -161,14 +239,15 @@ void accept_final_states(std::vector<Attribution>& attributions, RunResult& resu
     }
     for (Notice& notice : result.notices) {
         auto const is_accepted = [&](ExpectationResult::Shortfall const& place) {
-            auto const found = attribute_final_state(notice.name, {place}, result, sources);
+            auto const found =
+                attribute_consequence(notice.name, notice.about, {place}, result, direct);
             return found ? found->accepted
                          : accepted_places.contains({place.partition, place.group});
         };
         if (!notice.shortfalls.empty() && std::ranges::all_of(notice.shortfalls, is_accepted))
             notice.expected = true;
-        if (auto const found =
-                attribute_final_state(notice.name, notice.shortfalls, result, sources)) {
+        if (auto const found = attribute_consequence(notice.name, notice.about, notice.shortfalls,
+                                                     result, direct)) {
             notice.what +=
                 fmt::format("; cause: {} ({})", found->cause.name, category_name(found->cause));
             attributions.push_back(*found);
@@ -196,29 +275,25 @@ std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
     std::vector<std::string> invariants(result.violations.size());
     std::ranges::transform(result.violations, invariants.begin(), &check::Violation::name);
     std::ranges::copy(unreached_states(result), std::back_inserter(invariants));
-    std::vector<Attribution> attributions =
-        match_violations(attribute_violations(run, invariants, interrupted), partitions, result);
-    std::vector<Allow> const& entries = run.scenario->expect.allow_causes;
-    for (Attribution& found : attributions) {
-        std::vector<Cause> causes = found.causes();
-        bool const is_bound =
-            std::ranges::any_of(result.expectations, [&](ExpectationResult const& expectation) {
-                return expectation.bound && expectation.name == found.invariant;
-            });
-        for (Cause& cause : causes)
-            cause.allowed = !is_bound && std::ranges::any_of(entries, [&](Allow const& entry) {
-                return entry_covers(entry, found, cause);
-            });
-        set_causes(found, std::move(causes));
+    DirectCauses direct{
+        *run.scenario, AllowedCauses(*run.scenario),
+        match_violations(attribute_violations(run, invariants, interrupted), partitions, result)};
+    attribute_failed_work(result, direct);
+    std::vector<Attribution> attributions;
+    for (Attribution& found : direct.failures) {
+        if (!found.violation && !found.bound)
+            continue;
+        found.set_causes(direct.allowed.judge(found, found.subject));
+        attributions.push_back(found);
         if (found.accepted && found.violation)
             result.expected[*found.violation] = true;
-        if (found.violation && !found.other_causes.empty())
+        if (found.violation && !found.other_causes.empty() &&
+            found.cause.example->name == found.invariant)
             show_example(*found.cause.example, result.violations[*found.violation]);
     }
-    for (Allow const& entry : entries)
-        result.expectations.push_back(check_allowed_count(entry, attributions));
-    accept_final_states(attributions, result);
-    if (!entries.empty())
+    accept_final_states(direct, attributions, result);
+    direct.allowed.check_counts(result);
+    if (!run.scenario->expect.allow_causes.empty())
         decide_verdict(result);
     return attributions;
 }

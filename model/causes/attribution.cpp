@@ -23,13 +23,21 @@ bool needs_newer_feature(Cause const& cause, KafkaVersion version)
            supported_feature_level(version, cause.settings).value_or(0) == 0;
 }
 
+std::vector<Change> fixes_of(std::vector<Suspect> const& suspects)
+{
+    std::vector<Change> fixes(suspects.size());
+    std::ranges::transform(suspects, fixes.begin(), &Suspect::fix);
+    return fixes;
+}
+
 class Attributor {
 public:
     Attributor(FailedRun const& run, std::function<bool()> const& interrupted)
         : run_(run),
           interrupted_(interrupted),
           suspects_(suspects_of(*run.scenario)),
-          replay_(run.detection ? *run.detection : detect_incidents(run, interrupted))
+          replay_(run.detection ? *run.detection : detect_incidents(run, interrupted)),
+          experiment_(*run.scenario, fixes_of(suspects_), std::bind_front(&Attributor::rerun, this))
     {
     }
 
@@ -57,7 +65,7 @@ public:
 
 private:
     using Causes = std::vector<Cause>;
-    using Fixes = std::vector<std::size_t>;  // Indexes of suspects.
+    enum Variation { without_incidents, with_incidents };
     using Filter = std::function<bool(Suspect const&)>;
 
     bool is_injected(Cause const& cause) const
@@ -67,87 +75,108 @@ private:
         });
     }
 
-    Detection const& rerun(Fixes const& fixes, bool with_incidents)
+    Detection rerun(Scenario fixed, int variation) const
     {
-        auto const [known, is_new] = reruns_.try_emplace({fixes, with_incidents});
-        if (is_new) {
-            auto fixed = std::make_shared<Scenario>(*run_.scenario);
-            for (std::size_t const index : fixes)
-                suspects_[index].fix(*fixed);
-            known->second = (with_incidents ? detect_incidents : detect_violations)(
-                {std::move(fixed), run_.seed, run_.until}, interrupted_);
-        }
-        return known->second;
+        return (variation == with_incidents ? detect_incidents : detect_violations)(
+            {std::make_shared<Scenario>(std::move(fixed)), run_.seed, run_.until}, interrupted_);
+    }
+
+    NamedSubject origin_of(Incident const& incident) const
+    {
+        bool const has_topic = incident.partition && incident.partition->topic != metadata_topic;
+        return {has_topic ? replay_.names.topic(incident.partition->topic) : incident.lossy_topic,
+                incident.group};
+    }
+
+    // A protection must prevent the loss itself. Otherwise it only changes the symptoms.
+    bool is_relevant(std::size_t suspect, ExplainedCases const& part)
+    {
+        std::string_view const danger = suspects_[suspect].protects_from;
+        if (danger.empty())
+            return true;
+        return part.has_pattern() && part.incident->cause->name == danger &&
+               (run_.scenario->external ||
+                std::ranges::count(
+                    experiment_.outcome({suspect}, with_incidents).evidence.incidents,
+                    origin_of(*part.incident).topic, &Incident::lossy_topic) == 0);
     }
 
     // Whether a rerun with the fixes removes the violation. With `only_unexplained`, the cases that
     // an incident with a known cause explains may remain.
-    bool cures(LocatedViolation const& found, Fixes const& fixes, bool only_unexplained)
+    bool cures(LocatedViolation const& found, ChangeSet const& fixes, bool only_unexplained)
     {
-        Detection const& fixed = rerun(fixes, only_unexplained);
+        Detection const& fixed =
+            experiment_.outcome(fixes, only_unexplained ? with_incidents : without_incidents);
         auto const remains = [&](std::string_view invariant) {
             LocatedViolation const* const left = fixed.find(invariant, found);
             return left != nullptr &&
                    !(only_unexplained &&
                      std::ranges::all_of(fixed.explain(*left), &ExplainedCases::has_pattern));
         };
-        // Timing decides which of these two a missing record violates.
+        // Timing decides which invariant a missing record violates.
         if (has_trait(found.violation.name, Law::missing_record))
-            for (char const* const loss : {"lost-write", "unseen"})
-                if (replay_.find(loss, found) == nullptr && remains(loss))
+            for (Law const& loss : laws)
+                if ((loss.traits & Law::missing_record) != 0 &&
+                    replay_.find(loss.name, found) == nullptr && remains(loss.name))
                     return false;
         return !fixed.cut_short && !remains(found.violation.name);
     }
 
-    LocatedHit const* hit_of(Suspect const& suspect, ExplainedCases const& part) const
+    LocatedHit const* hit_of(Suspect const& suspect, LocatedViolation const& found,
+                             ExplainedCases const& part) const
     {
-        for (check::Violation const* one : part.cases)
-            if (LocatedHit const* const hit = replay_.evidence.hits.find(suspect.cause.name, *one))
+        HitLog const& hits = replay_.evidence.hits;
+        check::Violation located{.name = found.violation.name,
+                                 .time = found.violation.time,
+                                 .subject = {found.subject.group}};
+        for (TopicPartition const partition : found.used) {
+            located.partition = partition;
+            if (LocatedHit const* const hit = hits.find(suspect.cause.name, located))
                 return hit;
+        }
+        if (found.used.empty())
+            for (check::Violation const* one : part.cases)
+                if (LocatedHit const* const hit = hits.find(suspect.cause.name, *one))
+                    return hit;
         return nullptr;
     }
 
     // The causes that the user can avoid come first, and then the bug that acted last.
-    Fixes candidates_for(ExplainedCases const& part, Filter const& filter) const
+    ChangeSet candidates_for(LocatedViolation const& found, ExplainedCases const& part,
+                             Filter const& filter)
     {
         std::multimap<sim::Instant, std::size_t, std::greater<>> by_time;
         for (std::size_t i = 0; i < suspects_.size(); ++i) {
             Suspect const& suspect = suspects_[i];
-            if (!filter(suspect))
+            if (!filter(suspect) || !is_relevant(i, part))
                 continue;
-            if (LocatedHit const* const hit = hit_of(suspect, part);
+            if (LocatedHit const* const hit = hit_of(suspect, found, part);
                 (hit != nullptr || !suspect.needs_hit) && suspect.can_cause(part.example->name))
                 by_time.emplace(suspect.needs_hit && suspect.cause.workaround.empty()
                                     ? hit->time
                                     : sim::Instant::never(),
                                 i);
         }
-        Fixes candidates;
+        ChangeSet candidates;
         for (auto const& candidate : by_time)
             candidates.push_back(candidate.second);
         return candidates;
     }
 
     // The fewest fixes that cure the cases; several bugs can break one invariant in one run.
-    Fixes smallest_cure(LocatedViolation const& found, Fixes fixes, bool only_unexplained)
+    ChangeSet smallest_cure(LocatedViolation const& found, ChangeSet const& fixes,
+                            bool only_unexplained)
     {
         // An injected bug can depend on another one, and either fix then cures it.
-        Fixes necessary;
+        ChangeSet necessary;
         for (std::size_t const index : fixes)
             if ((necessary.empty() || suspects_[index].cause.injected) &&
                 cures(found, {index}, only_unexplained))
                 necessary.push_back(index);
         if (!necessary.empty())
             return necessary;
-        if (fixes.empty() || !cures(found, fixes, only_unexplained))
-            return {};
-        for (std::size_t const index : Fixes{fixes}) {
-            Fixes fewer = fixes;
-            std::erase(fewer, index);
-            if (cures(found, fewer, only_unexplained))
-                fixes = fewer;
-        }
-        return fixes;
+        return Experiment<Detection>::smallest_cure(
+            fixes, [&](ChangeSet const& fewer) { return cures(found, fewer, only_unexplained); });
     }
 
     Causes by_rerun(LocatedViolation const& found, ExplainedCases const& part, Filter const& filter)
@@ -155,18 +184,18 @@ private:
         // Recorded clients cannot react to a fix, so a rerun would prove nothing.
         if (run_.scenario->external)
             return {};
-        Fixes const candidates = candidates_for(part, filter);
-        Fixes fixes = smallest_cure(found, candidates, false);
+        ChangeSet const candidates = candidates_for(found, part, filter);
+        ChangeSet fixes = smallest_cure(found, candidates, false);
         std::string rerun_text =
             fmt::format("{} disappears when the same seed runs with",
                         fixes.empty() ? "this part of the violation" : "the violation");
         if (fixes.empty() && !part.has_pattern())
             fixes = smallest_cure(found, candidates, true);
         for (std::size_t const index : fixes)
-            rerun_text += " " + suspects_[index].fix_text;
+            rerun_text += " " + suspects_[index].fix.key;
         Causes causes;
         for (std::size_t const index : fixes) {
-            LocatedHit const* const hit = hit_of(suspects_[index], part);
+            LocatedHit const* const hit = hit_of(suspects_[index], found, part);
             causes.emplace_back(suspects_[index].cause).evidence =
                 hit == nullptr ? rerun_text
                                : fmt::format("the bug occurred in {} at {}, and {}", hit->process,
@@ -185,12 +214,13 @@ private:
                                   : causes;
         Cause pattern = *part.incident->cause;
         pattern.evidence = part.incident->reason ? part.example->what : part.incident->evidence;
+        pattern.origin = origin_of(*part.incident);
         auto const leaves_pattern = [&](Suspect const& suspect) {
-            return suspect.cause.injected ||
+            return suspect.cause.injected || !suspect.protects_from.empty() ||
                    lists_name(part.incident->suspects, suspect.cause.name);
         };
         if (run_.scenario->external)
-            for (std::size_t const index : candidates_for(part, leaves_pattern))
+            for (std::size_t const index : candidates_for(found, part, leaves_pattern))
                 pattern.evidence += "; a recording cannot rule out " + suspects_[index].cause.name;
         // The only evidence for an injected bug is a rerun. That does not rule out the setting that
         // the incident names, so both are reported.
@@ -219,7 +249,11 @@ private:
                 return std::nullopt;
             partly_unexplained = partly_unexplained || causes.empty();
             for (Cause& cause : causes)
-                if (std::ranges::count(all, cause.name, &Cause::name) == 0) {
+                if (std::ranges::none_of(all, [&](Cause const& known) {
+                        return known.name == cause.name && known.origin == cause.origin &&
+                               known.special_case_of == cause.special_case_of;
+                    })) {
+                    cause.limit_entry_to(found.subject);
                     cause.injected = is_injected(cause);
                     if (needs_newer_feature(cause, run_.scenario->run.kafka))
                         cause.workaround.clear();
@@ -234,14 +268,17 @@ private:
                            .group = found.violation.subject.group,
                            .count = found.violation.count,
                            .time = found.violation.time,
-                           .partly_unexplained = partly_unexplained};
+                           .partly_unexplained = partly_unexplained,
+                           .owner = found.violation.subject.workload,
+                           .bound = found.bound,
+                           .subject = found.subject};
     }
 
     FailedRun const& run_;
     std::function<bool()> const& interrupted_;
     std::vector<Suspect> suspects_;
     Detection replay_;
-    std::map<std::pair<Fixes, bool>, Detection> reruns_;
+    Experiment<Detection> experiment_;  // Change i is the fix of suspect i.
 };
 
 }  // namespace

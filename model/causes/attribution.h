@@ -34,7 +34,8 @@ bool is_repeatable(Scenario const& scenario);
 
 // Finds the causes of the failed checks that `invariants` names. These can include `expect.final`
 // checks, which can fail because of an incident in a consumer group. Costs one replay unless
-// `run.detection` is set, and one rerun for each fix that is tried.
+// `run.detection` is set, and one rerun for each fix that is tried. A cause is listed once for
+// each of its origins, until Attribution::set_causes() merges them.
 std::vector<Attribution> attribute_violations(FailedRun const& run,
                                               std::vector<std::string> const& invariants,
                                               std::function<bool()> const& interrupted);

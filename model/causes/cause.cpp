@@ -1,5 +1,7 @@
 #include "model/causes/cause.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "model/base/switches/table.h"
@@ -53,6 +55,36 @@ Cause switch_cause(Switch const& rule, std::size_t value)
     while (cause.fixed_in.empty() && ++value < rule.values.size())
         cause.fixed_in = release_with(rule.values[value]);
     return cause;
+}
+
+void Cause::limit_entry_to(NamedSubject const& failure)
+{
+    std::string topic = origin.topic.empty() ? failure.topic : origin.topic;
+    std::string const& group = origin.group.empty() ? failure.group : origin.group;
+    // A scenario cannot name the other internal topics without declaring them.
+    if (topic == "__share_group_state" || topic == "__remote_log_metadata")
+        topic.clear();
+    CauseRow const* const row = find_cause_row(name);
+    if (reverted_for)
+        allow_for = {topic, failure.workload.empty() ? group : "", failure.workload};
+    else if (row == nullptr || row->scope == CauseScope::cluster)
+        allow_for = {};
+    else if (!group.empty() && (row->scope == CauseScope::group || topic.empty()))
+        allow_for = {.group = group};
+    else
+        allow_for = {.topic = topic, .workload = topic.empty() ? failure.workload : ""};
+}
+
+void Attribution::set_causes(std::vector<Cause> all)
+{
+    std::stable_partition(all.begin(), all.end(), [](Cause const& each) { return !each.allowed; });
+    cause = all.front();
+    other_causes.clear();
+    for (Cause const& each : all)
+        if (each.name != cause.name &&
+            std::ranges::count(other_causes, each.name, &Cause::name) == 0)
+            other_causes.push_back(each);
+    accepted = cause.allowed && !partly_unexplained;
 }
 
 Cause named_cause(std::string_view name)

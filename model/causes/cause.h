@@ -10,6 +10,7 @@
 
 #include "model/base/catalog/causes/cause_table.h"
 #include "model/check/history.h"
+#include "model/scenario/named_subject.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {
@@ -38,6 +39,14 @@ struct Cause {
     // but can name the violation or notice given here. The string is empty for a metric bound or an
     // `expect.final` check.
     std::optional<std::string> reverted_for{};
+    std::string pointer{};  // Of a reverted setting, in the scenario file.
+    // Where it acted, if that is known. A loss in one topic can cause a failure in another.
+    NamedSubject origin{};
+    NamedSubject allow_for{};       // The names in the suggested entry of `expect.allow`.
+    std::string special_case_of{};  // An entry for that cause accepts this one too.
+
+    // Sets `allow_for`, for a failure of this subject.
+    void limit_entry_to(NamedSubject const& failure);
 };
 
 Cause named_cause(std::string_view name);
@@ -51,8 +60,8 @@ inline std::string_view category_name(Cause const& cause)
     return cause.kind == Cause::Kind::setting ? "setting" : "design";
 }
 
-// Links a failure to its causes. A run has at most one violation for each invariant and partition,
-// which can have several causes.
+// Links a failure to its causes. A run has at most one violation for each invariant, partition and
+// owner, which can have several causes.
 struct Attribution {
     std::string invariant;  // Or the name of an `expect.final` check, metric bound or notice.
     std::string partition;  // "orders-0"; empty: the violation concerns no topic.
@@ -67,7 +76,12 @@ struct Attribution {
     std::optional<std::size_t> violation{};  // An index into RunResult::violations.
     bool partly_unexplained{false};          // Some occurrences have no known cause.
     bool accepted{false};                    // `expect.allow` accepts all of its causes.
+    std::string owner{};                     // The violation's workload, or Notice::about.
+    std::optional<std::size_t> bound{};      // An index into Expect::metrics.
+    NamedSubject subject{};
 
+    // Keeps one cause of each name. One that fails the run comes first.
+    void set_causes(std::vector<Cause> all);
     std::vector<Cause> causes() const
     {
         std::vector<Cause> all{cause};

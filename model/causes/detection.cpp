@@ -19,6 +19,7 @@
 #include "model/causes/stale_coordinator.h"
 #include "model/causes/tiered/tier_detector.h"
 #include "model/cluster/cluster.h"
+#include "model/cluster/outcome/failure_subjects.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka::explain {
@@ -40,9 +41,9 @@ void see_election(check::Fact const& fact, std::string& last_candidacy, Evidence
                                       .until = fact.time});
 }
 
-void add_unreached(std::string const& name, std::string const& case_name,
-                   std::vector<ExpectationResult::Shortfall> places, RunResult const& result,
-                   Detection& detection)
+LocatedViolation& add_unreached(std::string const& name, std::string const& case_name,
+                                std::vector<ExpectationResult::Shortfall> places,
+                                RunResult const& result, Detection& detection)
 {
     LocatedViolation& unreached = detection.violations.emplace_back();
     unreached.violation.name = name;
@@ -57,6 +58,22 @@ void add_unreached(std::string const& name, std::string const& case_name,
             known != result.partitions.end())
             one.partition = known->controller.partition;
     }
+    return unreached;
+}
+
+std::vector<TopicPartition> partitions_used_by(NamedSubject const& subject, RunResult const& result,
+                                               Scenario const& scenario)
+{
+    std::set<std::string> topics;
+    for (Workload const& workload : scenario.workloads)
+        if (belongs_to_subject(workload, subject))
+            for (auto const declared : {declared_inputs(workload), declared_outputs(workload)})
+                topics.insert(declared.begin(), declared.end());
+    std::vector<TopicPartition> used;
+    for (PartitionResult const& partition : result.partitions)
+        if (topics.contains(topic_of_partition_name(partition.name)))
+            used.push_back(partition.controller.partition);
+    return used;
 }
 
 bool is_unreached(ExpectationResult const& state)
@@ -85,10 +102,12 @@ Detection violations_in(RunResult const& result, Cluster& cluster)
             add_unreached(state.name,
                           state.bound ? cluster.scenario().expect.metrics[*state.bound].metric
                                       : state.name,
-                          state.shortfalls, result, detection);
+                          state.shortfalls, result, detection)
+                .bound = state.bound;
     for (Notice const& notice : result.notices)
         if (!notice.expected && !notice.shortfalls.empty())
-            add_unreached(notice.name, notice.name, notice.shortfalls, result, detection);
+            add_unreached(notice.name, notice.name, notice.shortfalls, result, detection)
+                .violation.subject.workload = notice.about;
     return detection;
 }
 
@@ -161,7 +180,7 @@ LocatedViolation const* Detection::find(std::string_view invariant,
 {
     for (LocatedViolation const& each : violations)
         if (each.violation.name == invariant && each.partition == like.partition &&
-            each.violation.subject.has_owner_of(like.violation.subject))
+            each.bound == like.bound && each.violation.subject.has_owner_of(like.violation.subject))
             return &each;
     return nullptr;
 }
@@ -317,6 +336,13 @@ Detection IncidentWatch::finish(RunResult const& result)
         all.evidence.incidents.begin(), all.evidence.incidents.end(),
         [](Incident const& incident) { return incident.partition || incident.reason; });
     detection.evidence = std::move(all.evidence);
+    detection.names = cluster_.names();
+    for (LocatedViolation& found : detection.violations) {
+        found.subject = failure_subject(found.violation, topic_of_partition_name(found.partition),
+                                        result, cluster_.scenario());
+        if (has_trait(found.violation.name, Law::failed_work))
+            found.used = partitions_used_by(found.subject, result, cluster_.scenario());
+    }
     return detection;
 }
 

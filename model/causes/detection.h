@@ -23,6 +23,9 @@ struct LocatedViolation {
     std::string partition;  // Topic ids can differ in a rerun; names cannot.
     // The single occurrences. The cases of a bound are named after its metric.
     std::vector<check::Violation> cases;
+    NamedSubject subject{};
+    std::optional<std::size_t> bound{};  // An index into Expect::metrics.
+    std::vector<TopicPartition> used{};  // For failed work: the partitions of its workload.
 };
 
 // The cases that one incident explains, or without an incident, that none explains.
@@ -39,8 +42,9 @@ struct Detection {
     std::vector<LocatedViolation> violations;
     bool cut_short{false};  // A missing violation then proves nothing.
     Evidence evidence{};
+    Names names{};
 
-    // The violation of that invariant with the partition, group and workload of `like`.
+    // The violation of that invariant with the partition, owner and bound of `like`.
     LocatedViolation const* find(std::string_view invariant, LocatedViolation const& like) const;
     // Groups the cases of `found` by the incidents that explain them. The groups are in the order
     // of their first cases, and the closest incident first.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <deque>
 #include <functional>
 #include <map>
 #include <numeric>
@@ -63,6 +64,44 @@ public:
         return known != outcomes_.end()
                    ? known->second
                    : outcomes_.emplace(key, run_(changed(applied), variation)).first->second;
+    }
+
+    // Null if that combination has not run.
+    Outcome const* known_outcome(ChangeSet const& applied, int variation = 0) const
+    {
+        auto const known = outcomes_.find({applied, variation});
+        return known != outcomes_.end() ? &known->second : nullptr;
+    }
+
+    // Saves the run of a combination whose outcome the caller already has.
+    void add_outcome(ChangeSet const& applied, int variation, Outcome known)
+    {
+        outcomes_.try_emplace({applied, variation}, std::move(known));
+    }
+
+    // Bisects `all` for the changes that are a cure alone. One change can undo the effect of
+    // another, so a part that does not help is split too, while nothing has been found and
+    // `insists` returns true.
+    static ChangeSet single_cures(ChangeSet const& all, Test const& helps, Test const& cures,
+                                  std::function<bool()> const& insists)
+    {
+        ChangeSet found;
+        std::deque<ChangeSet> promising{all};
+        std::deque<ChangeSet> others;
+        while (!promising.empty() || (found.empty() && !others.empty() && insists())) {
+            std::deque<ChangeSet>& queue = promising.empty() ? others : promising;
+            ChangeSet const part = std::move(queue.front());
+            queue.pop_front();
+            if (part.size() == 1 && cures(part))
+                found.push_back(part.front());
+            if (part.size() < 2)
+                continue;
+            auto const middle = part.begin() + std::ssize(part) / 2;
+            for (ChangeSet const& half :
+                 {ChangeSet(part.begin(), middle), ChangeSet(middle, part.end())})
+                (helps(half) ? promising : others).push_back(half);
+        }
+        return found;
     }
 
     // Removes each change that the cure does not need, and prefers to keep those at the end. Empty

@@ -15,6 +15,7 @@
 #include "model/causes/cause.h"
 #include "model/causes/coordinator_scope.h"
 #include "model/causes/hit_log.h"
+#include "model/causes/unseen_restarts.h"
 #include "model/check/history.h"
 #include "model/scenario/scenario.h"
 
@@ -75,6 +76,7 @@ private:
         Offset from;
         Offset to;
         std::size_t incident{0};
+        UnseenRestarts::Restart restart{};
     };
     struct Replica {
         Offset end{0};
@@ -133,6 +135,7 @@ private:
     bool explain_replaced_disk(check::ClusterEnd const& end, check::PartitionEnd const& last);
     void find_gap(LogRecovered const& recovery);
     void explain_unaware_leader(check::ClusterEnd const& end, check::PartitionEnd const& last);
+    void name_unseen_restarts(check::ClusterEnd const& end);
     void on_refusal(BatchRefused const& refusal);
     void on_log_end(TopicPartition id, BrokerId broker, Offset end);
     void on_tail_dropped(TopicPartition id, BrokerId broker, Offset from);
@@ -153,6 +156,8 @@ private:
     std::map<TopicPartition, Partition> partitions_;
     std::map<BrokerId, sim::Instant> registered_at_;
     std::map<std::string, std::string> min_isr_;  // Dynamic values, by resource.
+    UnseenRestarts restarts_;
+    std::map<std::size_t, UnseenRestarts::Restart> restart_of_incident_;
 };
 
 // Detects groups that cannot rebalance after a topic was deleted.

@@ -147,8 +147,23 @@ void LogIncidents::explain_unaware_leader(check::ClusterEnd const& end,
                  describe(id, last.leader, *loss) + ", and is its leader at the end of the run");
 }
 
+void LogIncidents::name_unseen_restarts(check::ClusterEnd const& end)
+{
+    for (auto const& [index, restart] : restart_of_incident_) {
+        Incident& incident = evidence_.incidents[index];
+        std::string const general = incident.cause ? incident.cause->name : "";
+        if ((general != "data-lost-on-disk" && general != "same-epoch-again") ||
+            !restarts_.was_unseen(restart, end))
+            continue;
+        incident.cause = named_cause("restart-during-controller-failover");
+        incident.cause->special_case_of = general;
+        incident.evidence += "; no controller saw it fail";
+    }
+}
+
 void LogIncidents::finish(check::ClusterEnd const& end)
 {
+    name_unseen_restarts(end);
     for (check::PartitionEnd const& last : end.partitions) {
         TopicPartition const id = last.partition;
         Partition const& partition = partitions_[id];

@@ -24,6 +24,8 @@ constexpr std::string_view bugs_after_disk_loss =
 void LogIncidents::see(check::Fact const& fact)
 {
     now_ = fact.time;
+    if (scenario_.cluster.zookeeper)
+        restarts_.see(fact);
     auto const allow_gaps = [&](auto const& event, Offset below) {
         Offset& from = partitions_[event.partition].replicas[event.broker].contiguous_from;
         from = std::max(from, below);
@@ -195,6 +197,7 @@ void LogIncidents::on_leader(BecameLeader const& leader)
     if (leader.leader_epoch < partition.epoch)
         return;
     Replica const& replica = partition.replicas[leader.broker];
+    std::size_t const first_incident = evidence_.incidents.size();
     if (replica.loss && leader.leader_epoch == partition.epoch)
         evidence_.incidents.push_back(
             {.cause = named_cause("same-epoch-again"),
@@ -216,6 +219,8 @@ void LogIncidents::on_leader(BecameLeader const& leader)
         divergence.invariants = broken_by_log_loss;
         evidence_.incidents.push_back(std::move(divergence));
     }
+    for (std::size_t i = first_incident; replica.loss && i < evidence_.incidents.size(); ++i)
+        restart_of_incident_[i] = replica.loss->restart;
     if (partition.leader != no_broker)
         on_tail_dropped(id, partition.leader, leader.log_end);
     partition.committed = std::min(partition.committed, leader.log_end);
@@ -290,8 +295,13 @@ void LogIncidents::on_log_end(TopicPartition id, BrokerId broker, Offset end)
         on_tail_dropped(id, broker, end);
         if (replica.loss)
             evidence_.incidents[replica.loss->incident].until = now_;
+        UnseenRestarts::Restart restart{broker, restarts_.current_process(broker)};
+        for (BrokerId const peer : partitions_[id].state.isr)
+            if (peer != broker && !partitions_[id].replicas[peer].loss)
+                restart.peers.push_back(peer);
+        restart_of_incident_[evidence_.incidents.size()] = restart;
         replica.loss = DiskLoss{now_, end, replica.loss ? replica.loss->to : replica.end,
-                                evidence_.incidents.size()};
+                                evidence_.incidents.size(), restart};
         evidence_.incidents.push_back(
             {.cause = unsafe_setting(id).value_or(named_cause("data-lost-on-disk")),
              .evidence = describe(id, broker, *replica.loss),

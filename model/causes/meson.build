@@ -17,9 +17,11 @@ sources += files(
   'server_state_incidents.cpp',
   'setting_incidents.cpp',
   'setting_search.cpp',
+  'setting_trials.cpp',
   'stale_coordinator.cpp',
   'suspects.cpp',
   'transaction_contents.cpp',
+  'unseen_restarts.cpp',
   'user_settings.cpp',
 )
 subdir('share')

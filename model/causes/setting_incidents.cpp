@@ -104,7 +104,7 @@ void SettingIncidents::on_fatal_error(sim::Instant time, ClientError const& erro
          .evidence = fmt::format("{} failed with {} at {}", names_.client(error.client), error.name,
                                  to_string(time)),
          .time = time,
-         .invariants = std::string{broken_by_dead_member},
+         .invariants = fmt::format("{} nothing-received not-recovered", broken_by_dead_member),
          .group = group_of_client_[error.client]});
 }
 

@@ -1,284 +1,209 @@
 #include "model/causes/setting_search.h"
 
 #include <algorithm>
-#include <deque>
-#include <list>
 #include <map>
 #include <set>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "model/base/catalog/laws.h"
+#include "model/causes/setting_trials.h"
 #include "model/causes/user_settings.h"
-#include "model/cluster/cluster.h"
+#include "model/cluster/outcome/failure_subjects.h"
 
 namespace odradek::kafka::explain {
 
 namespace {
 
-constexpr std::size_t max_setting_reruns = 64;
-constexpr std::uint64_t max_setting_events = 20'000'000;
-// A variation is a seed and timing for a rerun. Variation 0 is the failed run, and the next ones
-// use the lowest other seeds. The last ones use the failed seed and start the clients later, for a
-// failure that needs that seed's random faults.
-constexpr int other_seeds = 4;
-constexpr int other_timings = 4;
+constexpr std::size_t max_reruns_for_values = 64;
+constexpr std::size_t max_reruns_for_places = 32;
 
-// The violations, expectations and notices that keep a run from passing, without causes.
-std::vector<Attribution> failures_in(RunResult const& result)
+// For each distinct key and value, the indexes of the settings that have it.
+std::vector<ChangeSet> places_by_value(std::vector<UserSetting> const& settings)
 {
-    std::vector<Attribution> failures;
-    for (std::size_t i = 0; i < result.violations.size(); ++i)
-        if (!result.expected[i])
-            failures.push_back({.invariant = result.violations[i].name,
-                                .count = result.violations[i].count,
-                                .violation = i});
-    for (ExpectationResult const& expectation : result.expectations)
-        if (!expectation.held &&
-            (expectation.bound || expectation.kind == ExpectationResult::Kind::final_state))
-            failures.push_back({expectation.name});
-    for (Notice const& notice : result.notices)
-        if (notice.untried && !notice.expected)
-            failures.push_back({notice.name});
-    return failures;
+    std::vector<ChangeSet> places;
+    std::map<std::pair<std::string, std::string>, std::size_t> indexes;
+    for (std::size_t i = 0; i < settings.size(); ++i) {
+        auto const [known, is_new] =
+            indexes.try_emplace({settings[i].key, settings[i].value}, places.size());
+        (is_new ? places.emplace_back() : places[known->second]).push_back(i);
+    }
+    return places;
 }
 
-using SettingSet = std::vector<std::size_t>;  // Indexes of settings.
-struct SettingTrial {
-    std::set<std::string> failures;
-    std::set<std::string> obstacles;  // The failures that can hide others.
-    std::uint64_t work{0};            // The inputs that succeeded.
-    std::uint64_t events{0};
-};
-using TrialsBySeed = std::map<std::pair<SettingSet, std::uint64_t>, SettingTrial>;
-
-// The failed seeds of a scenario share their reruns of the lowest seeds. A cached rerun counts
-// against the budget like a new one, so no result depends on earlier searches.
-TrialsBySeed& cached_trials(std::shared_ptr<Scenario const> const& scenario)
-{
-    thread_local std::list<std::pair<std::weak_ptr<Scenario const>, TrialsBySeed>> cache;
-    cache.remove_if([](auto const& entry) { return entry.first.expired(); });
-    for (auto& [owner, trials] : cache)
-        if (owner.lock() == scenario)
-            return trials;
-    return cache.emplace_back(scenario, TrialsBySeed{}).second;
-}
-
+// First finds the values behind all failures, reverting each value in all of its places at once, so
+// that a value on a thousand topics costs no more than on one. Then finds the places that matter.
 class SettingSearch {
 public:
-    // `has_effect` counts as a failure with an empty name.
     SettingSearch(FailedRun const& run, RunResult const& result,
-                  std::function<bool()> const& interrupted,
-                  std::function<bool(RunResult const&)> has_effect = {})
-        : run_(run),
-          interrupted_(interrupted),
-          has_effect_(std::move(has_effect)),
-          settings_(user_settings(*run.scenario)),
-          run_events_(result.events)
+                  std::vector<std::string> const& partitions,
+                  std::function<bool()> const& interrupted, SettingTrials::Effect has_effect = {})
+        : scenario_(*run.scenario),
+          settings_(user_settings(scenario_)),
+          places_(places_by_value(settings_)),
+          trials_(run, result, partitions, {settings_.begin(), settings_.end()}, interrupted,
+                  std::move(has_effect))
     {
-        trials_[{}] = trial_of(result);
     }
 
-    // Tries the deliberate settings (UserSetting::is_deliberate) last. They can cost time or
-    // availability, but are never blamed for a safety violation.
-    std::vector<Cause> causes_of(std::string const& failure, bool is_about_safety)
+    // Returns the causes of each failure.
+    std::vector<std::vector<Cause>> causes_of(std::vector<Attribution> const& failures)
     {
-        failure_ = failure;
-        std::vector<Cause> causes = search(false);
-        return causes.empty() && !is_about_safety ? search(true) : causes;
+        trials_.allow_reruns(max_reruns_for_values);
+        std::map<FailureId, std::vector<Cure>> cures;
+        for (Attribution const& failure : failures) {
+            auto const [known, is_new] = cures.try_emplace(failure_id(failure));
+            if (!is_new)
+                continue;
+            known->second = search(known->first, false);
+            // Deliberate settings can cost time or availability, but never break a guarantee.
+            if (known->second.empty() &&
+                (!failure.violation || has_trait(failure.invariant, Law::failed_work)))
+                known->second = search(known->first, true);
+        }
+        trials_.allow_reruns(max_reruns_for_places);
+        std::vector<std::vector<Cause>> causes(failures.size());
+        for (std::size_t i = 0; i < failures.size(); ++i)
+            for (Cure const& cure : cures[failure_id(failures[i])])
+                add_causes(failures[i], cure, causes[i]);
+        return causes;
     }
 
 private:
-    SettingTrial trial_of(RunResult const& result, std::uint64_t events = 0) const
+    struct Cure {
+        ChangeSet values;  // Indexes into `places_`.
+        int confirmations;
+    };
+
+    ChangeSet places_of(ChangeSet const& values) const
     {
-        SettingTrial trial{{}, {}, 0, events};
-        if (has_effect_ && has_effect_(result))
-            trial.failures.emplace();
-        for (Attribution const& failure : failures_in(result)) {
-            trial.failures.insert(failure.invariant);
-            if (!failure.violation)
-                trial.obstacles.insert(failure.invariant);
-        }
-        for (check::Account const& account : result.accounts)
-            trial.work += account.inputs.succeeded();
-        return trial;
+        ChangeSet all;
+        for (std::size_t const value : values)
+            all.insert(all.end(), places_[value].begin(), places_[value].end());
+        return all;
     }
 
-    std::uint64_t seed_of(int variation) const
+    // Keeps the values that remove the most failures. The others only affect the symptoms.
+    std::vector<Cure> single_cures(FailureId const& failure, ChangeSet const& values, int variation)
     {
-        if (variation == 0 || variation > other_seeds)
-            return run_.seed;
-        auto const seed = static_cast<std::uint64_t>(variation);
-        return seed < run_.seed ? seed : seed + 1;
+        auto const helps = [&](ChangeSet const& part) {
+            SettingTrial const* const trial = trials_.rerun(places_of(part), variation);
+            return trial != nullptr ? !trial->failures.contains(failure) : trials_.has_budget();
+        };
+        auto const cures = [&](ChangeSet const& part) {
+            return trials_.cures(failure, places_of(part)) &&
+                   trials_.confirmations(failure, places_of(part)) != 0;
+        };
+        auto const insists = [&] { return variation == 0 && trials_.has_budget(); };
+        std::map<std::size_t, std::vector<Cure>> by_remaining_failures;
+        for (std::size_t const value :
+             SettingExperiment::single_cures(values, helps, cures, insists))
+            by_remaining_failures[trials_.rerun(places_[value])->failures.size()].push_back(
+                {{value}, trials_.confirmations(failure, places_[value])});
+        return by_remaining_failures.empty() ? std::vector<Cure>{}
+                                             : by_remaining_failures.begin()->second;
     }
 
-    std::optional<SettingTrial> simulate(SettingSet const& reverted, int variation)
+    std::vector<Cure> search(FailureId const& failure, bool deliberate)
     {
-        auto scenario = std::make_shared<Scenario>(*run_.scenario);
-        for (std::size_t const index : reverted)
-            settings_[index].apply(*scenario);
-        for (Workload& workload : scenario->workloads)
-            workload.start += sim::Duration{137'000'000} * std::max(variation - other_seeds, 0);
-        std::uint64_t const before = events_;
-        try {
-            Cluster cluster(std::move(scenario), seed_of(variation));
-            while (!interrupted_() && ++events_ < max_setting_events && cluster.step()) {
+        ChangeSet values;
+        for (std::size_t i = 0; i < places_.size(); ++i)
+            if (settings_[places_[i].front()].is_deliberate == deliberate)
+                values.push_back(i);
+        int const variation = values.size() > 1 ? trials_.lower_failing_seed(failure) : 0;
+        std::vector<Cure> cures = single_cures(failure, values, variation);
+        if (cures.empty() && variation != 0)
+            cures = single_cures(failure, values, 0);
+        if (!cures.empty())
+            return cures;
+        // Each of several values can suffice to fail.
+        values = SettingExperiment::smallest_cure(
+            values, [&](ChangeSet const& part) { return trials_.cures(failure, places_of(part)); });
+        if (int const count =
+                values.empty() ? 0 : trials_.confirmations(failure, places_of(values)))
+            cures.push_back({values, count});
+        return cures;
+    }
+
+    // The settings of the subject itself. If it has no topic, those of its workloads' topics count.
+    ChangeSet own_places(ChangeSet places, NamedSubject const& subject) const
+    {
+        std::set<NamedSubject> own{{.topic = subject.topic}, {.group = subject.group}};
+        for (Workload const& workload : scenario_.workloads)
+            if (belongs_to_subject(workload, subject)) {
+                own.insert({.workload = workload.name});
+                for (auto const topics : {declared_inputs(workload), declared_outputs(workload)})
+                    for (std::string const& topic : topics)
+                        if (subject.topic.empty())
+                            own.insert({.topic = topic});
             }
-            RunResult const result = cluster.stop("interrupted");
-            if (!result.inconclusive_because.empty() || events_ >= max_setting_events)
-                return {};
-            return trial_of(result, events_ - before);
-        } catch (std::exception const&) {
-            return {};  // The remaining settings contradict a default.
-        }
+        own.erase(NamedSubject{});
+        std::erase_if(places, [&](std::size_t i) { return !own.contains(settings_[i].subject); });
+        return places;
     }
 
-    // Returns nothing if the budget is spent, or if the scenario does not run without these
-    // settings.
-    std::optional<SettingTrial> const& rerun(SettingSet const& reverted, int variation)
+    // As few of the places as the budget can show to be a cure. The subject's own come first.
+    ChangeSet necessary_places(Attribution const& failure, ChangeSet places)
     {
-        auto const [known, is_new] = trials_.try_emplace({reverted, variation});
-        std::optional<SettingTrial>& trial = known->second;
-        if (!is_new || trials_.size() > max_setting_reruns + 1 ||
-            events_ + run_events_ > max_setting_events)
-            return trial;
-        std::pair const key{reverted, seed_of(variation)};
-        bool const is_shared =
-            !has_effect_ && variation <= other_seeds && key.second <= other_seeds + 1;
-        TrialsBySeed& cache = cached_trials(run_.scenario);
-        if (auto const cached = cache.find(key); is_shared && cached != cache.end()) {
-            events_ += cached->second.events;
-            if (events_ < max_setting_events)
-                trial = cached->second;
-            return trial;
-        }
-        trial = simulate(reverted, variation);
-        if (is_shared && trial)
-            cache.emplace(key, *trial);
-        return trial;
+        FailureId const id = failure_id(failure);
+        auto const cures = [&](ChangeSet const& part) { return trials_.cures(id, part); };
+        ChangeSet const own = own_places(places, failure.subject);
+        if (!own.empty() && cures(own))
+            places = own;
+        if (trials_.has_budget())
+            places = SettingExperiment::smallest_cure(places, cures);
+        std::set<std::size_t> const first(own.begin(), own.end());
+        std::stable_partition(places.begin(), places.end(),
+                              [&](std::size_t i) { return first.contains(i); });
+        return places;
     }
 
-    bool fails(SettingSet const& reverted, int variation = 0)
+    void add_causes(Attribution const& failure, Cure const& cure, std::vector<Cause>& causes)
     {
-        std::optional<SettingTrial> const& trial = rerun(reverted, variation);
-        return trial && trial->failures.contains(failure_);
-    }
-
-    // True if reverting the settings removes the failure. A rerun that completes less than half of
-    // the work has only avoided it.
-    bool cures(SettingSet const& reverted, int variation = 0)
-    {
-        std::optional<SettingTrial> const& before = rerun({}, variation);
-        std::optional<SettingTrial> const& after = rerun(reverted, variation);
-        return before && after && !after->failures.contains(failure_) &&
-               std::ranges::includes(before->obstacles, after->obstacles) &&
-               2 * after->work >= before->work;
-    }
-
-    // Any change shifts the timing, which alone can remove a failure. Returns the number of further
-    // variations that the cure has passed, or 0 if they refute it.
-    int confirmations(SettingSet const& reverted)
-    {
-        int cured = 0;
-        int uncured = 0;
-        auto const is_confirmed = [&] { return cured >= 2 + uncured; };
-        for (int variation = 1;
-             variation <= other_seeds + other_timings && uncured < 2 && !is_confirmed();
-             ++variation)
-            if (fails({}, variation))
-                ++(cures(reverted, variation) ? cured : uncured);
-            else if (fails(reverted,
-                           variation))  // The change only moves the failure to other runs.
-                ++uncured;
-        return is_confirmed() ? cured : 0;
-    }
-
-    void add_causes(SettingSet const& reverted, std::vector<Cause>& causes)
-    {
-        for (std::size_t const index : reverted) {
-            UserSetting const& setting = settings_[index];
+        ChangeSet const necessary = necessary_places(failure, places_of(cure.values));
+        for (std::size_t const value : cure.values) {
+            ChangeSet places = necessary;
+            std::erase_if(places, [&](std::size_t i) {
+                return !std::ranges::binary_search(places_[value], i);
+            });
+            if (places.empty())
+                continue;
+            UserSetting const& setting = settings_[places.front()];
+            std::string where = setting.place;
+            if (places.size() > 1)
+                where += " or in " + (places.size() == 2 ? settings_[places[1]].place
+                                                         : fmt::format("one of {} other places",
+                                                                       places.size() - 1));
             causes.push_back(
                 {.kind = Cause::Kind::setting,
                  .name = setting.key,
-                 .summary =
-                     fmt::format("The failure needs {}{}{} in {}.", setting.key,
-                                 setting.value.empty() ? "" : "=", setting.value, setting.place),
+                 .summary = fmt::format("The failure needs {}{}{} in {}.", setting.key,
+                                        setting.value.empty() ? "" : "=", setting.value, where),
                  .evidence = fmt::format(
                      "it disappears when {} reverted, with this seed and with {} other seeds or "
                      "timings that fail",
-                     reverted.size() == 1 ? "this setting is" : "the named settings are",
-                     confirmations(reverted)),
+                     cure.values.size() == 1 ? "this setting is" : "the named settings are",
+                     cure.confirmations),
                  .settings = setting.key,
-                 .reverted_for = ""});
+                 .reverted_for = "",
+                 .pointer = setting.pointer});
         }
     }
 
-    // Bisects the settings to find those that remove the failure alone. Reverting one setting can
-    // undo the effect of reverting another, so in the failed run a half that still fails is split
-    // too, but only while nothing has been found.
-    std::vector<Cause> single_causes(SettingSet const& all, int variation)
-    {
-        std::multimap<std::size_t, SettingSet> found;  // By the number of failures that remain.
-        std::deque<SettingSet> promising{all};
-        std::deque<SettingSet> others;
-        while (!promising.empty() || (variation == 0 && found.empty() && !others.empty())) {
-            std::deque<SettingSet>& queue = promising.empty() ? others : promising;
-            SettingSet const part = std::move(queue.front());
-            queue.pop_front();
-            if (part.size() == 1 && cures(part) && confirmations(part) != 0)
-                found.emplace(rerun(part, 0)->failures.size(), part);
-            if (part.size() < 2)
-                continue;
-            auto const middle = part.begin() + std::ssize(part) / 2;
-            for (SettingSet const& half :
-                 {SettingSet(part.begin(), middle), SettingSet(middle, part.end())})
-                (fails(half, variation) ? others : promising).push_back(half);
-        }
-        // Keep the settings that remove the most failures. The others only affect the symptoms.
-        std::vector<Cause> causes;
-        for (auto const& [remaining, part] : found)
-            if (remaining == found.begin()->first)
-                add_causes(part, causes);
-        return causes;
-    }
-
-    std::vector<Cause> search(bool deliberate)
-    {
-        SettingSet all;
-        for (std::size_t i = 0; i < settings_.size(); ++i)
-            if (settings_[i].is_deliberate == deliberate)
-                all.push_back(i);
-        std::vector<Cause> causes;
-        for (int lower = 1; all.size() > 1 && seed_of(lower) < run_.seed; ++lower)
-            if (fails({}, lower)) {  // Its bisection is probably cached.
-                causes = single_causes(all, lower);
-                break;
-            }
-        if (causes.empty())
-            causes = single_causes(all, 0);
-        if (!causes.empty() || !cures(all))
-            return causes;
-        for (std::size_t const index :
-             SettingSet{all}) {  // Each of several settings suffices to fail.
-            SettingSet fewer = all;
-            std::erase(fewer, index);
-            if (cures(fewer))
-                all = fewer;
-        }
-        if (confirmations(all) != 0)
-            add_causes(all, causes);
-        return causes;
-    }
-
-    FailedRun const& run_;
-    std::function<bool()> const& interrupted_;
-    std::function<bool(RunResult const&)> has_effect_;
+    Scenario const& scenario_;
     std::vector<UserSetting> settings_;
-    std::uint64_t run_events_;
-    std::uint64_t events_{0};
-    std::string failure_;
-    std::map<std::pair<SettingSet, int>, std::optional<SettingTrial>> trials_;
+    std::vector<ChangeSet> places_;
+    SettingTrials trials_;
 };
+
+Notice* notice_of_failure(Attribution const& failure, RunResult& result)
+{
+    for (Notice& notice : result.notices)
+        if (!failure.violation && notice.name == failure.invariant && notice.about == failure.owner)
+            return &notice;
+    return nullptr;
+}
 
 }  // namespace
 
@@ -288,28 +213,38 @@ void find_setting_causes(FailedRun const& run, std::vector<std::string> const& p
 {
     if (run.scenario->external || run.until || !result.inconclusive_because.empty())
         return;
-    SettingSearch search(run, result, interrupted);
-    for (Attribution& failure : failures_in(result)) {
-        std::string const& name = failure.invariant;
-        if (std::ranges::any_of(attributions, [&](Attribution const& known) {
-                return known.invariant == name && known.violation == failure.violation;
-            }))
+    Scenario const& scenario = *run.scenario;
+    std::vector<Attribution> failures = failures_in(result, partitions);
+    std::erase_if(failures, [&](Attribution const& failure) {
+        return std::ranges::any_of(attributions, [&](Attribution const& known) {
+            return known.violation == failure.violation && failure_id(known) == failure_id(failure);
+        });
+    });
+    if (failures.empty())
+        return;
+    for (Attribution& failure : failures)
+        if (failure.violation)
+            failure.subject =
+                failure_subject(result.violations[*failure.violation],
+                                topic_of_partition_name(failure.partition), result, scenario);
+        else if (failure.bound)
+            failure.subject.workload = scenario.expect.metrics[*failure.bound].workload;
+        else if (Notice const* const notice = notice_of_failure(failure, result))
+            failure.subject = failure_subject(*notice, scenario);
+    auto causes = SettingSearch(run, result, partitions, interrupted).causes_of(failures);
+    for (std::size_t i = 0; i < failures.size(); ++i) {
+        if (causes[i].empty())
             continue;
-        std::vector<Cause> causes =
-            search.causes_of(name, failure.violation && name != "work-mostly-fails");
-        if (causes.empty())
-            continue;
-        for (Cause& cause : causes)
-            if (failure.violation || find_word(known_notices(), name) != nullptr)
-                cause.reverted_for = name;
-        failure.partition = failure.violation ? partitions[*failure.violation] : "";
-        failure.cause = causes.front();
-        failure.other_causes.assign(causes.begin() + 1, causes.end());
-        if (auto const notice = std::ranges::find(result.notices, name, &Notice::name);
-            notice != result.notices.end())
-            for (Cause const& cause : causes)
+        Attribution& failure = attributions.emplace_back(failures[i]);
+        for (Cause& cause : causes[i]) {
+            if (failure.violation || find_word(known_notices(), failure.invariant) != nullptr)
+                cause.reverted_for = failure.invariant;
+            cause.limit_entry_to(failure.subject);
+            if (Notice* const notice = notice_of_failure(failure, result))
                 notice->what += fmt::format("; cause: {} (setting)", cause.name);
-        attributions.push_back(failure);
+        }
+        failure.cause = causes[i].front();
+        failure.other_causes.assign(causes[i].begin() + 1, causes[i].end());
     }
 }
 
@@ -317,7 +252,9 @@ std::vector<Cause> settings_behind(std::function<bool(RunResult const&)> const& 
                                    FailedRun const& run, RunResult const& result,
                                    std::function<bool()> const& interrupted)
 {
-    return SettingSearch(run, result, interrupted, has_effect).causes_of("", false);
+    return SettingSearch(run, result, {}, interrupted, has_effect)
+        .causes_of({Attribution{}})
+        .front();
 }
 
 }  // namespace odradek::kafka::explain

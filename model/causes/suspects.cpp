@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/base/catalog/causes/invariant_sets.h"
+#include "model/base/versions/metadata_version.h"
 
 namespace odradek::kafka::explain {
 
@@ -14,15 +15,32 @@ namespace {
 Suspect switch_suspect(Cause cause, std::vector<Switch const*> rules)
 {
     std::erase(rules, nullptr);
-    Suspect suspect{.cause = std::move(cause), .fix = [rules](Scenario& fixed) {
-                        for (Switch const* rule : rules)
-                            rule->set(fixed.protocol, rule->values.size() - 1);
-                    }};
+    Suspect suspect{std::move(cause), {}};
+    suspect.fix.apply = [rules](Scenario& fixed) {
+        for (Switch const* rule : rules)
+            rule->set(fixed.protocol, rule->values.size() - 1);
+    };
     for (Switch const* rule : rules)
-        suspect.fix_text += fmt::format("{}--set /protocol/{}={}", rule == rules.front() ? "" : " ",
-                                        rule->name, rule->values.back().name);
+        suspect.fix.key += fmt::format("{}--set /protocol/{}={}", rule == rules.front() ? "" : " ",
+                                       rule->name, rule->values.back().name);
     suspect.needs_hit = !suspect.cause.injected;
     return suspect;
+}
+
+Suspect pitfall(std::string_view cause, void (*fix)(Scenario&), std::string const& description,
+                std::string_view protects_from = {})
+{
+    return {named_cause(cause), {.key = description, .apply = fix}, false, protects_from};
+}
+
+void restore_default_elr(Scenario& scenario)
+{
+    ConfigMap& features = scenario.cluster.features;
+    std::string const elr{elr_feature};
+    for (std::string const& feature : {elr, std::string{metadata_version_feature}})
+        if (feature_levels(scenario.run.kafka, features)[elr] <
+            feature_levels(scenario.run.kafka, {})[elr])
+            features.erase(feature);
 }
 
 void rewind_after_abort(Scenario& scenario)
@@ -82,12 +100,16 @@ void spread_over_racks(Scenario& scenario)
 
 bool Suspect::can_cause(std::string_view failure) const
 {
-    if (cause.injected)
+    if (cause.injected || !protects_from.empty())
         return true;
     CauseRow const& row = *find_cause_row(cause.name);
     auto const breaks = [&](std::string_view name) {
         return lists_name(row.breaks, name) || lists_name(row.also_breaks, name);
     };
+    // Work can fail wherever the cluster does not recover.
+    if (has_trait(failure, Law::failed_work) &&
+        std::ranges::any_of(known_final_states(), breaks, &Word::name))
+        return true;
     return breaks(failure) || std::ranges::any_of(laws, [&](Law const& invariant) {
                return breaks(invariant.name) && (covers_invariant(invariant.name, failure) ||
                                                  can_block(invariant.name, failure));
@@ -97,19 +119,21 @@ bool Suspect::can_cause(std::string_view failure) const
 std::vector<Suspect> suspects_of(Scenario const& scenario)
 {
     std::vector<Suspect> suspects{
-        {named_cause("goes-on-after-an-abort"), rewind_after_abort, "a rewind after each abort"},
-        {named_cause("work-handed-over-and-committed-by-the-clock"), process_between_polls,
-         "processing in the polling thread"},
-        {named_cause("batch-from-the-last-transaction"), verify_partitions,
-         "transaction.partition.verification.enable=true"},
-        {named_cause("disk-too-small"), remove_disk_capacities, "disks without a capacity limit"},
-        {named_cause("replicas-share-rack"), spread_over_racks, "a rack-aware assignment"},
-        {named_cause("migration-znode-left"), delete_migration_znode,
-         "/migration deleted during the rollback"},
+        pitfall("goes-on-after-an-abort", rewind_after_abort, "a rewind after each abort"),
+        pitfall("work-handed-over-and-committed-by-the-clock", process_between_polls,
+                "processing in the polling thread"),
+        pitfall("batch-from-the-last-transaction", verify_partitions,
+                "transaction.partition.verification.enable=true"),
+        pitfall("disk-too-small", remove_disk_capacities, "disks without a capacity limit"),
+        pitfall("replicas-share-rack", spread_over_racks, "a rack-aware assignment"),
+        pitfall("migration-znode-left", delete_migration_znode,
+                "/migration deleted during the rollback"),
+        pitfall("elr-disabled", restore_default_elr, "eligible.leader.replicas.version=1",
+                "data-lost-on-disk"),
     };
     std::erase_if(suspects, [&](Suspect const& suspect) {
         Scenario fixed = scenario;
-        suspect.fix(fixed);
+        suspect.fix.apply(fixed);
         return fixed == scenario;
     });
     ProtocolSwitches const released = default_switches(scenario.run.kafka);

@@ -35,15 +35,18 @@ struct ScenarioPart {
     std::string place;
     std::string pointer;
     std::function<Part*(Scenario&)> find;
+    NamedSubject subject{};
 
     template <class Select>
     auto select(std::string const& path, Select selected) const
     {
         using Inner = std::remove_pointer_t<std::invoke_result_t<Select, Part&>>;
-        return ScenarioPart<Inner>{place, pointer + path, [outer = find, selected](Scenario& in) {
+        return ScenarioPart<Inner>{place, pointer + path,
+                                   [outer = find, selected](Scenario& in) {
                                        Part* const part = outer(in);
                                        return part == nullptr ? nullptr : selected(*part);
-                                   }};
+                                   },
+                                   subject};
     }
 
     template <class Member>
@@ -102,7 +105,8 @@ public:
         for (auto const& group : scenario_.groups)
             add_config({"group " + group.first,
                         "/groups/" + escaped_for_pointer(group.first) + "/config",
-                        [name = group.first](Scenario& in) { return config_at(in.groups, name); }},
+                        [name = group.first](Scenario& in) { return config_at(in.groups, name); },
+                        {.group = group.first}},
                        Scope::group);
         for (std::size_t i = 0; i < scenario_.quotas.size(); ++i) {
             ScenarioPart<QuotaSpec> const quota{
@@ -112,8 +116,10 @@ public:
         }
         for (std::size_t i = 0; i < scenario_.workloads.size(); ++i) {
             std::string const& name = scenario_.workloads[i].name;
-            add_workload({"workload " + name, "/workloads/" + name,
-                          [name, i](Scenario& in) { return item_named(in.workloads, name, i); }});
+            add_workload({"workload " + name,
+                          "/workloads/" + name,
+                          [name, i](Scenario& in) { return item_named(in.workloads, name, i); },
+                          {.workload = name}});
         }
         for (std::size_t i = 0; i < scenario_.timeline.size(); ++i)
             add_step({"a config step", fmt::format("/timeline/{}/with", i),
@@ -130,8 +136,8 @@ private:
             if (Part* const found = find(in))
                 revert(*found);
         };
-        return settings_.emplace_back(
-            UserSetting{{key, value, "", part.place, part.pointer + "/" + key, apply}});
+        return settings_.emplace_back(UserSetting{
+            {key, value, "", part.place, part.pointer + "/" + key, apply}, false, part.subject});
     }
 
     UserSetting& add_key(ScenarioPart<ConfigMap> const& part, std::string const& key,
@@ -212,6 +218,7 @@ private:
         if (topic == nullptr)
             return;
         part.place = "topic " + topic->name;
+        part.subject.topic = topic->name;
         add_config(part.field("config", &Topic::config), Scope::topic);
         auto const replicate = [](Topic& in) { in.replication_factor = usual_replicas; };
         if (topic->assignment.empty() && topic->replication_factor < usual_replicas &&
@@ -257,11 +264,15 @@ private:
 
     void add_step(ScenarioPart<kafka::Step> const& step)
     {
-        auto const config = step.select(
+        auto config = step.select(
             "", [](kafka::Step& in) { return std::get_if<ConfigDetails>(&in.action.with); });
-        if (ConfigDetails const* const details = config.find(scenario_))
+        if (ConfigDetails const* const details = config.find(scenario_)) {
+            config.subject = {details->topic, details->group};
+            if (!details->topic.empty())
+                config.place += " for topic " + details->topic;
             add_config(config.field("set", &ConfigDetails::set),
                        details->topic.empty() ? Scope::broker : Scope::topic);
+        }
         add_topic(step.select("", [](kafka::Step& in) {
             auto* const creation = std::get_if<CreateTopicDetails>(&in.action.with);
             return creation == nullptr ? nullptr : &creation->topic;

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "model/causes/experiment.h"
+#include "model/scenario/named_subject.h"
 #include "model/scenario/scenario.h"
 
 namespace odradek::kafka::explain {
@@ -14,6 +15,7 @@ struct UserSetting : Change {
     // The setting describes the application, protects data, or places coordinators. It can cost
     // time or availability, but is reported as a cause only if no other setting is responsible.
     bool is_deliberate{false};
+    NamedSubject subject{};  // Empty for a setting of the servers, the network or a quota.
 };
 
 std::vector<UserSetting> user_settings(Scenario scenario);

@@ -16,6 +16,7 @@ sources += files(
   'json.cpp',
   'json_text.cpp',
   'leave_out.cpp',
+  'named_subject.cpp',
   'other_format.cpp',
   'passwords.cpp',
   'reader.cpp',

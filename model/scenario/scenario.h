@@ -507,6 +507,8 @@ struct Allow {
     std::string topic;  // Empty: any.
     std::string because;
     std::string cause{};  // Only in Expect::allow_causes, where `violation` may be empty.
+    std::string group{};     // Empty: any.
+    std::string workload{};  // Empty: any.
 
     bool operator==(Allow const&) const = default;
 };

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "model/analysis/shrink/simpler.h"
+#include "model/scenario/named_subject.h"
 
 namespace odradek::kafka::shrink {
 
@@ -180,6 +181,9 @@ bool is_of_partition(SelectorTerm const& term)
 void sweep_clients(Scenario& scenario)
 {
     std::erase_if(scenario.workloads, has_nothing_to_do);
+    for (auto* const entries : {&scenario.expect.allow, &scenario.expect.allow_causes})
+        std::erase_if(*entries,
+                      [&](Allow const& entry) { return names_unknown_client(entry, scenario); });
     change_and_sweep(scenario, [&](Selector& selector) {
         std::erase_if(selector.terms, [&](SelectorTerm const& term) {
             return term.kind == SelectorKind::client && !term.name.empty() &&

@@ -9,6 +9,7 @@
 
 #include "model/base/catalog/laws.h"
 #include "model/base/catalog/vocabulary.h"
+#include "model/cluster/outcome/failure_subjects.h"
 #include "model/cluster/outcome/notices.h"
 
 namespace odradek::kafka {
@@ -74,25 +75,33 @@ void check_run_expectations(Scenario const& scenario, Names const& names,
         add_unchecked_notices(checks, expect, result);
     }
     weigh(result.notices, expect);
-    auto const matches = [&](check::Violation const& violation, std::string const& name,
-                             std::string const& topic) {
-        return covers_invariant(name, violation.name) &&
-               (topic.empty() || names.topic(violation.partition.topic) == topic);
-    };
     result.expected.assign(result.violations.size(), false);
-    auto const tally = [&](std::string const& name, std::string const& topic) {
+    // Marks the failures that the entry covers as expected, and counts them.
+    auto const tally = [&](auto const& entry) {
+        auto const covers = [&](auto const&... failure) {
+            return covers_subject(entry, {}) ||
+                   covers_subject(entry, failure_subject(failure..., scenario));
+        };
         std::uint64_t found = 0;
-        for (std::size_t i = 0; i < result.violations.size(); ++i)
-            if (matches(result.violations[i], name, topic)) {
-                found += result.violations[i].name == name ? result.violations[i].count : 0;
+        for (std::size_t i = 0; i < result.violations.size(); ++i) {
+            check::Violation const& violation = result.violations[i];
+            TopicId const topic = violation.partition.topic;
+            if (covers_invariant(entry.violation, violation.name) &&
+                covers(violation, topic == metadata_topic ? "" : names.topic(topic), result)) {
+                found += violation.name == entry.violation ? violation.count : 0;
                 result.expected[i] = true;
             }
-        for (Notice const& notice : result.notices)
-            found += notice.name == name && (topic.empty() || notice.about == topic) ? 1 : 0;
+        }
+        for (Notice& notice : result.notices)
+            if (notice.name == entry.violation &&
+                (covers_subject(entry, {notice.about}) || covers(notice))) {
+                ++found;
+                notice.expected = true;
+            }
         return found;
     };
     for (Require const& require : expect.require) {
-        std::uint64_t const found = tally(require.violation, require.topic);
+        std::uint64_t const found = tally(require);
         bool const held =
             found >= static_cast<std::uint64_t>(require.min) || !require.in_every_seed;
         result.expectations.push_back(
@@ -101,7 +110,7 @@ void check_run_expectations(Scenario const& scenario, Names const& names,
                          require.in_every_seed ? "" : " in at least one seed")});
     }
     for (Allow const& allow : expect.allow) {
-        std::uint64_t const found = tally(allow.violation, allow.topic);
+        std::uint64_t const found = tally(allow);
         bool const held = !allow.max || found <= static_cast<std::uint64_t>(*allow.max);
         result.expectations.push_back(
             {Kind::allow, allow.violation, held,

@@ -7,6 +7,7 @@ sources += files(
   'consumer_status.cpp',
   'excuses.cpp',
   'expectations.cpp',
+  'failure_subjects.cpp',
   'final_states.cpp',
   'load_notices.cpp',
   'machine_results.cpp',

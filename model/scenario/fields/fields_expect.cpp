@@ -6,7 +6,9 @@
 #include <fmt/format.h>
 
 #include "model/base/catalog/causes/cause_table.h"
+#include "model/base/config/keys.h"
 #include "model/scenario/decoder.h"
+#include "model/scenario/named_subject.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 #include "sim/trace/one_line.h"
@@ -34,6 +36,12 @@ constexpr FieldType violation{[](Decoder& decoder, Node const& node, FieldRow co
 
 constexpr FieldType allowed_cause{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
+        if (node.kind == Node::Kind::string && !find_key(node.text).empty()) {
+            decoder.error(node,
+                          fmt::format("the setting {} cannot be allowed by its key", node.text),
+                          "copy the entry that the failed run prints");
+            return false;
+        }
         return read_word<known_causes>(decoder, node, "cause", into);
     },
     name_node, R"({"type": "string"})"};
@@ -147,6 +155,16 @@ constexpr std::array allow_fields{
         .from(0),
     field<&Allow::topic>("topic", "Topic in which the violation is allowed. Default: all topics.")
         .as(types::used_topic),
+    field<&Allow::group>(
+        "group",
+        "Consumer group or share group for which the violation is allowed. Default: all groups.")
+        .as(types::group_name)
+        .quiet()
+        .varies(),
+    field<&Allow::workload>("workload",
+                            "Workload for which the violation is allowed. Default: all workloads.")
+        .quiet()
+        .varies(),
     only_if,
 };
 
@@ -154,6 +172,11 @@ bool check_allow(Decoder& decoder, Fields& fields, Allow& allow)
 {
     if (fields.is_sound("because") && allow.because.empty())
         decoder.error(*fields.get("because"), "\"because\" must not be empty");
+    if (fields.get("workload") != nullptr && fields.is_sound("workload") && allow.workload.empty())
+        decoder.error(*fields.get("workload"), "\"workload\" must not be empty");
+    else if (names_unknown_client(allow, decoder.scenario()))
+        decoder.warning(fields.node(), "the scenario does not have this workload or group",
+                        "correct the name, or the entry allows nothing");
     if (fields.get("cause") == nullptr &&
         fields.need("violation", R"(for example, "lost-write"; or name a "cause" instead)") ==
             nullptr)

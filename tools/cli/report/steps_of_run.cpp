@@ -152,8 +152,7 @@ RecordedFinding finding_of(cli::Complaint const& failure, cli::RunRecord const& 
     finding.promise = invariant_description(record, failure.name);
     finding.text = failure.what;
     if (auto const* const found =
-            record.causes ? cli::find_cause(*record.causes, failure.name, failure.partition)
-                          : nullptr)
+            record.causes ? cli::find_cause(*record.causes, failure) : nullptr)
         finding.text += ". " + cli::cause_sentences(*found, failure.expected);
     finding.because = failure.because;
     finding.count = failure.count;

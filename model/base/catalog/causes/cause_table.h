@@ -12,6 +12,8 @@
 namespace odradek::kafka {
 
 enum class CauseCategory : std::uint8_t { known_bug, design, setting };
+// The subject to which the suggested entry of `expect.allow` limits a cause.
+enum class CauseScope : std::uint8_t { cluster, topic, group };
 
 // Lists of names are separated by spaces. If a protocol switch has the same name, it supplies the
 // summary, ticket and version that the row omits.
@@ -33,6 +35,7 @@ struct CauseRow {
     std::string_view companion{};    // A switch of another name that the fix needs.
     std::string_view settings{};     // The keys that decide whether it occurs.
     std::string_view workaround{};   // If set, `known-kafka-bugs` does not excuse data loss.
+    CauseScope scope{CauseScope::cluster};
 };
 
 std::vector<CauseRow> const& cause_table();

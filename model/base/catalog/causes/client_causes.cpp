@@ -24,7 +24,8 @@ constexpr CauseRow client_cause_rows[] = {
      .title = "an oversized batch is split without getting smaller",
      .breaks = "produce.ack.latency work-mostly-fails",
      .settings = "batch.size max.message.bytes",
-     .workaround = "keep batch.size below the topic's max.message.bytes"},
+     .workaround = "keep batch.size below the topic's max.message.bytes",
+     .scope = CauseScope::topic},
     {.name = "clean-restart-forgets-sequences",
      .title = "a restart forgets recent sequence numbers",
      .summary =
@@ -215,7 +216,8 @@ constexpr CauseRow client_cause_rows[] = {
      .breaks = "lost-processing",
      .settings = "enable.auto.commit group.protocol",
      .workaround =
-         "set enable.auto.commit=false and commit after processing, or use group.protocol=classic"},
+         "set enable.auto.commit=false and commit after processing, or use group.protocol=classic",
+     .scope = CauseScope::group},
     {.name = "auto-commit-omits-current-poll",
      .title = "auto-commit includes the current poll",
      .summary = "Since 4.2, the auto-commit of a KIP-848 consumer includes the records that poll() "
@@ -223,13 +225,15 @@ constexpr CauseRow client_cause_rows[] = {
      .breaks = "lost-processing",
      .settings = "enable.auto.commit group.protocol",
      .workaround =
-         "set enable.auto.commit=false and commit after processing, or use group.protocol=classic"},
+         "set enable.auto.commit=false and commit after processing, or use group.protocol=classic",
+     .scope = CauseScope::group},
     {.name = "committed-before-fetched",
      .title = "auto-commit runs between polls",
      .breaks = "lost-processing",
      .settings = "enable.auto.commit group.protocol",
      .workaround =
-         "set enable.auto.commit=false and commit after processing, or use group.protocol=classic"},
+         "set enable.auto.commit=false and commit after processing, or use group.protocol=classic",
+     .scope = CauseScope::group},
 };
 
 std::span<CauseRow const> client_causes() { return client_cause_rows; }

@@ -81,14 +81,14 @@ constexpr bool lists_name(std::string_view text, std::string_view name)
 }
 
 // Whether a violation of `invariant` can explain that the final state `state` was not reached.
-// `state` can also name a notice about work that was not done.
-constexpr bool can_block(std::string_view invariant, std::string_view state)
+// `state` can also name a notice or an invariant about work that was not done.
+inline bool can_block(std::string_view invariant, std::string_view state)
 {
     return std::ranges::any_of(blocked_states, [&](BlockedStates const& row) {
         return lists_name(row.invariants, invariant) &&
                (lists_name("not-recovered step-unfinished nothing-received nothing-acknowledged",
                            state) ||
-                lists_name(row.states, state));
+                has_trait(state, Law::failed_work) || lists_name(row.states, state));
     });
 }
 

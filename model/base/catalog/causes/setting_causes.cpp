@@ -14,14 +14,16 @@ constexpr CauseRow setting_cause_rows[] = {
      .pattern = "a leader from outside the ISR lacks committed records; or, with tiered storage, "
                 "an unclean election is followed by another, or by the deletion of segments with "
                 "unknown epochs",
-     .settings = "unclean.leader.election.enable"},
+     .settings = "unclean.leader.election.enable",
+     .scope = CauseScope::topic},
     {.name = "replication-factor-1",
      .category = CauseCategory::setting,
      .title = "a topic has one replica",
      .summary = "The topic has one replica, so one power loss or disk failure loses acknowledged "
                 "writes. Set its replication factor to 3, with at least three brokers.",
      .pattern = "the only replica loses committed records",
-     .settings = "replicationFactor"},
+     .settings = "replicationFactor",
+     .scope = CauseScope::topic},
     {.name = "min-insync-replicas-1",
      .category = CauseCategory::setting,
      .title = "a topic needs only one in-sync replica",
@@ -29,7 +31,8 @@ constexpr CauseRow setting_cause_rows[] = {
                 "one broker's disk. Set min.insync.replicas to 2.",
      .pattern = "with a minimum ISR of 1, the last leader loses records that it committed alone, "
                 "or is elected instead of a complete replica",
-     .settings = "min.insync.replicas"},
+     .settings = "min.insync.replicas",
+     .scope = CauseScope::topic},
     {.name = "offsets-replication-factor-1",
      .category = CauseCategory::setting,
      .title = "__consumer_offsets has one replica",
@@ -108,13 +111,15 @@ constexpr CauseRow setting_cause_rows[] = {
      .summary = "With acks=0, a record counts as written as soon as it is sent.",
      .pattern =
          "records sent with acks=0 are never appended, or are dropped before they are committed",
-     .settings = "acks"},
+     .settings = "acks",
+     .scope = CauseScope::topic},
     {.name = "acks-1",
      .category = CauseCategory::setting,
      .title = "writes are acknowledged before they are replicated",
      .summary = "With acks=1, the leader acknowledges a record before any follower has it.",
      .pattern = "records sent with acks=1 are dropped before they are committed",
-     .settings = "acks"},
+     .settings = "acks",
+     .scope = CauseScope::topic},
     {.name = "no-idempotence",
      .category = CauseCategory::setting,
      .title = "the producer is not idempotent",
@@ -122,41 +127,47 @@ constexpr CauseRow setting_cause_rows[] = {
          "Without enable.idempotence, a broker cannot detect a batch that is retried or "
          "arrives out of order. A producer disables it by itself with acks=0, acks=1 or retries=0.",
      .pattern = "the duplicated or reordered records have no producer id",
-     .settings = "enable.idempotence acks retries max.in.flight.requests.per.connection"},
+     .settings = "enable.idempotence acks retries max.in.flight.requests.per.connection",
+     .scope = CauseScope::topic},
     {.name = "offset-reset",
      .category = CauseCategory::setting,
      .title = "an offset reset skips records",
      .summary = "A consumer without a valid offset starts where auto.offset.reset says, and skips "
                 "all earlier records. Only \"earliest\" skips no record that is still in the log.",
      .pattern = "auto.offset.reset moves a consumer past records",
-     .settings = "auto.offset.reset"},
+     .settings = "auto.offset.reset",
+     .scope = CauseScope::group},
     {.name = "offset-reset-none",
      .category = CauseCategory::setting,
      .title = "a consumer without a valid offset stops",
      .summary = "With auto.offset.reset=none, poll() throws if the consumer has no valid offset, "
                 "and the application stops.",
      .pattern = "a member fails because it has no valid offset and auto.offset.reset is none",
-     .settings = "auto.offset.reset"},
+     .settings = "auto.offset.reset",
+     .scope = CauseScope::group},
     {.name = "retention-too-short",
      .category = CauseCategory::setting,
      .title = "retention deletes unread records",
      .summary = "Retention deletes records whether or not a group has read them. retention.ms and "
                 "retention.bytes must cover the longest outage or lag of the consumers.",
      .pattern = "retention deletes records ahead of a consumer",
-     .settings = "retention.ms retention.bytes"},
+     .settings = "retention.ms retention.bytes",
+     .scope = CauseScope::topic},
     {.name = "offsets-retention-too-short",
      .category = CauseCategory::setting,
      .title = "committed offsets expire",
      .summary = "The offsets of an empty group expire after offsets.retention.minutes, and "
                 "auto.offset.reset then chooses its position.",
      .pattern = "a committed offset expires, and a reset skips or repeats records",
-     .settings = "offsets.retention.minutes"},
+     .settings = "offsets.retention.minutes",
+     .scope = CauseScope::group},
     {.name = "commit-before-processing",
      .category = CauseCategory::setting,
      .title = "records are committed before they are processed",
      .summary = "With \"pattern\": \"at-most-once\", a member commits before it processes the "
                 "records. They are lost if the member, its commit or its output fails.",
-     .pattern = "an at-most-once group drops records that it has polled"},
+     .pattern = "an at-most-once group drops records that it has polled",
+     .scope = CauseScope::group},
     {.name = "read-uncommitted",
      .category = CauseCategory::setting,
      .title = "a consumer reads aborted records",
@@ -164,7 +175,8 @@ constexpr CauseRow setting_cause_rows[] = {
                 "records of aborted transactions.",
      .pattern =
          "a group reads the input or output of an exactly-once pipeline with read_uncommitted",
-     .settings = "isolation.level"},
+     .settings = "isolation.level",
+     .scope = CauseScope::group},
     {.name = "shared-transactional-id",
      .category = CauseCategory::setting,
      .title = "producers fence each other",
@@ -178,13 +190,15 @@ constexpr CauseRow setting_cause_rows[] = {
      .summary = "Aborting a transaction does not rewind the consumer; the application must seek to "
                 "the committed offsets.",
      .ticket = "KAFKA-17582",
-     .breaks = "lost-processing"},
+     .breaks = "lost-processing",
+     .scope = CauseScope::group},
     {.name = "work-handed-over-and-committed-by-the-clock",
      .category = CauseCategory::setting,
      .title = "auto-commit covers records in other threads",
      .summary = "Auto-commit covers all polled records, including those that other threads are "
                 "still processing.",
-     .breaks = "lost-processing"},
+     .breaks = "lost-processing",
+     .scope = CauseScope::group},
     {.name = "batch-from-the-last-transaction",
      .category = CauseCategory::setting,
      .title = "a delayed batch is not verified",
@@ -208,14 +222,33 @@ constexpr CauseRow setting_cause_rows[] = {
      // The rerun with another replica placement also changes all timing, so its success is evidence
      // only for the invariants about missing records.
      .also_breaks = "lost-write unseen inconsistent-offsets leader-has-committed isr-has-committed "
-                    "elr-holds-committed"},
+                    "elr-holds-committed",
+     .scope = CauseScope::topic},
+    {.name = "elr-disabled",
+     .category = CauseCategory::setting,
+     .title = "eligible leader replicas are switched off",
+     .summary = "The cluster has eligible.leader.replicas.version=0, or a metadata.version that "
+                "implies it. Kafka then elects the last in-sync replica even after it has lost "
+                "records. Use the default level, 1.",
+     .ticket = "KIP-966",
+     .also_breaks = broken_by_log_loss,
+     .settings = "eligible.leader.replicas.version metadata.version"},
+    {.name = "restart-during-controller-failover",
+     .category = CauseCategory::design,
+     .title = "no controller sees a broker restart",
+     .summary = "With ZooKeeper, a broker that registers again while no controller is active keeps "
+                "its leaderships and its place in the ISR, even if it has lost records. A normal "
+                "failover leaves only a few milliseconds for this.",
+     .pattern = "a broker restarts with a shorter log, no controller sees it fail, and another "
+                "in-sync replica keeps running"},
     {.name = "data-lost-on-disk",
      .category = CauseCategory::design,
      .title = "a replica that lost records is trusted",
      .summary = "Kafka trusts the log of an in-sync replica or last leader even after a power loss "
                 "or disk failure has shortened it. By default, records are acknowledged before "
                 "they are flushed.",
-     .pattern = "a replica restarts with a shorter log, and becomes leader or stays in the ISR"},
+     .pattern = "a replica restarts with a shorter log, and becomes leader or stays in the ISR",
+     .scope = CauseScope::topic},
     {.name = "last-known-leader-lacks-records",
      .category = CauseCategory::design,
      .title = "the last known leader is elected without its records",
@@ -224,7 +257,8 @@ constexpr CauseRow setting_cause_rows[] = {
                 "records that it lost.",
      .ticket = "KIP-966",
      .pattern = "with an empty ISR and ELR, the last known leader is elected after it lost "
-                "committed records, and another replica truncates its complete copy"},
+                "committed records, and another replica truncates its complete copy",
+     .scope = CauseScope::topic},
     {.name = "last-leader-disk-replaced",
      .category = CauseCategory::design,
      .title = "the only candidate for leader has an empty disk",
@@ -232,7 +266,8 @@ constexpr CauseRow setting_cause_rows[] = {
                 "directory. If it is unfenced before it reports that directory, the partition "
                 "stays offline until a later election chooses the empty replica.",
      .pattern = "a partition is still offline, and its only candidate for leader has returned with "
-                "an empty disk"},
+                "an empty disk",
+     .scope = CauseScope::topic},
     {.name = "stray-replica-blocks-topic",
      .category = CauseCategory::design,
      .title = "the log of a deleted topic blocks its successor",
@@ -262,7 +297,8 @@ constexpr CauseRow setting_cause_rows[] = {
      .summary = "A call that waits for a deleted topic keeps a member from polling, and a "
                 "rebalance waits for that member for up to max.poll.interval.ms.",
      .pattern = "a member of the stuck group is still producing to, or committing offsets for, a "
-                "deleted topic"},
+                "deleted topic",
+     .scope = CauseScope::group},
     {.name = "fenced-replica-misses-deletion",
      .category = CauseCategory::design,
      .title = "a fenced replica misses DeleteRecords",

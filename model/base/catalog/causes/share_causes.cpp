@@ -11,12 +11,14 @@ constexpr CauseRow share_cause_rows[] = {
      .pattern =
          "a leader finds no stored start offset, and resolves a higher one than its predecessor",
      .settings = "share.auto.offset.reset",
-     .workaround = "set share.auto.offset.reset=earliest for the group"},
+     .workaround = "set share.auto.offset.reset=earliest for the group",
+     .scope = CauseScope::group},
     {.name = "share-added-partitions-start-at-zero",
      .title = "a share group skips the start of new partitions",
      .breaks = "share-record-skipped",
      .settings = "share.auto.offset.reset",
-     .workaround = "set share.auto.offset.reset=earliest for the group"},
+     .workaround = "set share.auto.offset.reset=earliest for the group",
+     .scope = CauseScope::group},
     {.name = "share-truncation-resets-start",
      .title = "a share group ignores log truncation",
      .summary = "A share group does not detect log truncation, and applies the state of the lost "

@@ -218,7 +218,7 @@ std::string explain_json(ExplainReport const& report)
     for (Complaint const& complaint : report.complaints) {
         json["complaints"].push_back(complaint_json(complaint));
         if (auto const* const found =
-                find_cause(report.causes, complaint.name, complaint.partition))
+                find_cause(report.causes, complaint))
             json["complaints"].back()["cause"] = cause_json(*found);
     }
     if (report.course)

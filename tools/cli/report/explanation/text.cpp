@@ -151,7 +151,7 @@ private:
                             extent_text(complaint.count, complaint.unit), when);
         text += paragraph("    ", 4, complaint.what);
         if (auto const* const found =
-                find_cause(report_.causes, complaint.name, complaint.partition))
+                find_cause(report_.causes, complaint))
             text += cause_lines(*found, complaint.expected);
         return text + (report_.flaw ? flaw(*report_.flaw) : "") + "\n";
     }

@@ -50,6 +50,10 @@ void read_failure_cause(Json const& failure, RunRecord& record)
         return;
     kafka::explain::Attribution found = read_cause(failure["cause"]);
     found.invariant = failure.at("name");
+    found.group = failure.value("group", "");
+    found.owner = failure.value("workload", failure.value("about", ""));
+    if (failure.contains("bound"))
+        found.bound = failure["bound"].get<std::size_t>();
     if (failure.contains("partition")) {
         found.partition = failure["partition"];
         found.violation = record.result.violations.size() - 1;
@@ -76,8 +80,11 @@ void write_expectations(Json& json, RunRecord const& record)
                               {"name", each.name},
                               {"held", each.held},
                               {"detail", each.detail}});
-            if (auto const* const found = find_cause(record, each))
+            if (auto const* const found = find_cause(record, each)) {
                 others.back()["cause"] = cause_json(*found);
+                if (each.bound)  // The bounds of two workloads can have the same name.
+                    others.back()["bound"] = *each.bound;
+            }
         }
     }
     if (unreached)
@@ -100,6 +107,8 @@ void read_expectations(Json const& json, kafka::Scenario const& scenario, RunRec
         record.result.expectations.push_back(
             {kind_named(each.at("kind").get<std::string>()), each.at("name").get<std::string>(),
              each.at("held").get<bool>(), each.at("detail").get<std::string>(), false});
+        if (each.contains("bound"))
+            record.result.expectations.back().bound = each["bound"].get<std::size_t>();
         read_failure_cause(each, record);
     }
 }
@@ -255,6 +264,8 @@ void read_violations(Json const& json, RunRecord& record)
     for (Json const& each : json.value("violations", Json::array())) {
         kafka::check::Violation violation;
         violation.name = each.at("name");
+        violation.subject.group = each.value("group", "");
+        violation.subject.workload = each.value("workload", "");
         violation.count = each.at("count");
         violation.unit = each.at("unit");
         violation.time = sim::Instant{each.at("timeNs").get<std::int64_t>()};

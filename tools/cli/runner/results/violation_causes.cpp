@@ -12,6 +12,7 @@
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/runner/results/cause_counts.h"
+#include "tools/cli/runner/results/complaint.h"
 
 namespace odradek::cli {
 
@@ -19,15 +20,26 @@ using kafka::explain::Attribution;
 
 namespace {
 
+constexpr std::pair<char const*, std::string kafka::NamedSubject::*> allow_subject_keys[]{
+    {"topic", &kafka::NamedSubject::topic},
+    {"group", &kafka::NamedSubject::group},
+    {"workload", &kafka::NamedSubject::workload}};
+
 // An entry for `expect.allow`, or null if none applies.
 nlohmann::ordered_json allow_entry(kafka::explain::Cause const& cause)
 {
     if (cause.reverted_for && cause.reverted_for->empty())
         return nullptr;
+    nlohmann::ordered_json entry;
+    entry[cause.reverted_for ? "violation" : "cause"] = cause.reverted_for.value_or(cause.name);
+    for (auto const& [key, name] : allow_subject_keys)
+        if (!(cause.allow_for.*name).empty())
+            entry[key] = cause.allow_for.*name;
     if (cause.reverted_for)
-        return {{"violation", *cause.reverted_for}, {"because", cause.name + " is intended"}};
-    return {{"cause", cause.name},
-            {"because", cause.ticket.empty() ? "accepted risk" : cause.ticket}};
+        entry["because"] = cause.name + " is intended";
+    else
+        entry["because"] = cause.ticket.empty() ? "accepted risk" : cause.ticket;
+    return entry;
 }
 
 std::vector<std::string> cause_settings(kafka::explain::Cause const& cause)
@@ -117,7 +129,26 @@ Attribution const* find_cause(RunRecord const& record, kafka::ExpectationResult 
     bool const may_have_one =
         record.causes && (final_state.kind == kafka::ExpectationResult::Kind::final_state ||
                           final_state.kind == kafka::ExpectationResult::Kind::metric);
-    return may_have_one ? find_cause(*record.causes, final_state.name, {}) : nullptr;
+    return may_have_one ? find_cause(*record.causes, Complaint{.name = final_state.name,
+                                                               .bound = final_state.bound})
+                        : nullptr;
+}
+
+Attribution const* find_cause(RunRecord const& record, kafka::Notice const& notice)
+{
+    Complaint const failure{.name = notice.name, .subject = {.workload = notice.about}};
+    return record.causes ? find_cause(*record.causes, failure) : nullptr;
+}
+
+Attribution const* find_cause(Attributions const& all, Complaint const& failure)
+{
+    // A final state sums up all groups.
+    for (Attribution const& found : all)
+        if (found.invariant == failure.name && found.partition == failure.partition &&
+            (failure.asked_for || found.group == failure.subject.group) &&
+            found.owner == failure.subject.workload && found.bound == failure.bound)
+            return &found;
+    return nullptr;
 }
 
 void add_cause(RunRecord& record, Attribution const* found)
@@ -172,7 +203,8 @@ nlohmann::ordered_json cause_json(kafka::explain::Cause const& cause)
             {"accepted", cause.allowed},
             {"title", or_null(cause.title)},
             {"settings", cause_settings(cause)},
-            {"workaround", or_null(cause.workaround)}};
+            {"workaround", or_null(cause.workaround)},
+            {"pointer", or_null(cause.pointer)}};
 }
 
 nlohmann::ordered_json cause_json(Attribution const& found)
@@ -197,6 +229,10 @@ static kafka::explain::Cause read_single_cause(nlohmann::ordered_json const& jso
     std::optional<std::string> reverted_for;
     if (auto const allow = json.find("allow"); allow != json.end() && !allow->contains("cause"))
         reverted_for = allow->is_null() ? "" : allow->value("violation", "");
+    kafka::NamedSubject allow_for;
+    if (auto const allow = json.find("allow"); allow != json.end() && allow->is_object())
+        for (auto const& [key, name] : allow_subject_keys)
+            allow_for.*name = allow->value(key, "");
     Kind const unless_setting = text("kind") == "known-bug" ? Kind::known_bug : Kind::design;
     return {.kind = json.value("category", "") == "setting" ? Kind::setting : unless_setting,
             .name = text("name"),
@@ -209,7 +245,9 @@ static kafka::explain::Cause read_single_cause(nlohmann::ordered_json const& jso
             .settings =
                 fmt::to_string(fmt::join(json.value("settings", std::vector<std::string>{}), " ")),
             .workaround = text("workaround"),
-            .reverted_for = reverted_for};
+            .reverted_for = reverted_for,
+            .pointer = text("pointer"),
+            .allow_for = allow_for};
 }
 
 Attribution read_cause(nlohmann::ordered_json const& json)

@@ -10,12 +10,17 @@
 
 namespace odradek::cli {
 
-// The cause of a violation, or of a failed `expect.final` check. Null if none was found.
+struct Complaint;
+
+// The cause of a failure, or null if none was found. The first overload takes any group or
+// workload.
 kafka::explain::Attribution const* find_cause(Attributions const& all, std::string const& invariant,
                                               std::string const& partition);
 kafka::explain::Attribution const* find_cause(RunRecord const& record, std::size_t violation);
 kafka::explain::Attribution const* find_cause(RunRecord const& record,
                                               kafka::ExpectationResult const& final_state);
+kafka::explain::Attribution const* find_cause(RunRecord const& record, kafka::Notice const& notice);
+kafka::explain::Attribution const* find_cause(Attributions const& all, Complaint const& failure);
 void add_cause(RunRecord& record,
                kafka::explain::Attribution const* found);  // Explains the record's last failure.
 

@@ -31,7 +31,11 @@ Attributions causes_of(kafka::explain::FailedRun const& run,
                        std::vector<std::string> const& invariants)
 {
     return warn_if_search_fails(run.seed, [&] {
-        return kafka::explain::attribute_violations(run, invariants, is_cause_search_interrupted);
+        Attributions all =
+            kafka::explain::attribute_violations(run, invariants, is_cause_search_interrupted);
+        for (kafka::explain::Attribution& found : all)
+            found.set_causes(found.causes());
+        return all;
     });
 }
 

@@ -1,0 +1,191 @@
+#include "model/causes/setting_trials.h"
+
+#include <algorithm>
+#include <list>
+#include <map>
+#include <utility>
+
+#include "model/cluster/cluster.h"
+#include "model/cluster/outcome/failure_subjects.h"
+
+namespace odradek::kafka::explain {
+
+namespace {
+
+constexpr std::uint64_t max_setting_events = 20'000'000;
+// A variation is a seed and timing for a rerun. Variation 0 is the failed run, and the next ones
+// use the lowest other seeds. The last ones use the failed seed and start the clients later, for a
+// failure that needs that seed's random faults.
+constexpr int other_seeds = 4;
+constexpr int other_timings = 4;
+
+using TrialsBySeed = std::map<std::pair<ChangeSet, std::uint64_t>, SettingTrial>;
+
+// The failed seeds of a scenario share their reruns of the lowest seeds. A cached rerun counts
+// against the budget like a new one, so no result depends on earlier searches.
+TrialsBySeed& cached_trials(std::shared_ptr<Scenario const> const& scenario)
+{
+    thread_local std::list<std::pair<std::weak_ptr<Scenario const>, TrialsBySeed>> cache;
+    cache.remove_if([](auto const& entry) { return entry.first.expired(); });
+    for (auto& [owner, trials] : cache)
+        if (owner.lock() == scenario)
+            return trials;
+    return cache.emplace_back(scenario, TrialsBySeed{}).second;
+}
+
+}  // namespace
+
+FailureId failure_id(Attribution const& failure)
+{
+    return {failure.invariant, topic_of_partition_name(failure.partition), failure.group,
+            failure.owner, failure.bound};
+}
+
+std::vector<Attribution> failures_in(RunResult const& result,
+                                     std::vector<std::string> const& partitions)
+{
+    std::vector<Attribution> failures;
+    for (std::size_t i = 0; i < result.violations.size(); ++i)
+        if (check::Violation const& violation = result.violations[i]; !result.expected[i])
+            failures.push_back({.invariant = violation.name,
+                                .partition = i < partitions.size() ? partitions[i] : "",
+                                .group = violation.subject.group,
+                                .count = violation.count,
+                                .violation = i,
+                                .owner = violation.subject.workload});
+    for (ExpectationResult const& expectation : result.expectations)
+        if (!expectation.held &&
+            (expectation.bound || expectation.kind == ExpectationResult::Kind::final_state))
+            failures.push_back({.invariant = expectation.name, .bound = expectation.bound});
+    for (Notice const& notice : result.notices)
+        if (notice.untried && !notice.expected)
+            failures.push_back({.invariant = notice.name, .owner = notice.about});
+    return failures;
+}
+
+SettingTrials::SettingTrials(FailedRun const& run, RunResult const& result,
+                             std::vector<std::string> const& partitions,
+                             std::vector<Change> reverts, std::function<bool()> const& interrupted,
+                             Effect has_effect)
+    : run_(run),
+      interrupted_(interrupted),
+      has_effect_(std::move(has_effect)),
+      experiment_(*run.scenario, std::move(reverts),
+                  std::bind_front(&SettingTrials::simulate, this)),
+      run_events_(result.events)
+{
+    experiment_.add_outcome({}, 0, trial_of(result, partitions));
+}
+
+SettingTrial SettingTrials::trial_of(RunResult const& result,
+                                     std::vector<std::string> const& partitions) const
+{
+    SettingTrial trial;
+    if (has_effect_ && has_effect_(result))
+        trial.failures.emplace();
+    for (Attribution const& failure : failures_in(result, partitions)) {
+        trial.failures.insert(failure_id(failure));
+        if (!failure.violation)
+            trial.obstacles.insert(failure_id(failure));
+    }
+    for (check::Account const& account : result.accounts)
+        trial.work += account.inputs.succeeded();
+    return trial;
+}
+
+std::uint64_t SettingTrials::seed_of(int variation) const
+{
+    if (variation == 0 || variation > other_seeds)
+        return run_.seed;
+    auto const seed = static_cast<std::uint64_t>(variation);
+    return seed < run_.seed ? seed : seed + 1;
+}
+
+std::optional<SettingTrial> SettingTrials::simulate(Scenario scenario, int variation)
+{
+    for (Workload& workload : scenario.workloads)
+        workload.start += sim::Duration{137'000'000} * std::max(variation - other_seeds, 0);
+    std::uint64_t const before = events_;
+    try {
+        Cluster cluster(std::make_shared<Scenario>(std::move(scenario)), seed_of(variation));
+        while (!interrupted_() && ++events_ < max_setting_events && cluster.step()) {
+        }
+        RunResult const result = cluster.stop("interrupted");
+        if (!result.inconclusive_because.empty() || events_ >= max_setting_events)
+            return {};
+        std::vector<std::string> partitions;
+        for (check::Violation const& violation : result.violations)
+            partitions.push_back(partition_name(violation, cluster.names()));
+        SettingTrial trial = trial_of(result, partitions);
+        trial.events = events_ - before;
+        return trial;
+    } catch (std::exception const&) {
+        return {};  // The remaining settings contradict a default.
+    }
+}
+
+bool SettingTrials::has_budget() const
+{
+    return reruns_left_ != 0 && events_ + run_events_ <= max_setting_events;
+}
+
+SettingTrial const* SettingTrials::rerun(ChangeSet const& reverted, int variation)
+{
+    if (experiment_.known_outcome(reverted, variation) == nullptr && has_budget()) {
+        --reruns_left_;
+        std::pair const key{reverted, seed_of(variation)};
+        bool const is_shared =
+            !has_effect_ && variation <= other_seeds && key.second <= other_seeds + 1;
+        TrialsBySeed& cache = cached_trials(run_.scenario);
+        if (auto const cached = cache.find(key); is_shared && cached != cache.end()) {
+            events_ += cached->second.events;
+            if (events_ < max_setting_events)
+                experiment_.add_outcome(reverted, variation, cached->second);
+        } else if (auto const& trial = experiment_.outcome(reverted, variation);
+                   is_shared && trial) {
+            cache.emplace(key, *trial);
+        }
+    }
+    auto const* const known = experiment_.known_outcome(reverted, variation);
+    return known != nullptr && *known ? &**known : nullptr;
+}
+
+bool SettingTrials::fails(FailureId const& failure, ChangeSet const& reverted, int variation)
+{
+    SettingTrial const* const trial = rerun(reverted, variation);
+    return trial != nullptr && trial->failures.contains(failure);
+}
+
+// A rerun that completes less than half of the work has only avoided the failure.
+bool SettingTrials::cures(FailureId const& failure, ChangeSet const& reverted, int variation)
+{
+    SettingTrial const* const before = rerun({}, variation);
+    SettingTrial const* const after = rerun(reverted, variation);
+    return before != nullptr && after != nullptr && !after->failures.contains(failure) &&
+           std::ranges::includes(before->obstacles, after->obstacles) &&
+           2 * after->work >= before->work;
+}
+
+int SettingTrials::confirmations(FailureId const& failure, ChangeSet const& reverted)
+{
+    int cured = 0;
+    int uncured = 0;
+    auto const is_confirmed = [&] { return cured >= 2 + uncured; };
+    for (int variation = 1;
+         variation <= other_seeds + other_timings && uncured < 2 && !is_confirmed(); ++variation)
+        if (fails(failure, {}, variation))
+            ++(cures(failure, reverted, variation) ? cured : uncured);
+        else if (fails(failure, reverted, variation))
+            ++uncured;  // The change only moves the failure to other runs.
+    return is_confirmed() ? cured : 0;
+}
+
+int SettingTrials::lower_failing_seed(FailureId const& failure)
+{
+    for (int variation = 1; seed_of(variation) < run_.seed; ++variation)
+        if (fails(failure, {}, variation))
+            return variation;
+    return 0;
+}
+
+}  // namespace odradek::kafka::explain

@@ -1,0 +1,82 @@
+// Reruns a failed run with settings reverted, within a budget, and decides whether that cures a
+// failure. tools/manual/reference/causes.md lists the rules.
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/causes/attribution.h"
+#include "model/causes/experiment.h"
+#include "model/cluster/result.h"
+
+namespace odradek::kafka::explain {
+
+// Identifies a failure across runs. Another seed can move it to another partition of its topic.
+struct FailureId {
+    std::string name{};
+    std::string topic{};
+    std::string group{};
+    std::string owner{};
+    std::optional<std::size_t> bound{};
+
+    auto operator<=>(FailureId const&) const = default;
+};
+
+FailureId failure_id(Attribution const& failure);
+// The violations, expectations and notices that keep a run from passing, without causes.
+std::vector<Attribution> failures_in(RunResult const& result,
+                                     std::vector<std::string> const& partitions);
+
+struct SettingTrial {
+    std::set<FailureId> failures;
+    std::set<FailureId> obstacles;  // The failures that can hide others.
+    std::uint64_t work{0};          // The inputs that succeeded.
+    std::uint64_t events{0};
+};
+// A trial is missing if the scenario does not run to its end without the settings.
+using SettingExperiment = Experiment<std::optional<SettingTrial>>;
+
+class SettingTrials {
+public:
+    using Effect = std::function<bool(RunResult const&)>;
+
+    // `has_effect` can be empty. It counts as a failure with an empty FailureId.
+    SettingTrials(FailedRun const& run, RunResult const& result,
+                  std::vector<std::string> const& partitions, std::vector<Change> reverts,
+                  std::function<bool()> const& interrupted, Effect has_effect);
+    SettingTrials(SettingTrials const&) = delete;
+    SettingTrials& operator=(SettingTrials const&) = delete;
+
+    void allow_reruns(std::size_t count) { reruns_left_ = count; }
+    bool has_budget() const;
+    // Null if the trial is missing or the budget is spent. Variation 0 has the failed run's seed.
+    SettingTrial const* rerun(ChangeSet const& reverted, int variation = 0);
+    bool fails(FailureId const& failure, ChangeSet const& reverted, int variation = 0);
+    bool cures(FailureId const& failure, ChangeSet const& reverted, int variation = 0);
+    // Any change shifts the timing, which alone can remove a failure. Returns the number of further
+    // variations that the cure has passed, or 0 if they refute it.
+    int confirmations(FailureId const& failure, ChangeSet const& reverted);
+    // The first variation that fails with a lower seed, or 0. Its reruns are probably known.
+    int lower_failing_seed(FailureId const& failure);
+
+private:
+    SettingTrial trial_of(RunResult const& result,
+                          std::vector<std::string> const& partitions) const;
+    std::uint64_t seed_of(int variation) const;
+    std::optional<SettingTrial> simulate(Scenario scenario, int variation);
+
+    FailedRun const& run_;
+    std::function<bool()> const& interrupted_;
+    Effect has_effect_;
+    SettingExperiment experiment_;
+    std::uint64_t run_events_;
+    std::uint64_t events_{0};
+    std::size_t reruns_left_{0};
+};
+
+}  // namespace odradek::kafka::explain

@@ -1,0 +1,56 @@
+#include "model/cluster/outcome/failure_subjects.h"
+
+#include <algorithm>
+
+#include "model/scenario/scenario.h"
+
+namespace odradek::kafka {
+
+NamedSubject failure_subject(check::Violation const& violation, std::string const& topic,
+                             RunResult const& result, Scenario const& scenario)
+{
+    check::Subject const& parties = violation.subject;
+    NamedSubject subject;
+    if (!parties.group.empty())
+        subject = subject_of_group(parties.group, scenario);
+    else if (!parties.workload.empty())
+        subject = subject_of_owner(parties.workload, scenario);
+    else if (parties.client && *parties.client < result.clients.size())
+        subject = subject_of_clients(result.clients[*parties.client].workload, topic, scenario);
+    if (!topic.empty())
+        subject.topic = topic;
+    return subject;
+}
+
+NamedSubject failure_subject(Notice const& notice, Scenario const& scenario)
+{
+    if (notice.name == "topic-not-created")
+        return {notice.about};
+    if (notice.shortfalls.empty()) {
+        NamedSubject const owner = subject_of_owner(notice.about, scenario);
+        bool const is_client =
+            std::ranges::any_of(scenario.workloads, [&](Workload const& workload) {
+                return belongs_to_subject(workload, owner);
+            });
+        return is_client ? owner : NamedSubject{};
+    }
+    NamedSubject common = failure_subject(notice.shortfalls.front(), scenario);
+    for (ExpectationResult::Shortfall const& place : notice.shortfalls) {
+        NamedSubject const subject = failure_subject(place, scenario);
+        for (auto const name :
+             {&NamedSubject::topic, &NamedSubject::group, &NamedSubject::workload})
+            if (common.*name != subject.*name)
+                (common.*name).clear();
+    }
+    return common;
+}
+
+NamedSubject failure_subject(ExpectationResult::Shortfall const& place, Scenario const& scenario)
+{
+    NamedSubject subject = subject_of_owner(place.group, scenario);
+    if (!place.partition.empty())
+        subject.topic = topic_of_partition_name(place.partition);
+    return subject;
+}
+
+}  // namespace odradek::kafka
