@@ -8,6 +8,7 @@
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/outcome/results.h"
 #include "model/kafka/coordinator/internal_topic.h"
+#include "model/scenario/named_subject.h"
 
 namespace odradek::kafka {
 
@@ -303,8 +304,7 @@ void weigh(std::vector<Notice>& notices, Expect const& expect)
                      [](Notice const& a, Notice const& b) { return a.untried && !b.untried; });
     for (Notice& notice : notices) {
         auto const matches = [&](auto const& rule) {
-            return rule.violation == notice.name &&
-                   (rule.topic.empty() || rule.topic == notice.about);
+            return rule.violation == notice.name && covers_subject(rule, {notice.about});
         };
         notice.expected = std::any_of(expect.allow.begin(), expect.allow.end(), matches) ||
                           std::any_of(expect.require.begin(), expect.require.end(), matches) ||

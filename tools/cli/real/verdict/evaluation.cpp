@@ -20,6 +20,7 @@
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/share/group_monitor.h"
 #include "model/scenario/extensions.h"
+#include "model/scenario/named_subject.h"
 #include "tools/cli/real/verdict/checked_invariants.h"
 #include "tools/cli/real/verdict/facts_in_order.h"
 #include "tools/cli/real/verdict/log_comparison.h"
@@ -383,8 +384,7 @@ void add_notices(RunRecord& record, std::vector<kafka::Notice> notices, kafka::E
 {
     for (kafka::Notice& notice : notices) {
         auto const matches = [&](auto const& entry) {
-            return entry.violation == notice.name &&
-                   (entry.topic.empty() || entry.topic == notice.about);
+            return entry.violation == notice.name && kafka::covers_subject(entry, {notice.about});
         };
         notice.expected = std::any_of(expect.allow.begin(), expect.allow.end(), matches) ||
                           std::any_of(expect.require.begin(), expect.require.end(), matches) ||

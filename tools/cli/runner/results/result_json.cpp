@@ -268,8 +268,7 @@ Json notices_json(RunRecord const& run)
                         {"what", notice.what},
                         {"untried", notice.untried},
                         {"expected", notice.expected}});
-        if (auto const* const found =
-                run.causes ? find_cause(*run.causes, notice.name, {}) : nullptr)
+        if (auto const* const found = find_cause(run, notice))
             list.back()["cause"] = cause_json(*found);
     }
     return list;
