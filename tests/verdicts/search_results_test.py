@@ -48,7 +48,7 @@ class SearchResults(unittest.TestCase):
             self.scenario["run"]["seed"] = seed
             loss = failures(self.explore(1, 1, kind))[0]
             self.assertEqual((loss["category"], loss["cause"]["name"], len(loss["faults"])),
-                             ("loss", "data-lost-on-disk", 1))
+                             ("loss", "restart-during-controller-failover", 1))
         self.explore(1, 1, "power-loss", "--set", "/network/default/latency=30ms")
         self.explore(0, 1, "crash")
         self.allow("data-lost-on-disk", "same-epoch-again")

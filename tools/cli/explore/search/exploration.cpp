@@ -277,8 +277,11 @@ bool hides_single_replica_isr(Subject const& subject, FaultSpace const& space)
     });
     return durability_of(subject).min_isr == 1 && voters > 1 &&
            std::ranges::any_of(space.kinds, destroys_data) &&
-           std::ranges::count(subject.scenario.expect.allow_causes, "min-insync-replicas-1",
-                              &kafka::Allow::cause) == 0;
+           std::ranges::none_of(subject.scenario.expect.allow_causes,
+                                [&](kafka::Allow const& entry) {
+                                    return entry.cause == "min-insync-replicas-1" &&
+                                           kafka::covers_subject(entry, {subject.topic});
+                                });
 }
 
 void collect_gaps(Exploration& all)

@@ -12,22 +12,29 @@ namespace odradek::cli::explore {
 static bool name_settings_behind(Finding& finding, sim::Duration extension, Context const& context)
 {
     Symptom& symptom = finding.symptom;
+    RunRecord const& run = finding.full.run;
+    kafka::check::Subject owner;
+    for (std::size_t i = run.result.violations.size(); i-- != 0;)
+        if (run.result.violations[i].name == symptom.name && !run.result.expected[i])
+            owner = run.result.violations[i].subject;
+    auto const is_same = [&](kafka::check::Violation const& violation) {
+        return violation.name == symptom.name && violation.subject.has_owner_of(owner);
+    };
     auto const has_symptom = [&](kafka::RunResult const& rerun) {
-        return symptom.occurs_in != nullptr
-                   ? symptom.occurs_in(rerun)
-                   : std::ranges::count(rerun.violations, symptom.name,
-                                        &kafka::check::Violation::name) != 0;
+        return symptom.occurs_in != nullptr ? symptom.occurs_in(rerun)
+                                            : std::ranges::any_of(rerun.violations, is_same);
     };
     auto const scenario = std::make_shared<kafka::Scenario>(finding.full.scenario);
     scenario->run.max_settle_extension = extension;
-    RunRecord const& run = finding.full.run;
     auto causes = kafka::explain::settings_behind(has_symptom, {scenario, run.seed}, run.result,
                                                   context.stop_condition());
     context.check_budget();
     if (causes.empty())
         return false;
-    for (kafka::explain::Cause& cause : causes)
+    for (kafka::explain::Cause& cause : causes) {
         cause.reverted_for = symptom.occurs_in != nullptr ? "" : symptom.name;
+        cause.limit_entry_to(kafka::subject_of_owner(owner.workload, *scenario));
+    }
     symptom.cause = kafka::explain::Attribution{
         symptom.name, {}, causes.front(), {causes.begin() + 1, causes.end()}};
     return true;

@@ -11,6 +11,7 @@
 #include "model/base/config/server_config.h"
 #include "model/cluster/figures/metrics.h"
 #include "model/scenario/extensions.h"
+#include "model/scenario/named_subject.h"
 #include "model/scenario/verbs.h"
 #include "tools/cli/explore/space/features.h"
 
@@ -105,12 +106,18 @@ void require_durability(Baseline& baseline)
 void check_transform_starts(Baseline& baseline)
 {
     kafka::Scenario const& scenario = baseline.scenario;
-    if (std::ranges::count(scenario.expect.allow_causes, "offset-reset", &kafka::Allow::cause) !=
-            0 ||
-        std::ranges::count(scenario.expect.allow, "lost-processing", &kafka::Allow::violation) != 0)
-        return;
+    auto const may_skip = [&](std::string const& group) {
+        auto const covers = [&](kafka::Allow const& entry) {
+            return (entry.cause.empty() ? entry.violation == "lost-processing"
+                                        : entry.cause == "offset-reset") &&
+                   kafka::covers_subject(entry, kafka::subject_of_group(group, scenario));
+        };
+        return std::ranges::any_of(scenario.expect.allow_causes, covers) ||
+               std::ranges::any_of(scenario.expect.allow, covers);
+    };
     for (kafka::Workload const& workload : scenario.workloads)
-        if (auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is))
+        if (auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is);
+            transform != nullptr && !may_skip(transform->group))
             if (auto const reset = transform->consumer_config.find("auto.offset.reset");
                 reset == transform->consumer_config.end() || reset->second == "latest")
                 baseline.gaps.push_back(fmt::format(

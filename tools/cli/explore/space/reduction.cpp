@@ -12,6 +12,7 @@
 #include "model/base/config/server_config.h"
 #include "model/base/text/name_pattern.h"
 #include "model/scenario/extensions.h"
+#include "model/scenario/named_subject.h"
 #include "model/scenario/reader.h"
 #include "tools/cli/explore/space/features.h"
 
@@ -92,8 +93,14 @@ std::string anonymous_text(kafka::Workload const& workload, kafka::Scenario cons
     config.erase("client.id");
     if (config.contains("transactional.id"))
         config["transactional.id"] = "id";
-    // Link rules can refer to a workload by name.
-    return (scenario.network.links.empty() ? "" : workload.name) + kafka::resolved_json(holder);
+    // Link rules and allowed failures can refer to a workload by name.
+    auto const names_it = [&](kafka::Allow const& entry) {
+        return kafka::belongs_to_subject(workload, {{}, entry.group, entry.workload});
+    };
+    bool const is_named = !scenario.network.links.empty() ||
+                          std::ranges::any_of(scenario.expect.allow, names_it) ||
+                          std::ranges::any_of(scenario.expect.allow_causes, names_it);
+    return (is_named ? workload.name : "") + kafka::resolved_json(holder);
 }
 
 // One workload for each distinct combination of client settings.
@@ -169,8 +176,9 @@ void remove_dangling_references(kafka::Scenario& scenario, std::string const& to
     };
     for (auto* const entries : {&scenario.expect.allow, &scenario.expect.allow_causes})
         std::erase_if(*entries, [&](kafka::Allow const& allow) {
-            return !allow.topic.empty() && !allow.topic.starts_with("__") &&
-                   std::ranges::count(scenario.topics, allow.topic, &kafka::Topic::name) == 0;
+            return kafka::names_unknown_client(allow, scenario) ||
+                   (!allow.topic.empty() && !allow.topic.starts_with("__") &&
+                    std::ranges::count(scenario.topics, allow.topic, &kafka::Topic::name) == 0);
         });
     if (!scenario.expect.metrics.empty() || !scenario.expect.final_states.empty() ||
         !scenario.expect.all_invariants)
