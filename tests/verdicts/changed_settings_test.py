@@ -1,6 +1,6 @@
 """Changes each simulated setting of healthy scenarios. If that does harm, the result names it.
 
-CI tries one change in 7. SETTINGS_STRIDE=1 tries all, and prints the share that was named.
+CI tries one change in 7, chosen by the commit. SETTINGS_STRIDE=1 tries all.
 """
 
 import json
@@ -11,7 +11,7 @@ import unittest
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from evidence import CONSUMERS, causes, healthy
+from evidence import CONSUMERS, causes, healthy, rotating_sample
 from launcher import VERDICTS, call, first_run, main, odradek
 
 STRIDE = int(os.environ.get("SETTINGS_STRIDE", "7"))
@@ -70,10 +70,10 @@ class ChangedSettings(unittest.TestCase):
         changes = [(consumer, scope, key["name"], value)
                    for consumer in CONSUMERS for key in KEYS for scope in key["scopes"]
                    if scope != "controller" or "broker" not in key["scopes"]
-                   for value in other_values(key)][::STRIDE]
+                   for value in other_values(key)]
         counts = dict.fromkeys(("refused", "too slow", "harmless", "named", "unnamed"), 0)
         wrong = []
-        for change in changes:
+        for change in rotating_sample(changes, STRIDE):
             consumer, scope, name, value = change
             given = bounded(consumer)
             config_of(given, scope)[name] = value

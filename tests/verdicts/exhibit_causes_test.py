@@ -1,6 +1,7 @@
 """Each exhibit gets its own cause, whatever the names of its topics, groups and IDs.
 
-CI tries one exhibit in 12, on 2 seeds. For all, set EXHIBIT_STRIDE=1 and EXHIBIT_SEEDS=10.
+CI tries one exhibit in 12, chosen by the commit, on 2 seeds. For all, set EXHIBIT_STRIDE=1 and
+EXHIBIT_SEEDS=10.
 """
 
 import json
@@ -11,7 +12,7 @@ import unittest
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from evidence import KNOWN_BUGS, cause_names, causes
+from evidence import KNOWN_BUGS, cause_names, causes, rotating_sample
 from launcher import ROOT, VERDICTS, first_run, main, odradek
 
 STRIDE = int(os.environ.get("EXHIBIT_STRIDE", "12"))
@@ -31,6 +32,48 @@ OTHER_NAMES = {
     "max-timestamp-ignores-remote": "max-timestamp-searches-remote",
     "share-start-lost-in-failover": "share-start-persisted",
 }
+# The other bugs, settings and faults that an exhibit uses to reach its bug. Later seeds can meet
+# unrelated bugs too, so only the first two are limited to these causes.
+STRICT_SEEDS = 2
+FURTHER_CAUSES = {
+    "back-in-the-middle-of-a-move": {"processing"},
+    "clean-marker-needs-loaded-logs": {"replication-factor-1"},
+    "copy-task-follows-log-directory": {"size-retention-finds-remote-offset"},
+    "deletion-hides-divergence": {"isolation.level"},
+    "epoch-answer-matches-current": {"truncation"},
+    "epoch-start-persisted": {"truncation"},
+    "epoch-taken-with-log": {"control-names-broker-epoch"},
+    "finished-upload-counts-twice": {"remote.log.manager.task.interval.ms"},
+    "follower-ahead-not-fatal": {"truncation", "unclean-election"},
+    "high-watermark-follows-roll": {"acks-1"},
+    "high-watermark-without-leader": {"truncation", "unclean-election"},
+    "hw-stands-below-min-isr": {"data-lost-on-disk", "no-idempotence"},
+    "isr-change-from-one-snapshot": {"session-of-each-life"},
+    "last-fetched-epoch-kept": {"truncate-in-each-epoch"},
+    "last-known-leader-must-be-acceptable": {"data-lost-on-disk"},
+    "leader-checks-eligibility": {"isr-members-active"},
+    "log-end-before-index": {"appends-fenced-after-error"},
+    "migration-znode-left": {"metadata-quorum-data-lost"},
+    "move-survives-leader-change": {"replica.alter.log.dirs.io.max.bytes.per.second"},
+    "newer-epochs-mean-not-controller": {"session-of-each-life"},
+    "no-position-from-failed-fetch": {"truncation", "unclean-election"},
+    "no-recreate-while-dir-offline": {"replication-factor-1"},
+    "out-of-range-before-divergence": {"acks-1", "no-high-watermark-while-diverging"},
+    "position-validated": {"unclean-election"},
+    "preferred-replica-unfenced": {"preferred-replica-in-isr"},
+    "remote-offset-survives-truncation": {"remote-read-stops-at-epoch-end", "unclean-election"},
+    "same-epoch-again": {"replication-factor-1"},
+    "session-caches-leader-epoch": {"acks-1"},
+    "share-compaction-blocks-start": {
+        "enable.idempotence", "segment.ms", "share.partition.max.record.locks",
+        "share.record.lock.duration.ms"},
+    "share-reset-bumps-epoch": {"share-initialization-idempotent"},
+    "share-truncation-resets-start": {"unclean-election"},
+    "shrink-raises-epoch-in-migration": {"quorum-obeyed-in-same-epoch"},
+    "stop-replica-names-leader-epoch": {"controller-epochs-compared"},
+    "truncate-in-each-epoch": {"truncation"},
+    "truncation-forgets-remote-log": {"remote-offset-survives-truncation", "unclean-election"},
+}
 
 
 def is_own(cause, exhibit):
@@ -42,8 +85,8 @@ def is_own(cause, exhibit):
 def failed_runs(exhibit, seeds, *options):
     output = odradek("run", "--exhibit", exhibit["name"], "--seeds", seeds, "--jobs", 1,
                      "--format", "json", *options, code=VERDICTS).stdout
-    return [run for variant in json.loads(output)["variants"] for run in variant["runs"]
-            if run["outcome"] == "violated"]
+    return [run | {"index": index} for variant in json.loads(output)["variants"]
+            for index, run in enumerate(variant["runs"]) if run["outcome"] == "violated"]
 
 
 def resolved(name):
@@ -87,13 +130,16 @@ def renamed(given):
 class ExhibitCauses(unittest.TestCase):
     def test_each_exhibit_gets_its_own_cause(self):
         checked = 0
-        for exhibit in EXHIBITS[::STRIDE]:
+        for exhibit in rotating_sample(EXHIBITS, STRIDE):
             with self.subTest(exhibit["name"]):
                 runs = failed_runs(exhibit, SEEDS)
                 checked += len(runs)
                 wrong = {run["seed"]: cause_names(run) for run in runs
                          if not any(is_own(cause, exhibit) for cause in causes(run))}
                 self.assertFalse(wrong)
+                further = {cause["name"] for run in runs for cause in causes(run)
+                           if run["index"] < STRICT_SEEDS and not is_own(cause, exhibit)}
+                self.assertLessEqual(further, FURTHER_CAUSES.get(exhibit["name"], set()))
         print(f"{checked} failed runs were checked", file=sys.stderr)
         self.assertGreater(checked, len(EXHIBITS) // STRIDE // 2)
 
