@@ -13,6 +13,7 @@
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/parts.h"
 #include "model/cluster/scaling/scaling_report.h"
+#include "model/scenario/named_subject.h"
 
 namespace odradek::kafka {
 
@@ -46,6 +47,24 @@ static void add_step_work(TimelineState const& steps, Operator const& operators,
         if (steps.processes[node].stopping && cluster.engine.running(node))
             work.push_back({PendingWork::Kind::background, cluster.name(node),
                             cluster.name(node) + " is shutting down", shutdown_timeout});
+}
+
+static std::vector<Deed> steps_affecting_programs(Cluster const& cluster)
+{
+    ExternalResult external;
+    std::vector<Notice> unused;
+    cluster.gateway().describe(external, unused);
+    std::set<std::string>& topics = external.usage.named_topics;
+    topics.merge(external.usage.written_topics);
+    for (Workload const& workload : cluster.scenario().workloads)
+        for (std::string const& topic : declared_outputs(workload))
+            topics.insert(topic);
+    std::vector<Deed> steps = cluster.deeds();
+    std::erase_if(steps, [&](Deed const& step) {
+        auto const* const deletion = std::get_if<DeleteTopicDetails>(&step.action.with);
+        return deletion != nullptr ? !topics.contains(deletion->topic) : is_negligible_fault(step);
+    });
+    return steps;
 }
 
 // `final_state` is set if the inspection needed it.
@@ -164,9 +183,8 @@ void Cluster::finish(check::ClusterEnd const& end)
             monitor->finish(end, cluster, judges());
         if (gateway_) {
             gateway_->check_end(end, names_, judges().verdicts());
-            std::vector<Deed> steps = deeds();
-            std::erase_if(steps, is_negligible_fault);
-            result_.accounts = gateway_->accounts(FaultPeriods(steps, heal_time_), names_);
+            result_.accounts = gateway_->accounts(
+                FaultPeriods(steps_affecting_programs(*this), heal_time_), names_);
         }
     }
     collect_results(end);
