@@ -1,3 +1,4 @@
+sources += files('races.cpp')
 subdir('output')
 subdir('search')
 subdir('settings')

@@ -8,7 +8,6 @@
 
 #include <fmt/format.h>
 
-#include "model/analysis/guided/timeouts.h"
 #include "tools/cli/explore/output/formats.h"
 #include "tools/cli/explore/output/text.h"
 #include "tools/cli/explore/space/features.h"
@@ -97,36 +96,25 @@ Context read_search_options(ExploreArguments const& arguments, kafka::Scenario c
                               "use a time from 1ms to 24h");
         return result;
     };
-    // A failover takes two session timeouts if the controller fails during the first.
-    DetectionTimes const detection = detection_times(scenario);
-    sim::Duration const failover = 2 * detection.session + 6_s;
-    Context context;
+    Context context = default_context(
+        scenario,
+        std::make_shared<CampaignRunner>(read_jobs(arguments.jobs), arguments.quiet,
+                                         duration("--time-budget", arguments.budget, 10_min).ms()),
+        arguments.outage.empty() ? std::nullopt
+                                 : std::optional{duration("--outage", arguments.outage, {})});
     context.max_faults = read_count("--faults", arguments.faults);
     if (context.max_faults > 9)
         throw usage_error("--faults: the limit is 9", "three lost disks destroy three replicas");
     context.keep_going = arguments.keep_going;
     context.quiet = arguments.quiet;
-    // The phases of the heartbeat and of the expiry check shift a failover by up to this much.
-    context.outage_margin = detection.session * 3 / 8;
-    context.runner =
-        std::make_shared<CampaignRunner>(read_jobs(arguments.jobs), arguments.quiet,
-                                         duration("--time-budget", arguments.budget, 10_min).ms());
-    context.outage = {duration("--outage", arguments.outage, failover), !arguments.outage.empty(),
-                      arguments.no_failed_sends, arguments.no_dropped_records};
-    // Faults outlast every outage limit, or a partition that never fails over would pass.
-    sim::Duration const limit = std::max(context.outage.longest, longest_outage_bound(scenario));
+    context.outage.forbids_failed_sends = arguments.no_failed_sends;
+    context.outage.forbids_dropped_records = arguments.no_dropped_records;
     FaultSpace& space = context.space;
     space.kinds = read_fault_kinds(arguments.kinds, scenario);
     space.prune = !arguments.no_pruning;
-    space.duration =
-        duration("--fault-duration", arguments.fault_duration, std::max(failover, limit) + 1_s);
-    space.partial_cut_duration = arguments.fault_duration.empty()
-                                     ? std::max(space.duration, detection.partial_cut + 10_s)
-                                     : space.duration;
-    space.longest_duration =
-        arguments.fault_duration.empty()
-            ? std::max(space.duration, kafka::guided::longest_timeout(scenario) + 10_s)
-            : space.duration;
+    if (!arguments.fault_duration.empty())
+        space.duration = space.partial_cut_duration = space.longest_duration =
+            duration("--fault-duration", arguments.fault_duration, {});
     context.shortcuts = !arguments.no_shortcuts;
     context.on_confirmed = [quiet = arguments.quiet](Finding const& finding) {
         if (!quiet)  // On a terminal, it replaces the progress line.

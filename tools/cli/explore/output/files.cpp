@@ -84,15 +84,16 @@ void write_finding_reports(Exploration const& all, std::vector<ReportFile> const
         return table;
     };
     Table findings =
-        text_table("Findings", {"finding", "faults", "prevented by", "result", "cause"});
+        text_table("Findings", {"finding", "faults", "prevented by", "result", "cause", "recurs"});
     std::vector<report::RunToRecord> runs;
     for (Finding const& finding : all.findings) {
         std::vector<std::string> faults;
         for (Fault const& fault : finding.faults)
             faults.push_back(fmt::format("{} {}", name_of(fault.kind), fault.target_text));
-        findings.rows.push_back({{finding_title(finding), fmt::to_string(fmt::join(faults, "; ")),
-                                  finding.remedy ? finding.remedy->change : "",
-                                  finding.symptom.detail, finding.symptom.cause_name()}});
+        findings.rows.push_back(
+            {{finding_title(finding), fmt::to_string(fmt::join(faults, "; ")),
+              finding.remedy ? finding.remedy->change : "", finding.symptom.detail,
+              finding.symptom.cause_name(), recurrence_text(finding)}});
         if (finding.remedy)
             data.summary.push_back(finding_title(finding) + ": " + remedy_sentence(finding));
         if (!finding.confirmed || runs.size() == max_runs || all.context.runner->must_stop())

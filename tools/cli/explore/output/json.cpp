@@ -36,6 +36,7 @@ ordered_json explored_finding_json(Finding const& finding, Exploration const& al
                       {"confirmed", finding.confirmed},
                       {"attempts", finding.attempts},
                       {"result", finding.symptom.detail},
+                      {"recurrence", nullptr},
                       {"faults", ordered_json::array()},
                       {"topics", all.topics_of(finding)},
                       {"partitions", all.partitions_of(finding)},
@@ -46,12 +47,15 @@ ordered_json explored_finding_json(Finding const& finding, Exploration const& al
                       {"remedy", nullptr}};
     for (Fault const& fault : finding.confirmed ? finding.faults : finding.reduced_faults)
         json["faults"].push_back(explored_fault_json(fault, all.context.space));
+    if (auto const [hits, runs] = finding.recurrence; runs != 0)
+        json["recurrence"] = {{"hits", hits}, {"runs", runs}};
     if (finding.symptom.cause)
         json["cause"] = cause_json(*finding.symptom.cause);
     constexpr std::array others{"not-searched", "none-found", "found"};
     if (auto const& remedy = finding.remedy)
         json["remedy"] = {{"change", remedy->change},
                           {"file", path(remedy->file)},
+                          {"operations", remedy->operations},
                           {"remainingFailures", remedy->remaining},
                           {"otherCombinations", others[static_cast<std::size_t>(remedy->others)]}};
     return json;

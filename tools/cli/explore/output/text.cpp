@@ -8,7 +8,6 @@
 
 #include "model/scenario/extensions.h"
 #include "sim/trace/one_line.h"
-#include "tools/cli/explore/search/quorum_races.h"
 #include "tools/cli/explore/space/features.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
@@ -68,6 +67,19 @@ std::vector<std::string> unfinished_topics(Exploration const& all)
         lines.push_back(fmt::format("{}: may have further failures with {} or more faults",
                                     abridged_topics(names), faults + 1));
     return lines;
+}
+
+// Only replicated ones: a single replica fails with one fault.
+std::set<std::string> topics_with_min_isr_1(Exploration const& all)
+{
+    std::set<std::string> topics;
+    for (PartitionClass const& group : all.classes)
+        if (group.full.replicas.size() > 1 && durability_of(group.reduced).min_isr == 1)
+            topics.insert(group.topics.begin(), group.topics.end());
+    for (auto const& [name, topic] : all.placement.internal)
+        if (topic.partitions.front().size() > 1 && topic.min_isr == 1)
+            topics.insert(name);
+    return topics;
 }
 
 std::string advice_without_remedy(Finding const& finding)
@@ -167,6 +179,18 @@ std::string confirmation_line(Finding const& finding)
                                      symptom.cause ? "; cause: " + symptom.cause_name() : ""));
 }
 
+std::string recurrence_text(Finding const& finding)
+{
+    auto const [hits, runs] = finding.recurrence;
+    if (runs != 0)
+        return fmt::format("{} {} random timings",
+                           hits == 0 ? "none in" : fmt::format("{} of", hits), runs);
+    if (finding.faults.empty())
+        return "it needs no fault";
+    return finding.is_searched() ? "not measured"
+                                 : "not measured, because only the full scenario has shown it";
+}
+
 std::string remedy_sentence(Finding const& finding)
 {
     if (!finding.remedy)
@@ -177,9 +201,12 @@ std::string remedy_sentence(Finding const& finding)
         "A search of the changed class with as many faults did not find it.",
         "Another combination of as many faults still has this effect."};
     std::set<std::string> const& remaining = finding.remedy->remaining;
-    return fmt::format("{} prevents it in these topics{}{}. {}", finding.remedy->change,
+    std::string operations;
+    for (std::string const& operation : finding.remedy->operations)
+        operations += "; " + operation;
+    return fmt::format("{} prevents it in these topics{}{}{}. {}", finding.remedy->change,
                        remaining.empty() ? "" : ", but the run still fails with ",
-                       fmt::join(remaining, ", "),
+                       fmt::join(remaining, ", "), operations,
                        others[static_cast<std::size_t>(finding.remedy->others)]);
 }
 
@@ -203,6 +230,7 @@ std::string finding_text(Exploration const& all, Finding const& finding)
                                   ? " (full scenario)"
                                   : fmt::format(" (reduced scenario only; {} on the full one)",
                                                 counted(finding.attempts, "attempt"))));
+    text += wrapped_item("  recurs:   ", recurrence_text(finding));
     if (finding.confirmed && finding.full.run.seed != all.baseline.scenario.run.seed)
         text += fmt::format("  seed:     {}; these faults do not fail with every seed\n",
                             finding.full.run.seed);
@@ -289,8 +317,10 @@ std::vector<std::string> covered(Exploration const& all)
         items.push_back(fmt::format("single faults that last {} and {}", to_string(shortest_fault),
                                     to_string(space.longest_duration)));
     if (all.race_runs != 0)
-        items.push_back("the election after voters have lagged or lost their disks, with " +
-                        counted(all.race_runs, "seed"));
+        items.push_back("faults that are aimed at their own detection or at the end of another: " +
+                        counted(all.race_runs, "timing"));
+    if (std::ranges::any_of(all.findings, &Finding::is_searched))
+        items.push_back("random seeds and timings of each finding: " + random_timing_text());
     bool const targets_coordinators = std::ranges::any_of(space.kinds, [](FaultKind kind) {
         return !is_partial_cut(kind) && !hits_consumer(kind) && kind != FaultKind::store_outage &&
                kind != FaultKind::failed_directory;
@@ -307,14 +337,18 @@ std::vector<std::string> covered(Exploration const& all)
 std::vector<std::string> not_covered(Exploration const& all)
 {
     std::vector<std::string> items = unfinished_topics(all);
+    if (auto const weak = topics_with_min_isr_1(all); !weak.empty() && all.context.max_faults == 1)
+        items.push_back(fmt::format("min.insync.replicas=1 in {}: it loses records with two "
+                                    "faults; use --faults 2",
+                                    abridged_topics(weak)));
     items.push_back(
         fmt::format("lost disks on a majority of the metadata quorum ({}), which can lose data "
                     "whatever the topic settings are",
                     counted(all.context.space.quorum_majority(), "server")));
     kafka::Scenario const& scenario = all.baseline.scenario;
-    if (all.race_runs == 0 && !quorum_race(all.context.space, all.context.max_faults, {}).empty())
-        items.emplace_back("elections after one voter has lagged and another has lost its disk, "
-                           "which are searched last");
+    if (all.race_runs == 0 && all.exit_code() != ExitCode::held &&
+        std::ranges::any_of(all.context.space.kinds, destroys_data))
+        items.emplace_back("races at the end of a fault, which are searched last");
     bool const has_roles =
         kafka::uses_tiered_storage(scenario) || kafka::uses_share_groups(scenario);
     items.push_back(

@@ -12,6 +12,7 @@ namespace odradek::cli::explore {
 std::string category_summary(Exploration const& all, Category category);
 std::string finding_title(Finding const& finding);
 std::string confirmation_line(Finding const& finding);  // Printed during the search.
+std::string recurrence_text(Finding const& finding);    // "3 of 200 random timings"
 std::string remedy_sentence(Finding const& finding);
 std::string finding_text(Exploration const& all, Finding const& finding);
 // The failures that `expect.allow` accepts, each with its number of runs.

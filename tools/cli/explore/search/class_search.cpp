@@ -151,6 +151,7 @@ void ClassSearch::run(std::vector<Branch>& branches, std::function<bool()> const
     for (Branch& branch : branches) {
         if (must_stop())
             return;
+        EventCounter const counter;
         kafka::Scenario scenario = context_.branch_scenario(subject_, branch.faults);
         sim::Duration const duration = scenario.run.duration;
         if (!prefixes.contains(duration)) {
@@ -181,12 +182,14 @@ void ClassSearch::run(std::vector<Branch>& branches, std::function<bool()> const
         if (branch.gap.empty())
             branch.gap = narrow_margin_gap(result, subject_, context_);
         branch.moments = trial.moments();
+        branch.events = counter.events();
     }
 }
 
 void ClassSearch::record(BranchPoint const& point, Branch const& branch)
 {
     ++coverage_.runs;
+    coverage_.events += branch.events;
     add_accepted(coverage_.accepted, branch.accepted);
     for (Symptom const& symptom : branch.symptoms)
         coverage_.seen.insert(symptom.category);

@@ -19,6 +19,7 @@ inline constexpr unsigned roll_samples = 8;
 struct Coverage {
     unsigned faults{0};  // All combinations of up to this many were run or pruned.
     std::uint64_t runs{0};
+    std::uint64_t events{0};
     std::uint64_t pruned{0};  // Combinations skipped as equivalent to an earlier one.
     std::set<Category> seen;
     // Some symptom makes `explore` fail. Symptoms of internal topics do not count, as all classes
@@ -52,6 +53,7 @@ private:
         std::vector<State> moments{};  // The states in which a further fault could begin.
         std::string gap{};
         AcceptedFailures accepted{};
+        std::uint64_t events{0};
     };
 
     std::vector<Branch> plan(BranchPoint const& point);

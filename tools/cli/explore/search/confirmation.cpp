@@ -11,6 +11,7 @@ namespace odradek::cli::explore {
 namespace {
 
 constexpr unsigned max_reseeded_attempts = 32;
+constexpr unsigned max_race_attempts = 512;
 
 void attempt_confirmation(Finding& finding, Faults const& faults, Subject const& full,
                           Exploration const& all)
@@ -19,7 +20,8 @@ void attempt_confirmation(Finding& finding, Faults const& faults, Subject const&
     sim::Duration const shift = full.start - all.classes[finding.origin].reduced.start +
                                 sample_spacing * faults.front().moment.sample;
     finding.faults = faults;
-    finding.full = reproduce_faults(finding.faults, shift, full, context);
+    finding.full =
+        reproduce_faults(finding.faults, finding.race ? sim::Duration{} : shift, full, context);
     ++finding.attempts;
     RunRecord const& run = finding.full.run;
     if (run.outcome == Outcome::violated && (!finding.other_failure || all.loses_records(run)))
@@ -34,22 +36,14 @@ void attempt_confirmation(Finding& finding, Faults const& faults, Subject const&
 
 }  // namespace
 
-Subject with_fixed_placement(Subject full, Placement const& placement)
+void pin_replicas(kafka::Scenario& scenario, Placement const& placement)
 {
-    for (kafka::Topic& topic : full.scenario.topics)
+    for (kafka::Topic& topic : scenario.topics)
         if (auto const known = placement.topics.find(topic.name); known != placement.topics.end()) {
             std::int32_t index = 0;
             for (Placement::Partition const& partition : known->second)
                 topic.assignment[index++] = partition.replicas;
         }
-    return full;
-}
-
-std::optional<std::size_t> initial_controller(Subject const& subject, Context const& context)
-{
-    Trial trial{subject, subject.scenario, context};
-    trial.advance_to(subject.start);
-    return active_controller(trial.cluster());
 }
 
 void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
@@ -80,7 +74,8 @@ bool confirm_with_other_seeds(Finding& finding, Exploration const& all)
     Subject reduced = group.reduced;
     reduced.scenario.run.seed = finding.reduced.run.seed;
     auto const controller = initial_controller(reduced, all.context);
-    Subject full = with_fixed_placement(group.full, all.placement);
+    Subject full = group.full;
+    pin_replicas(full.scenario, all.placement);
     unsigned const limit = finding.attempts + max_reseeded_attempts;
     for (std::uint64_t seed = 1; seed <= max_candidate_seeds && finding.attempts < limit; ++seed) {
         full.scenario.run.seed = seed;
@@ -97,14 +92,27 @@ bool confirm_with_other_seeds(Finding& finding, Exploration const& all)
     return finding.other_failure.has_value();
 }
 
-void confirm_with_other_timings(Finding& finding, std::function<Faults(std::size_t)> const& timing,
-                                Exploration const& all)
+void confirm_race(Finding& finding, Exploration const& all, std::uint64_t max_events)
 {
-    PhaseProgress const phase = all.context.begin_phase("confirming a finding with other timings");
+    Context const& context = all.context;
+    PhaseProgress const phase = context.begin_phase("confirming a finding with other timings");
+    EventCounter const counter;
+    auto const continues = [&] {
+        return !finding.confirmed && finding.attempts < max_race_attempts &&
+               counter.events() < max_events;
+    };
+    auto [pattern, sample] = finding.race.value();
     Subject full = all.classes[finding.origin].full;
-    for (std::size_t i = 0; i < max_candidate_seeds && !finding.confirmed; ++i) {
-        full.scenario.run.seed = finding.reduced.run.seed.value_or(1) + i;
-        attempt_confirmation(finding, i == 0 ? finding.reduced_faults : timing(i), full, all);
+    pin_replicas(full.scenario, all.placement);
+    std::uint64_t const first = full.scenario.run.seed.value_or(1);
+    for (std::uint64_t i = 0; i < max_candidate_seeds && continues(); ++i) {
+        full.scenario.run.seed = pattern.seed = first + i;
+        if (initial_controller(full, context) != pattern.controller ||
+            !calibrate(pattern, full, context))
+            continue;
+        for (std::size_t timing = 0; timing < detection_timings && continues(); ++timing)
+            attempt_confirmation(
+                finding, aimed_timing(pattern, sample++, full.start, context.space), full, all);
     }
     if (finding.confirmed)
         finding.reseeded = std::move(full);

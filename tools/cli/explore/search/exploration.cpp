@@ -13,12 +13,10 @@
 #include "model/base/config/server_config.h"
 #include "model/base/observations/any.h"
 #include "tools/cli/explore/search/confirmation.h"
-#include "tools/cli/explore/search/failover_race.h"
 #include "tools/cli/explore/search/internal_topics.h"
 #include "tools/cli/explore/search/operations.h"
 #include "tools/cli/explore/search/own_timeline.h"
 #include "tools/cli/explore/search/portable.h"
-#include "tools/cli/explore/search/quorum_races.h"
 #include "tools/cli/explore/search/remedies.h"
 #include "tools/cli/explore/search/setting_cause.h"
 #include "tools/cli/explore/space/reduction.h"
@@ -32,52 +30,13 @@ namespace {
 
 constexpr unsigned max_confirmation_attempts = 24;
 
-// Runs the full scenario without faults, to learn its servers and its placement.
-RunRecord survey_cluster(Exploration& all)
+void check_without_faults(Exploration& all, RunRecord run)
 {
-    RunRecord record;
-    record.seed = *all.baseline.scenario.run.seed;
-    auto const scenario = std::make_shared<kafka::Scenario const>(all.baseline.scenario);
-    kafka::Cluster cluster{scenario, record.seed};
-    all.context.space.servers = servers_of(cluster);
-    std::map<kafka::TopicPartition, Placement::Partition> observed;
-    cluster.listen_to_facts([&](kafka::check::Fact const& fact) {
-        if (auto const* const ack = get_if<kafka::RecordsAcknowledged>(&fact.is)) {
-            ++observed[ack->partition].acknowledgements;
-            if (ack->acks >= 0 && cluster.now() >= all.baseline.start)
-                ++observed[ack->partition].weak_acknowledgements;
-        }
-    });
-    for (unsigned events = 0; cluster.step(); ++events)
-        if (events % 32 == 0) {
-            all.context.check_budget();
-            report_virtual_time(cluster.now());
-            all.context.progress("running the scenario without faults" + virtual_time_text());
-        }
-    cluster.image().for_each_partition([&](kafka::TopicPartition id, auto const& partition) {
-        std::string const topic = cluster.names().topic(id.topic);
-        observed[id].replicas = broker_numbers(partition.replicas);
-        if (!is_kafka_topic(topic)) {
-            all.placement.topics[topic].push_back(observed[id]);
-            return;
-        }
-        Placement::InternalTopic& internal = all.placement.internal[topic];
-        internal.partitions.push_back(observed[id].replicas);
-        if (auto const replica = kafka::view::replica(cluster, partition.replicas.front(), id))
-            internal.min_isr = replica->min_insync_replicas;
-    });
-    all.context.cost->events += cluster.events_handled();
-    all.placement.controller = active_controller(cluster);
-    all.context.conclude(cluster, scenario, record);
-    if (record.outcome == Outcome::inconclusive) {
+    if (run.outcome == Outcome::inconclusive) {
         PhaseProgress const phase = all.context.begin_phase("searching the settings for a cause");
-        name_causes(record, {scenario, record.seed}, all.context.stop_condition());
+        name_causes(run, {std::make_shared<kafka::Scenario const>(all.baseline.scenario), run.seed},
+                    all.context.stop_condition());
     }
-    return record;
-}
-
-void check_without_faults(Exploration& all, RunRecord const& run)
-{
     if (std::string const reason = inconclusive_reason(run); !reason.empty())
         all.gaps.push_back("the run without faults is inconclusive: " + reason);
     if (all.classes.empty())
@@ -85,16 +44,17 @@ void check_without_faults(Exploration& all, RunRecord const& run)
     all.add_failures({all.baseline.scenario, run}, {});
 }
 
-// Whether the clients fail even without faults. A search would only repeat that failure, in runs
-// that last until every timeout has expired.
-bool work_fails_without_faults(RunRecord const& run)
+void check_quorum_placement(Exploration& all)
 {
-    for (std::size_t i = 0; i < run.result.violations.size(); ++i)
-        if (run.result.violations[i].name == "work-mostly-fails" && !run.result.expected[i])
-            return true;
-    return std::ranges::any_of(run.result.notices, [](kafka::Notice const& notice) {
-        return notice.name == "not-recovered" && !notice.expected;
-    });
+    FaultSpace const& space = all.context.space;
+    if (std::optional<Fault> const loss = loss_of_quorum(space)) {
+        Server const& voter = space.servers[loss->targets.front()];
+        all.gaps.push_back(fmt::format(
+            "one fault can lose data: {} has a majority of the metadata quorum's disks; {}, or "
+            "omit lost-disk from --kinds",
+            voter.rack.empty() ? voter.selector : "rack " + voter.rack,
+            space.quorum_majority() == 1 ? "add voters" : "spread the quorum"));
+    }
 }
 
 // Adds the symptom to a matching finding or to a new one, and tries to confirm it. Classes with the
@@ -196,6 +156,45 @@ void search_classes(Exploration& all)
         }
 }
 
+void search_races_of_class(Exploration& all, std::size_t origin)
+{
+    std::size_t const first = all.findings.size();
+    auto const visit = [&](RaceTiming const& race, Faults const& faults, Symptom const& symptom) {
+        if (std::ranges::any_of(all.findings, [&](Finding const& known) {
+                return (known.confirmed || known.race) && known.reduced_symptom.repeats(symptom) &&
+                       known.classes.contains(origin) && known.faults.size() <= faults.size();
+            }))
+            return true;
+        Finding& finding = all.findings.emplace_back(all.candidate(origin, faults, symptom, race));
+        for (std::size_t i = 0; i < all.classes.size(); ++i)
+            if (symptom.loses_metadata() ||
+                (!all.classes[i].is_internal() &&
+                 all.classes[i].settings == all.classes[origin].settings))
+                finding.classes.insert(i);
+        return all.context.keep_going;
+    };
+    TimingResult const result = search_timings(all.classes[origin].reduced, all.context, visit);
+    all.race_runs += result.runs;
+    add_accepted(all.accepted, result.accepted);
+    if (result.risks_metadata && all.findings.size() == first &&
+        std::ranges::count(all.baseline.scenario.expect.allow_causes, "metadata-quorum-data-lost",
+                           &kafka::Allow::cause) == 0)
+        all.gaps.emplace_back(
+            "a voter votes after it has lost its disk, so it can elect one that lags; set "
+            "kraft.version=1, or allow the cause metadata-quorum-data-lost");
+    if (!result.gap.empty())
+        all.gaps.push_back("the search over timings is incomplete: " + result.gap);
+    for (std::size_t i = first; i < all.findings.size(); ++i)
+        confirm_race(all.findings[i], all);
+}
+
+void search_races(Exploration& all)
+{
+    for (std::size_t const origin : classes_with_races(all.classes))
+        if (all.context.keep_going || std::ranges::none_of(all.findings, &Finding::is_failure))
+            search_races_of_class(all, origin);
+}
+
 // Whether `other` makes `finding` redundant: it is a confirmed failure with the same symptom or
 // cause, in at least the same topics, and with no more faults.
 bool is_covered_by(Finding const& finding, Finding const& other, Exploration const& all)
@@ -241,7 +240,7 @@ void confirm_remaining_failures(Exploration& all)
         }))
         return;
     for (Finding& finding : all.findings)
-        if (finding.symptom.fails && confirm_with_other_seeds(finding, all))
+        if (finding.symptom.fails && !finding.race && confirm_with_other_seeds(finding, all))
             return;
 }
 
@@ -316,17 +315,6 @@ void collect_gaps(Exploration& all)
     all.gaps.erase(std::unique(all.gaps.begin(), all.gaps.end()), all.gaps.end());
 }
 
-// False if the budget or an interrupt ended the work.
-bool within_budget(std::function<void()> const& work)
-{
-    try {
-        work();
-        return true;
-    } catch (SearchStopped const&) {
-        return false;
-    }
-}
-
 // Returns the cluster that the timeline's operations leave, if that remains to be searched.
 std::optional<kafka::Scenario> search_cluster(Exploration& all)
 {
@@ -334,7 +322,6 @@ std::optional<kafka::Scenario> search_cluster(Exploration& all)
     all.gaps = all.baseline.gaps;
     bool const finished = within_budget([&] {
         RunRecord const run = survey_cluster(all);
-        all.classes = classify(all.baseline, all.placement, all.context.space);
         add_internal_topics(all);
         all.coverage.resize(all.classes.size());
         check_without_faults(all, run);
@@ -347,8 +334,7 @@ std::optional<kafka::Scenario> search_cluster(Exploration& all)
         changed = run_operations(all);
         run_own_timeline(all);
         search_classes(all);
-        search_quorum_races(all);
-        search_failover_race(all);
+        search_races(all);
         confirm_remaining_failures(all);
     });
     if (!finished)
@@ -363,9 +349,12 @@ std::optional<kafka::Scenario> search_cluster(Exploration& all)
     return finished ? changed : std::nullopt;
 }
 
-void find_remedies(Exploration& all)
+void analyze_findings(Exploration& all)
 {
     within_budget([&] {
+        for (Finding& finding : all.findings)
+            if (finding.is_searched())
+                all.measure(finding);
         for (Finding& finding : all.findings)
             if (finding.confirmed && finding.is_searched()) {
                 make_portable(finding, all);
@@ -381,6 +370,76 @@ void find_remedies(Exploration& all)
 }
 
 }  // namespace
+
+RunRecord survey_cluster(Exploration& all)
+{
+    RunRecord record;
+    record.seed = *all.baseline.scenario.run.seed;
+    auto const scenario = std::make_shared<kafka::Scenario const>(all.baseline.scenario);
+    kafka::Cluster cluster{scenario, record.seed};
+    all.context.space.servers = servers_of(cluster);
+    std::map<kafka::TopicPartition, Placement::Partition> observed;
+    cluster.listen_to_facts([&](kafka::check::Fact const& fact) {
+        if (auto const* const ack = get_if<kafka::RecordsAcknowledged>(&fact.is)) {
+            ++observed[ack->partition].acknowledgements;
+            if (ack->acks >= 0 && cluster.now() >= all.baseline.start)
+                ++observed[ack->partition].weak_acknowledgements;
+        }
+    });
+    for (unsigned events = 0; cluster.step(); ++events)
+        if (events % 32 == 0) {
+            all.context.check_budget();
+            report_virtual_time(cluster.now());
+            all.context.progress("running the scenario without faults" + virtual_time_text());
+        }
+    cluster.image().for_each_partition([&](kafka::TopicPartition id, auto const& partition) {
+        std::string const topic = cluster.names().topic(id.topic);
+        observed[id].replicas = broker_numbers(partition.replicas);
+        if (!is_kafka_topic(topic)) {
+            all.placement.topics[topic].push_back(observed[id]);
+            return;
+        }
+        Placement::InternalTopic& internal = all.placement.internal[topic];
+        internal.partitions.push_back(observed[id].replicas);
+        if (auto const replica = kafka::view::replica(cluster, partition.replicas.front(), id))
+            internal.min_isr = replica->min_insync_replicas;
+    });
+    all.context.count_events(cluster.events_handled());
+    all.placement.controller = active_controller(cluster);
+    all.context.conclude(cluster, scenario, record);
+    all.classes = classify(all.baseline, all.placement, all.context.space);
+    return record;
+}
+
+bool work_fails_without_faults(RunRecord const& run)
+{
+    for (std::size_t i = 0; i < run.result.violations.size(); ++i)
+        if (run.result.violations[i].name == "work-mostly-fails" && !run.result.expected[i])
+            return true;
+    return std::ranges::any_of(run.result.notices, [](kafka::Notice const& notice) {
+        return notice.name == "not-recovered" && !notice.expected;
+    });
+}
+
+Finding Exploration::candidate(std::size_t origin, Faults const& faults, Symptom const& symptom,
+                               std::optional<RaceTiming> const& race) const
+{
+    Finding finding;
+    finding.origin = origin;
+    finding.symptom = finding.reduced_symptom = symptom;
+    finding.faults = finding.reduced_faults = faults;
+    finding.race = race;
+    finding.reduced = with_faults(classes[origin].reduced.scenario, faults, context.space);
+    if (race)
+        finding.reduced.run.seed = race->pattern.seed;
+    return finding;
+}
+
+void Exploration::measure(Finding& finding) const
+{
+    finding.recurrence = measure_recurrence(finding.reduced_symptom, finding.reduced_faults,
+                                            classes[finding.origin].reduced, context);
+}
 
 void Exploration::add_failures(Reproduction const& full, Faults const& faults)
 {
@@ -466,13 +525,13 @@ void run_exploration(Exploration& all)
 {
     std::optional<kafka::Scenario> changed = search_cluster(all);
     if (!changed || (all.exit_code() == ExitCode::violated && !all.context.keep_going))
-        return find_remedies(all);
+        return analyze_findings(all);
     Exploration after;
     after.context = all.context;
     after.baseline = make_baseline(std::move(*changed));
     search_cluster(after);
-    find_remedies(after);
-    find_remedies(all);
+    analyze_findings(after);
+    analyze_findings(all);
     merge_search_after_operations(all, std::move(after));
     sort_findings(all);
 }

@@ -13,6 +13,7 @@
 
 #include "tools/cli/explore/search/class_search.h"
 #include "tools/cli/explore/search/reproduction.h"
+#include "tools/cli/explore/search/timing_search.h"
 #include "tools/cli/explore/space/classes.h"
 #include "tools/cli/host/exit_code.h"
 
@@ -27,6 +28,7 @@ struct Remedy {
     kafka::Scenario scenario;           // The full scenario with the change and the same faults.
     std::set<std::string> remaining{};  // Other failures of that run.
     Others others{Others::not_searched};
+    std::set<std::string> operations{};  // Needed in a running cluster, besides the new values.
     std::string file{};
 };
 
@@ -39,6 +41,8 @@ struct Finding {
     std::set<std::size_t> classes;
     Faults faults;  // Timed for the full scenario.
     Faults reduced_faults;
+    std::optional<RaceTiming> race;  // Set if the search over timings found it.
+    Recurrence recurrence;
     Reproduction full;
     std::optional<Subject>
         reseeded;  // Replaces the subject of the class if another seed confirmed it.
@@ -64,11 +68,15 @@ struct Exploration {
     std::vector<PartitionClass> classes;
     std::vector<Coverage> coverage;  // By class.
     std::vector<Finding> findings;
-    std::uint64_t race_runs{0};  // See quorum_races.h.
+    std::uint64_t race_runs{0};  // In the search over timings.
     AcceptedFailures accepted;
     std::vector<std::string> gaps;  // Reasons why the search is incomplete. Each rules out a pass.
     std::string run_options;        // Needed to run the saved scenarios.
 
+    // An unconfirmed finding in the reduced scenario of a class.
+    Finding candidate(std::size_t origin, Faults const& faults, Symptom const& symptom,
+                      std::optional<RaceTiming> const& race = {}) const;
+    void measure(Finding& finding) const;  // Sets its recurrence.
     // Records a run of the full scenario that was not aimed at a class.
     void add_failures(Reproduction const& full, Faults const& faults);
 
@@ -80,6 +88,12 @@ struct Exploration {
     std::size_t partitions_of(Finding const& finding) const;
     ExitCode exit_code() const;
 };
+
+// Runs the full scenario without faults, to learn its servers, its placement and its classes.
+RunRecord survey_cluster(Exploration& all);
+// Whether the clients fail in that run. A search would only repeat that failure, in runs that last
+// until every timeout has expired.
+bool work_fails_without_faults(RunRecord const& run);
 
 // Needs `context` and `baseline`, and fills in the rest.
 void run_exploration(Exploration& exploration);

@@ -31,8 +31,10 @@ public:
     {
         for (std::size_t i = 0; i < faults.size(); ++i) {
             Fault fault = faults[i];
-            fault.at =
-                i == 0 ? subject_.start : moved_.back().at + (faults[i].at - faults[i - 1].at);
+            if (i != 0)
+                fault.at = moved_.back().at + (faults[i].at - faults[i - 1].at);
+            else if (fault.moment.is_event())
+                fault.at = subject_.start;
             if (fault.moment.is_event()) {
                 find_moment(fault.moment);
                 fault.at = state_ ? state_->at : fault.at;
@@ -93,6 +95,11 @@ private:
 Faults retime(Faults const& faults, Subject const& subject, Context const& context)
 {
     return FaultTimer{subject, open_ended(subject), context}.retime(faults);
+}
+
+bool is_valid_scenario(kafka::Scenario const& scenario)
+{
+    return !read_back(scenario).has_errors();
 }
 
 Reproduction reproduce(Subject const& subject, kafka::Scenario const& scenario,

@@ -72,6 +72,17 @@ struct Symptom {
                cause_name() == other.cause_name() && internal_topic == other.internal_topic &&
                (cause || name == other.name);
     }
+    bool breaks_guarantee() const
+    {
+        return fails && (category <= Category::duplicates || category == Category::invariant ||
+                         loses_metadata());
+    }
+    // A loss hides the other violations of its cause, and lost metadata can have any effect.
+    bool repeats(Symptom const& earlier) const
+    {
+        return same_as(earlier) || (fails && cause && cause_name() == earlier.cause_name() &&
+                                    (category == Category::loss || loses_metadata()));
+    }
 };
 
 // Failures that `expect.allow` accepts, by the name of their cause, or else of their invariant.

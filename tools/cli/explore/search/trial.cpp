@@ -4,21 +4,76 @@
 #include <memory>
 #include <utility>
 
+#include "model/analysis/guided/timeouts.h"
 #include "model/analysis/view/replicas.h"
 #include "model/base/observations/any.h"
 #include "model/causes/acceptance.h"
 #include "model/causes/detection.h"
 #include "tools/cli/explore/space/classes.h"
 #include "tools/cli/explore/space/features.h"
+#include "tools/cli/explore/space/timings.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
 namespace odradek::cli::explore {
 
 using namespace sim::literals;
 
+static thread_local std::uint64_t events_of_thread = 0;
+
+bool within_budget(std::function<void()> const& work)
+{
+    try {
+        work();
+        return true;
+    } catch (SearchStopped const&) {
+        return false;
+    }
+}
+
+EventCounter::EventCounter() : start_(events_of_thread) {}
+
+std::uint64_t EventCounter::events() const { return events_of_thread - start_; }
+
+Context default_context(kafka::Scenario const& scenario, std::shared_ptr<CampaignRunner> runner,
+                        std::optional<sim::Duration> outage)
+{
+    // A failover takes two session timeouts if the controller fails during the first.
+    DetectionTimes const detection = detection_times(scenario);
+    sim::Duration const failover = 2 * detection.session + 6_s;
+    Context context;
+    context.runner = std::move(runner);
+    context.outage = {outage.value_or(failover), outage.has_value()};
+    // The phases of the heartbeat and of the expiry check shift a failover by up to this much.
+    context.outage_margin = detection.session * 3 / 8;
+    FaultSpace& space = context.space;
+    for (FaultKind const kind : all_fault_kinds())
+        if (missing_feature(kind, scenario).empty())
+            space.kinds.push_back(kind);
+    // Faults outlast every outage limit, or a partition that never fails over would pass.
+    space.duration =
+        std::max({failover, context.outage.longest, longest_outage_bound(scenario)}) + 1_s;
+    space.partial_cut_duration = std::max(space.duration, detection.partial_cut + 10_s);
+    space.longest_duration =
+        std::max(space.duration, kafka::guided::longest_timeout(scenario) + 10_s);
+    return context;
+}
+
+void Context::progress(std::string const& line) const
+{
+    if (!quiet)
+        runner->progress.say(line);
+}
+
+void Context::count_events(std::uint64_t events) const
+{
+    cost->events += events;
+    events_of_thread += events;
+}
+
 PhaseProgress Context::begin_phase(std::string phase) const
 {
-    runner->progress.clear();
+    if (!quiet)
+        runner->progress.clear();
     return {!quiet, std::move(phase)};
 }
 
@@ -32,6 +87,7 @@ std::function<bool()> Context::stop_condition() const
 {
     return [this] {
         cost->cause_events.fetch_add(1, std::memory_order_relaxed);
+        ++events_of_thread;
         return runner->must_stop();
     };
 }
@@ -88,7 +144,7 @@ void Trial::run_while(std::function<bool()> const& condition)
         if (events % 32 == 0)
             context_.check_budget();
     }
-    context_.cost->events += events;
+    context_.count_events(events);
 }
 
 void Trial::advance_to(sim::Instant time)
@@ -164,6 +220,20 @@ RunRecord Trial::finish()
     return record;
 }
 
+std::set<NearMiss> Trial::near_misses(Faults const& faults) const
+{
+    std::set<NearMiss> found;
+    if (has_uninformed_vote_ && hits_quorum_majority(faults, context_.space))
+        found.insert(NearMiss::uninformed_vote);
+    std::set<std::int32_t> healthy = ineligible_replicas_;
+    for (Fault const& fault : faults)
+        for (std::size_t const server : fault.targets)
+            healthy.erase(context_.space.servers[server].broker);
+    if (!healthy.empty())
+        found.insert(NearMiss::healthy_replica_left);
+    return found;
+}
+
 void Trial::observe(kafka::check::Fact const& fact)
 {
     auto const is_subject = [&](auto const* event) {
@@ -205,6 +275,11 @@ void Trial::observe(kafka::check::Fact const& fact)
         state_.leader = change->leader.value;
         state_.isr = broker_numbers(change->isr);
         state_.elr = broker_numbers(change->elr);
+        for (std::int32_t const broker : state_.replicas)
+            if (fact.time > subject_.start &&
+                std::ranges::count(state_.isr, broker) + std::ranges::count(state_.elr, broker) ==
+                    0)
+                ineligible_replicas_.insert(broker);
         ++state_.moment.changes;
         committing_client_.reset();
         first_new_offset_.reset();

@@ -25,12 +25,30 @@ namespace odradek::cli::explore {
 
 // Thrown by any run when the budget ends or the user interrupts.
 struct SearchStopped {};
+// False if that has ended the work.
+bool within_budget(std::function<void()> const& work);
 
 // The work of all phases and threads, including runs whose results were not needed.
 struct SearchCost {
     std::atomic<std::uint64_t> runs{0};  // Without the reruns that find causes.
     std::atomic<std::uint64_t> events{0};
     std::atomic<std::uint64_t> cause_events{0};  // In those reruns.
+};
+
+// Counts the events of one thread from now on. Unlike SearchCost, that is deterministic.
+class EventCounter {
+public:
+    EventCounter();
+    std::uint64_t events() const;
+
+private:
+    std::uint64_t start_;
+};
+
+// A state from which a slightly different timing can lose data.
+enum class NearMiss : std::uint8_t {
+    uninformed_vote,  // A voter without its log votes, after faults on a majority of the voters.
+    healthy_replica_left,  // A replica without a fault is in neither the ISR nor the ELR.
 };
 
 struct Finding;
@@ -47,9 +65,10 @@ struct Context {
     // False with --no-shortcuts: no run ends early, and no class or remedy is skipped.
     bool shortcuts{true};
     std::shared_ptr<SearchCost> cost{std::make_shared<SearchCost>()};
-    std::function<void(Finding const&)> on_confirmed;
+    std::function<void(Finding const&)> on_confirmed{[](Finding const&) {}};
 
-    void progress(std::string const& line) const { runner->progress.say(line); }
+    void progress(std::string const& line) const;
+    void count_events(std::uint64_t events) const;
     // For runs of the full scenario: finding a cause can take minutes, and reports no progress.
     PhaseProgress begin_phase(std::string phase) const;
     void check_budget() const;
@@ -62,6 +81,10 @@ struct Context {
     void conclude(kafka::Cluster& cluster, std::shared_ptr<kafka::Scenario const> scenario,
                   RunRecord& record, kafka::explain::IncidentWatch* watch = nullptr) const;
 };
+
+// All kinds of fault that apply. They outlast the scenario's timeouts, its bounds and `outage`.
+Context default_context(kafka::Scenario const& scenario, std::shared_ptr<CampaignRunner> runner,
+                        std::optional<sim::Duration> outage = {});
 
 // Copies share reference counts, so they must stay on one thread.
 class Trial {
@@ -84,8 +107,7 @@ public:
 
     std::vector<State> const& moments() const { return moments_; }
     kafka::Cluster const& cluster() const { return cluster_; }
-    // Whether a voter that had lost its log has voted, which it would do for any candidate.
-    bool has_uninformed_vote() const { return has_uninformed_vote_; }
+    std::set<NearMiss> near_misses(Faults const& faults) const;
 
 private:
     void run_while(std::function<bool()> const& condition);
@@ -109,6 +131,7 @@ private:
     std::string lock_holder_;
     std::set<kafka::BrokerId> empty_voters_;
     bool has_uninformed_vote_{false};
+    std::set<std::int32_t> ineligible_replicas_;  // At any time since the faults could begin.
 };
 
 // The subject's scenario, with clients that run for longer than any combination of faults.

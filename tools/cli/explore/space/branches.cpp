@@ -43,10 +43,8 @@ std::vector<FaultTarget> fault_targets(State const& state, Faults const& earlier
                               return fault.targets.size() == 1 && servers[fault.targets[0]].voter;
                           });
     std::vector<FaultTarget> targets;
-    for (std::int32_t const broker : state.replicas) {
-        auto const index = std::ranges::find(servers, broker, &Server::broker) - servers.begin();
-        targets.push_back({{static_cast<std::size_t>(index)}, {}});
-    }
+    for (std::int32_t const broker : state.replicas)
+        targets.push_back({{space.index_of_broker(broker)}, {}});
     std::map<std::string, ServerSet> racks;
     for (std::size_t i = 0; i < servers.size(); ++i) {
         if (!has_item(state.replicas, servers[i].broker) &&
@@ -292,9 +290,7 @@ void retarget(Fault& fault, State const& state, FaultSpace const& space)
 {
     FeatureState const& features = state.features;
     if (auto const host = features.roles.find(fault.role); host != features.roles.end()) {
-        auto const server = static_cast<std::size_t>(
-            std::ranges::find(space.servers, host->second, &Server::broker) -
-            space.servers.begin());
+        std::size_t const server = space.index_of_broker(host->second);
         std::ranges::replace(fault.cut_from, server, fault.targets[0]);
         fault.targets = {server};
         fault.target_text = target_with_roles({fault.targets, {}, fault.role}, state, space);

@@ -124,6 +124,12 @@ std::size_t FaultSpace::quorum_majority() const
     return static_cast<std::size_t>(std::ranges::count_if(servers, &Server::voter)) / 2 + 1;
 }
 
+std::size_t FaultSpace::index_of_broker(std::int32_t broker) const
+{
+    return static_cast<std::size_t>(std::ranges::find(servers, broker, &Server::broker) -
+                                    servers.begin());
+}
+
 std::string moment_text(Moment moment)
 {
     constexpr std::array texts{"at the same time",
@@ -140,7 +146,9 @@ std::string moment_text(Moment moment)
                                "as in the timeline",
                                "after the first writeback of the page cache",
                                "during normal operation",
-                               "during the previous fault"};
+                               "timed to end just when it is detected",
+                               "during the previous fault",
+                               "just after the previous fault has ended"};
     return fmt::format("{}{}", moment.startup ? "at startup, " : "",
                        texts[static_cast<std::size_t>(moment.kind)]);
 }

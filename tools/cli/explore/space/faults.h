@@ -61,6 +61,7 @@ struct FaultSpace {
     bool prune{true};                // Skips placements and states that appear equivalent.
 
     std::size_t quorum_majority() const;
+    std::size_t index_of_broker(std::int32_t broker) const;
 };
 
 // The event that a fault follows. Unlike a time, it means the same in the reduced and the full
@@ -80,18 +81,18 @@ struct Moment {
         later,      // A coordinator has acknowledged writes for a few seconds.
         scripted,   // By the timeline of the file.
         writeback,  // An acknowledgement after the coordinators' first records have been flushed.
-        steady,     // No event: the start of the search.
-        midway,     // No event: a time during the previous fault.
+        // These follow no event.
+        steady,
+        until_detected,  // It ends when the cluster notices it.
+        midway,          // During the previous fault.
+        after_end,       // Of the previous fault.
     };
     Kind kind{Kind::together};
     unsigned changes{0};  // ISR and leader changes since the previous fault.
     bool startup{false};  // The first such event of the run.
     unsigned sample{0};   // Distinguishes repetitions of a fault with a random effect.
 
-    bool is_event() const
-    {
-        return kind != Kind::together && kind != Kind::steady && kind != Kind::midway;
-    }
+    bool is_event() const { return kind != Kind::together && kind < Kind::steady; }
     bool operator==(Moment const&) const = default;
 };
 

@@ -423,6 +423,12 @@ kafka::ConfigMap* producer_config(kafka::Workload& workload, std::string const& 
                                 : &std::get<kafka::ProducerWorkload>(workload.is).config;
 }
 
+bool uses_topic(kafka::Workload const& workload, std::string const& topic)
+{
+    return writes_topic(workload, topic) || reads_topic(workload, topic) ||
+           transforms_topic(workload, topic);
+}
+
 bool has_producer(kafka::Scenario const& scenario, std::string const& topic)
 {
     return std::ranges::any_of(scenario.workloads,

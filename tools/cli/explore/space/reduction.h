@@ -51,6 +51,7 @@ bool includes_behaviour(Subject const& wider, Subject const& narrower);
 
 // Null unless the workload writes to the topic.
 kafka::ConfigMap* producer_config(kafka::Workload& workload, std::string const& topic);
+bool uses_topic(kafka::Workload const& workload, std::string const& topic);
 bool has_producer(kafka::Scenario const& scenario, std::string const& topic);
 void add_default_producer(Subject& subject);
 
