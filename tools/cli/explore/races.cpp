@@ -17,10 +17,10 @@ using namespace sim::literals;
 
 namespace {
 
-// A million events take about one CPU second.
-constexpr std::uint64_t events_for_moments = 3'000'000;
-constexpr std::uint64_t events_for_timings = 7'500'000;
-constexpr std::uint64_t events_per_confirmation = 3'000'000;
+// A million events take about two CPU seconds.
+constexpr std::uint64_t events_for_moments = 1'800'000;
+constexpr std::uint64_t events_for_timings = 6'000'000;
+constexpr std::uint64_t events_per_confirmation = 1'500'000;
 constexpr std::size_t max_classes_for_moments = 4;
 constexpr std::size_t max_classes_for_timings = 2;
 // Events take longer in a large cluster. Beyond this size, no finding is run on the full scenario.

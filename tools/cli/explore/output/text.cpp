@@ -320,7 +320,8 @@ std::vector<std::string> covered(Exploration const& all)
         items.push_back("faults that are aimed at their own detection or at the end of another: " +
                         counted(all.race_runs, "timing"));
     if (std::ranges::any_of(all.findings, &Finding::is_searched))
-        items.push_back("random seeds and timings of each finding: " + random_timing_text());
+        items.push_back("random seeds and timings of each finding, with little traffic: " +
+                        random_timing_text());
     bool const targets_coordinators = std::ranges::any_of(space.kinds, [](FaultKind kind) {
         return !is_partial_cut(kind) && !hits_consumer(kind) && kind != FaultKind::store_outage &&
                kind != FaultKind::failed_directory;

@@ -11,7 +11,7 @@ namespace odradek::cli::explore {
 namespace {
 
 constexpr unsigned max_reseeded_attempts = 32;
-constexpr unsigned max_race_attempts = 512;
+constexpr unsigned max_race_attempts = 256;
 
 void attempt_confirmation(Finding& finding, Faults const& faults, Subject const& full,
                           Exploration const& all)
@@ -104,13 +104,15 @@ void confirm_race(Finding& finding, Exploration const& all, std::uint64_t max_ev
     auto [pattern, sample] = finding.race.value();
     Subject full = all.classes[finding.origin].full;
     pin_replicas(full.scenario, all.placement);
-    std::uint64_t const first = full.scenario.run.seed.value_or(1);
+    std::uint64_t const first = finding.reduced.run.seed.value_or(1);
     for (std::uint64_t i = 0; i < max_candidate_seeds && continues(); ++i) {
-        full.scenario.run.seed = pattern.seed = first + i;
+        full.scenario.run.seed = pattern.critical_seed = first + i;
         if (initial_controller(full, context) != pattern.controller ||
             !calibrate(pattern, full, context))
             continue;
-        for (std::size_t timing = 0; timing < detection_timings && continues(); ++timing)
+        std::size_t const timings =
+            i == 0 || pattern.aim == Aim::ends_when_detected ? detection_timings : 3;
+        for (std::size_t timing = 0; timing < timings && continues(); ++timing)
             attempt_confirmation(
                 finding, aimed_timing(pattern, sample++, full.start, context.space), full, all);
     }

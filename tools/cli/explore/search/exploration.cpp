@@ -190,9 +190,17 @@ void search_races_of_class(Exploration& all, std::size_t origin)
 
 void search_races(Exploration& all)
 {
-    for (std::size_t const origin : classes_with_races(all.classes))
-        if (all.context.keep_going || std::ranges::none_of(all.findings, &Finding::is_failure))
+    for (std::size_t const origin : classes_with_races(all.classes)) {
+        // The first class also stands for the quorum. A race adds little to the loss of another.
+        bool const is_decided = std::ranges::any_of(all.findings, [&](Finding const& finding) {
+            return finding.is_failure() &&
+                   (!all.context.keep_going ||
+                    (all.race_runs != 0 && finding.symptom.category == Category::loss &&
+                     finding.faults.size() <= 2 && finding.classes.contains(origin)));
+        });
+        if (!is_decided)
             search_races_of_class(all, origin);
+    }
 }
 
 // Whether `other` makes `finding` redundant: it is a confirmed failure with the same symptom or
@@ -431,7 +439,7 @@ Finding Exploration::candidate(std::size_t origin, Faults const& faults, Symptom
     finding.race = race;
     finding.reduced = with_faults(classes[origin].reduced.scenario, faults, context.space);
     if (race)
-        finding.reduced.run.seed = race->pattern.seed;
+        finding.reduced.run.seed = race->pattern.critical_seed;
     return finding;
 }
 

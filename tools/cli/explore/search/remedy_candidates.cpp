@@ -43,7 +43,8 @@ std::set<std::string> unrelated_places(Finding const& finding, Exploration const
 bool can_be_remedy(SafeSetting const& setting, Finding const& finding)
 {
     if (setting.key == broker_flush_key && setting.tier == SafeSetting::Tier::further)
-        return std::ranges::count(finding.faults, FaultKind::power_loss, &Fault::kind) != 0;
+        return finding.symptom.breaks_guarantee() &&
+               std::ranges::count(finding.faults, FaultKind::power_loss, &Fault::kind) != 0;
     // The faults name servers and racks, so those stay.
     return setting.tier != SafeSetting::Tier::application &&
            !kafka::lists_name("count racks initialVoters", setting.key);
@@ -52,14 +53,12 @@ bool can_be_remedy(SafeSetting const& setting, Finding const& finding)
 // A default of the brokers would also change topics that cannot bear it.
 void move_to_topics(SafeSetting& setting, std::set<std::string> const& topics)
 {
-    std::string const key = setting.key == broker_flush_key ? "flush.messages" : setting.key;
     if (!is_server_setting(setting) || setting.replacement.empty() ||
-        !kafka::lists_name("flush.messages min.insync.replicas unclean.leader.election.enable",
-                           key))
+        !kafka::lists_name("min.insync.replicas unclean.leader.election.enable", setting.key))
         return;
-    setting.key = key;
     setting.pointer = "/topics";
-    setting.apply = [topics, key, value = setting.replacement](kafka::Scenario& scenario) {
+    setting.apply = [topics, key = setting.key,
+                     value = setting.replacement](kafka::Scenario& scenario) {
         for (kafka::Topic& topic : scenario.topics)
             if (topics.contains(topic.name))
                 topic.config[key] = value;
@@ -122,6 +121,8 @@ std::vector<SafeSetting> remedy_candidates(Finding const& finding, Exploration c
 
 std::string remedy_change_text(SafeSetting const& setting)
 {
+    if (setting.key == broker_flush_key && !setting.replacement.empty())
+        return fmt::format("flush.messages=1 for all topics ({}=1)", setting.key);
     if (setting.key == "assignment")
         return "replicas spread evenly over the racks";
     if (setting.key == "replicationFactor")

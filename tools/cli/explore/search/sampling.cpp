@@ -10,6 +10,8 @@
 
 namespace odradek::cli::explore {
 
+using namespace sim::literals;
+
 namespace {
 
 void run_sample(Sample& sample, Subject const& reduced, Context const& context)
@@ -48,12 +50,15 @@ bool run_samples(Subject const& reduced, std::vector<Sample> samples, Context co
     return !stop;
 }
 
-Recurrence measure_recurrence(Symptom const& symptom, Faults const& faults, Subject const& reduced,
+Recurrence measure_recurrence(Symptom const& symptom, Faults const& faults, Subject reduced,
                               Context const& context)
 {
     constexpr unsigned batch = 20;
-    constexpr unsigned max_runs = 200;
+    unsigned const max_runs = symptom.fails ? 200 : batch;
     constexpr unsigned enough_hits = 4;  // Twice the rate of 1 in 100, even with all runs.
+    // These symptoms show early, but a client that they leave stuck would prolong every run.
+    if (kafka::Run& run = reduced.scenario.run; symptom.category < Category::invariant)
+        run.max_settle_extension = std::min(run.max_settle_extension, 30_s);
     std::vector<Sample> samples;
     for (std::size_t i = 0; i < max_runs + 2 * batch; ++i)  // Inconclusive runs are replaced.
         samples.push_back({random_timing(faults, i, reduced.start, context.space),

@@ -1,6 +1,7 @@
 #include "tools/cli/explore/search/timing_search.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <memory>
 #include <set>
@@ -15,8 +16,24 @@ using namespace sim::literals;
 
 namespace {
 
-constexpr std::size_t timings_per_pattern = 3;
-constexpr std::size_t runs_per_near_miss = 256;
+constexpr std::size_t timings_per_pattern = 2;
+// Shared by the patterns that provoke a near miss. The rarer one needs more.
+constexpr std::array provoking_runs{std::pair{NearMiss::uninformed_vote, 64U},
+                                    std::pair{NearMiss::healthy_replica_left, 256U}};
+constexpr std::size_t runs_per_near_miss = 256;  // After it has occurred.
+
+std::uint64_t seeds_needed(Context const& context)
+{
+    if (auto const loss = loss_of_quorum(context.space);
+        context.max_faults == 1 && (!loss || loss->targets.size() == 1))
+        return 1;
+    // One fault can then damage a replica and force an election, which goes wrong with few seeds.
+    bool const has_voters_with_brokers =
+        std::ranges::any_of(context.space.servers, [](Server const& server) {
+            return server.voter && (server.broker >= 0 || !server.rack.empty());
+        });
+    return has_voters_with_brokers ? 192 : 48;
+}
 
 ControllerSeeds controller_seeds(Subject subject, Context const& context)
 {
@@ -24,12 +41,12 @@ ControllerSeeds controller_seeds(Subject subject, Context const& context)
     std::size_t const leader = space.index_of_broker(subject.replicas.front());
     bool const can_lead_both = subject.scenario.cluster.zookeeper || space.servers[leader].voter;
     std::uint64_t const first = subject.scenario.run.seed.value_or(1);
-    std::uint64_t const wanted = context.max_faults == 1 ? 1 : 12;
+    std::uint64_t const wanted = seeds_needed(context);
     ControllerSeeds seeds;
     for (std::uint64_t i = 0;
          i < (can_lead_both && !seeds.contains(leader) ? max_candidate_seeds : wanted); ++i) {
         subject.scenario.run.seed = first + i;
-        seeds.emplace(initial_controller(subject, context), first + i);
+        seeds[initial_controller(subject, context)].push_back(first + i);
     }
     return seeds;
 }
@@ -46,11 +63,11 @@ public:
         for (Pattern& pattern : patterns)
             if (calibrate(pattern, subject_, context_))
                 candidates_.push_back({std::move(pattern)});
-        run_plan(first_plan(timings), max_events / 3 * 2);
+        run_plan(first_plan(timings), max_events / 4 * 3);
         constexpr std::size_t batch = 8;
         for (std::size_t runs = 0; runs < runs_per_near_miss; runs += batch)
-            for (NearMiss const miss : {NearMiss::uninformed_vote, NearMiss::healthy_replica_left})
-                if (auto const best = most_promising(miss))
+            for (auto const& kind : provoking_runs)
+                if (auto const best = most_promising(kind.first))
                     run_plan(std::vector(batch, *best), max_events);
         result_.risks_metadata = most_promising(NearMiss::uninformed_vote).has_value();
         return result_;
@@ -59,7 +76,6 @@ public:
 private:
     struct Candidate {
         Pattern pattern;
-        std::size_t planned{0};
         std::size_t runs{0};
         std::map<NearMiss, std::size_t> near_misses{};
     };
@@ -75,6 +91,14 @@ private:
             else
                 combinations.push_back(i);
         std::ranges::sort(combinations, {}, sim::mix64);
+        for (auto const& [miss, runs] : provoking_runs) {
+            std::vector<std::size_t> provoking;
+            for (std::size_t const i : combinations)
+                if (provokes(miss, candidates_[i].pattern, subject_.replicas, context_.space))
+                    provoking.push_back(i);
+            for (std::size_t i = 0; i < runs && !provoking.empty(); ++i)
+                plan.push_back(provoking[i % provoking.size()]);
+        }
         for (std::size_t i = 0; i < timings; ++i)
             plan.insert(plan.end(), combinations.begin(), combinations.end());
         return plan;
@@ -104,12 +128,11 @@ private:
         std::vector<Sample> samples;
         std::vector<std::size_t> numbers;
         for (std::size_t const index : plan) {
-            Candidate& each = candidates_[index];
-            // Each candidate has its own timings.
-            numbers.push_back(index * 100 * detection_timings + ++each.planned);
+            Candidate const& each = candidates_[index];
+            numbers.push_back(planned_++);
             samples.push_back(
                 {aimed_timing(each.pattern, numbers.back(), subject_.start, context_.space),
-                 each.pattern.seed});
+                 each.pattern.seed_of(numbers.back())});
         }
         run_samples(subject_, std::move(samples), context_,
                     [&](std::size_t i, Sample const& sample) {
@@ -126,12 +149,14 @@ private:
         add_accepted(result_.accepted, sample.accepted);
         for (NearMiss const miss : sample.near_misses)
             ++candidate.near_misses[miss];
+        bool const has_failed = std::ranges::any_of(sample.symptoms, &Symptom::breaks_guarantee);
+        if (has_failed || !sample.near_misses.empty())
+            candidate.pattern.critical_seed = sample.seed;
         losses_.insert(sample.losses.begin(), sample.losses.end());
         for (Symptom const& symptom : sample.symptoms)
             if (symptom.breaks_guarantee() && !is_ended_)
                 is_ended_ = !visit_({candidate.pattern, number}, sample.faults, symptom);
-        if (!sample.gap.empty() && result_.gap.empty() && sample.losses.empty() &&
-            std::ranges::none_of(sample.symptoms, &Symptom::breaks_guarantee)) {
+        if (!sample.gap.empty() && result_.gap.empty() && sample.losses.empty() && !has_failed) {
             result_.gap = sample.gap;
             for (Fault const& fault : sample.faults)
                 result_.gap += "; " + fault_text(fault);
@@ -143,6 +168,7 @@ private:
     TimingVisitor visit_;
     std::vector<Candidate> candidates_;
     std::set<NearMiss> losses_;
+    std::size_t planned_{0};
     std::uint64_t events_{0};
     bool is_ended_{false};
     TimingResult result_;
@@ -215,7 +241,7 @@ bool calibrate(Pattern& pattern, Subject const& subject, Context const& context)
     fault.duration = space.longest_duration;
     kafka::Cluster cluster{
         std::make_shared<kafka::Scenario const>(with_faults(subject.scenario, {fault}, space)),
-        pattern.seed};
+        pattern.seed_of(0)};
     std::optional<sim::Instant> detection;
     std::optional<sim::Instant> registration;
     cluster.listen_to_facts([&](kafka::check::Fact const& fact) {

@@ -11,7 +11,6 @@
 #include "model/causes/detection.h"
 #include "tools/cli/explore/space/classes.h"
 #include "tools/cli/explore/space/features.h"
-#include "tools/cli/explore/space/timings.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
 namespace odradek::cli::explore {
@@ -223,7 +222,7 @@ RunRecord Trial::finish()
 std::set<NearMiss> Trial::near_misses(Faults const& faults) const
 {
     std::set<NearMiss> found;
-    if (has_uninformed_vote_ && hits_quorum_majority(faults, context_.space))
+    if (has_uninformed_vote_)
         found.insert(NearMiss::uninformed_vote);
     std::set<std::int32_t> healthy = ineligible_replicas_;
     for (Fault const& fault : faults)
@@ -231,6 +230,9 @@ std::set<NearMiss> Trial::near_misses(Faults const& faults) const
             healthy.erase(context_.space.servers[server].broker);
     if (!healthy.empty())
         found.insert(NearMiss::healthy_replica_left);
+    std::erase_if(found, [&](NearMiss miss) {
+        return !is_exposed_to(miss, faults, subject_.replicas, context_.space);
+    });
     return found;
 }
 

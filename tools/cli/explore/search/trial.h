@@ -13,7 +13,7 @@
 
 #include "model/cluster/cluster.h"
 #include "tools/cli/explore/search/symptoms.h"
-#include "tools/cli/explore/space/branches.h"
+#include "tools/cli/explore/space/timings.h"
 #include "tools/cli/output/phase_progress.h"
 #include "tools/cli/runner/runs/campaign_runner.h"
 
@@ -43,12 +43,6 @@ public:
 
 private:
     std::uint64_t start_;
-};
-
-// A state from which a slightly different timing can lose data.
-enum class NearMiss : std::uint8_t {
-    uninformed_vote,  // A voter without its log votes, after faults on a majority of the voters.
-    healthy_replica_left,  // A replica without a fault is in neither the ISR nor the ELR.
 };
 
 struct Finding;

@@ -37,6 +37,16 @@ std::vector<FaultKind> racing_kinds(std::vector<FaultKind> const& selected)
     return kinds;
 }
 
+bool hits_quorum_majority(Faults const& faults, FaultSpace const& space)
+{
+    std::set<std::size_t> voters;
+    for (Fault const& fault : faults)
+        for (std::size_t const server : fault.targets)
+            if (space.servers[server].voter)
+                voters.insert(server);
+    return voters.size() >= space.quorum_majority();
+}
+
 class PatternBuilder {
 public:
     PatternBuilder(Replicas const& replicas, FaultSpace space)
@@ -51,7 +61,7 @@ public:
 
     void select(ControllerSeeds::value_type const& seed)
     {
-        std::tie(state_.controller, seed_) = seed;
+        std::tie(state_.controller, seeds_) = seed;
     }
 
     void add_single_faults()
@@ -137,16 +147,48 @@ private:
         for (std::size_t i = 1; i + 1 < faults.size(); ++i)
             faults[i].at = faults.front().at;
         if (known_.emplace(aim, canonical_form(state_, faults, space_)).second)
-            patterns.push_back({std::move(faults), aim, seed_, state_.controller});
+            patterns.push_back({std::move(faults), aim, state_.controller, seeds_});
     }
 
     FaultSpace space_;
     State state_;
-    std::uint64_t seed_{0};
+    std::vector<std::uint64_t> seeds_;
     std::set<std::pair<Aim, std::string>> known_;
 };
 
 }  // namespace
+
+std::uint64_t Pattern::seed_of(std::size_t sample) const
+{
+    if (aim == Aim::ends_when_detected)  // Its duration is measured with one seed.
+        return critical_seed.value_or(seeds.front());
+    return critical_seed && sample % 2 == 0 ? *critical_seed : seeds[sample % seeds.size()];
+}
+
+bool is_exposed_to(NearMiss miss, Faults const& faults, Replicas const& replicas,
+                   FaultSpace const& space)
+{
+    if (miss == NearMiss::uninformed_vote)
+        return hits_quorum_majority(faults, space);
+    std::set<std::size_t> damaged;
+    for (Fault const& fault : faults)
+        for (std::size_t const server : fault.targets)
+            if (destroys_data(fault.kind) &&
+                std::ranges::count(replicas, space.servers[server].broker) != 0)
+                damaged.insert(server);
+    return damaged.size() > 1;
+}
+
+bool provokes(NearMiss miss, Pattern const& pattern, Replicas const& replicas,
+              FaultSpace const& space)
+{
+    Fault const& last = pattern.faults.back();
+    return is_exposed_to(miss, pattern.faults, replicas, space) &&
+           (miss == NearMiss::uninformed_vote
+                ? pattern.aim == Aim::ends_with_others && last.kind == FaultKind::lost_disk
+                : pattern.aim == Aim::begins_after_others &&
+                      std::ranges::count(last.targets, pattern.controller.value_or(SIZE_MAX)) != 0);
+}
 
 std::vector<Pattern> race_patterns(Replicas const& replicas, ControllerSeeds const& seeds,
                                    unsigned max_faults, FaultSpace const& space)
@@ -179,16 +221,6 @@ std::optional<Fault> loss_of_quorum(FaultSpace const& space)
     return {};
 }
 
-bool hits_quorum_majority(Faults const& faults, FaultSpace const& space)
-{
-    std::set<std::size_t> voters;
-    for (Fault const& fault : faults)
-        for (std::size_t const server : fault.targets)
-            if (space.servers[server].voter)
-                voters.insert(server);
-    return voters.size() >= space.quorum_majority();
-}
-
 Faults aimed_timing(Pattern const& pattern, std::size_t sample, sim::Instant start,
                     FaultSpace const& space)
 {
@@ -208,7 +240,7 @@ Faults aimed_timing(Pattern const& pattern, std::size_t sample, sim::Instant sta
     // Heartbeats, reconnections and elections take about this long.
     sim::Duration const reaction = std::min(2_s, space.duration);
     start = start + uniform_time(random, 0_s, 2 * reaction);
-    bool const is_brief = pattern.aim == Aim::begins_after_others && sample % 3 != 0;
+    bool const is_brief = pattern.aim == Aim::begins_after_others && random.below(8) != 0;
     sim::Duration const duration =
         is_brief ? uniform_time(random, shortest_fault, reaction) : space.duration;
     for (Fault& fault : faults) {
@@ -220,7 +252,8 @@ Faults aimed_timing(Pattern const& pattern, std::size_t sample, sim::Instant sta
     if (pattern.aim == Aim::begins_after_others) {
         last.moment.kind = Moment::Kind::after_end;
         last.at = near_end;
-        last.duration = uniform_time(random, shortest_fault, space.duration);
+        last.duration =
+            std::min(uniform_time(random, shortest_fault, 4 * space.duration), space.duration);
     } else if (pattern.aim == Aim::ends_with_others) {
         last.moment.kind = Moment::Kind::midway;
         last.at = start + uniform_time(random, reaction, duration);

@@ -24,12 +24,29 @@ enum class Aim : std::uint8_t {
 struct Pattern {
     Faults faults;
     Aim aim{};
-    std::uint64_t seed{0};
-    std::optional<std::size_t> controller;  // The active one with that seed.
+    std::optional<std::size_t> controller;         // The first active one.
+    std::vector<std::uint64_t> seeds;              // They elect that controller.
+    std::optional<std::uint64_t> critical_seed{};  // It has failed, or nearly failed.
+
+    // Elections and reconnections depend more on the seed than on the timing, so both vary.
+    std::uint64_t seed_of(std::size_t sample) const;
 };
 
-// One seed for each server that can be the first active controller.
-using ControllerSeeds = std::map<std::optional<std::size_t>, std::uint64_t>;
+// Seeds, by the first active controller.
+using ControllerSeeds = std::map<std::optional<std::size_t>, std::vector<std::uint64_t>>;
+
+// A state from which a slightly different timing can lose data.
+enum class NearMiss : std::uint8_t {
+    uninformed_vote,       // A voter without its log votes.
+    healthy_replica_left,  // A replica without a fault is in neither the ISR nor the ELR.
+};
+
+// Whether the faults leave so few copies that the near miss matters.
+bool is_exposed_to(NearMiss miss, Faults const& faults, Replicas const& replicas,
+                   FaultSpace const& space);
+// Whether the pattern also forces an election while those copies are missing.
+bool provokes(NearMiss miss, Pattern const& pattern, Replicas const& replicas,
+              FaultSpace const& space);
 
 // Without symmetric ones. In each, one fault destroys data, and all hit copies of the same log: the
 // partition's or the metadata's.
@@ -38,7 +55,6 @@ std::vector<Pattern> race_patterns(Replicas const& replicas, ControllerSeeds con
 
 // The voters of the server or rack that has a majority of them lose their disks, if there is one.
 std::optional<Fault> loss_of_quorum(FaultSpace const& space);
-bool hits_quorum_majority(Faults const& faults, FaultSpace const& space);
 
 // Aim::ends_when_detected has this many timings. They lengthen the pattern's measured duration.
 inline constexpr std::size_t detection_timings = 18;
