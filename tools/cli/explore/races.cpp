@@ -77,10 +77,11 @@ void search_reduced_scenarios(Exploration& all, Races& races)
     chosen.resize(std::min(chosen.size(), max_classes_for_moments));
     std::set<std::string> topics;
     for (std::size_t const index : chosen)
-        topics.insert(all.classes[index].full.topic);
+        topics.insert(all.classes[index].topics.begin(), all.classes[index].topics.end());
     races.reduction =
-        fmt::format("Races were searched with little traffic, on single partitions of {} of {}.",
-                    topics.size(), counted(all.placement.topics.size(), "topic"));
+        fmt::format("Races were searched with little traffic, on {} representing {} of {}.",
+                    counted(chosen.size(), "partition"), topics.size(),
+                    counted(all.placement.topics.size(), "topic"));
     for (std::size_t const index : chosen)
         search_moments(all, index, events_for_moments / chosen.size(), races);
     chosen.resize(timed);

@@ -42,6 +42,8 @@ std::set<std::string> unrelated_places(Finding const& finding, Exploration const
 
 bool can_be_remedy(SafeSetting const& setting, Finding const& finding)
 {
+    if (setting.key == "kraft.version")
+        return finding.symptom.loses_metadata();
     if (setting.key == broker_flush_key && setting.tier == SafeSetting::Tier::further)
         return finding.symptom.breaks_guarantee() &&
                std::ranges::count(finding.faults, FaultKind::power_loss, &Fault::kind) != 0;
