@@ -215,6 +215,8 @@ class Explore(Case):
         result = self.explore(1, "--kinds", "power-loss")
         loss = self.assert_loss_and_remedy(result, "replication factor 3")
         self.assertEqual(loss["topics"], ["audit"])
+        self.assertEqual(loss["recurrence"], {"hits": 20, "runs": 20})
+        self.assertIn("reassignment", loss["remedy"]["operations"][0])
 
     def test_duplicates_fail_unless_the_file_allows_them(self):
         self.producer["config"] = {

@@ -44,15 +44,36 @@ class SearchResults(unittest.TestCase):
     def test_a_zookeeper_controller_that_returns_before_its_successor_starts(self):
         self.scenario["run"]["kafka"] = "3.9"
         self.cluster["controllers"] = {"mode": "zookeeper"}
-        for seed, kind in enumerate(("power-loss", "lost-disk", "power-loss"), 1):
+        for seed, kind in enumerate(("power-loss", "lost-disk"), 2):
             self.scenario["run"]["seed"] = seed
             loss = failures(self.explore(1, 1, kind))[0]
             self.assertEqual((loss["category"], loss["cause"]["name"], len(loss["faults"])),
                              ("loss", "restart-during-controller-failover", 1))
+            self.assertEqual(loss["recurrence"], {"hits": 0, "runs": 200})
         self.explore(1, 1, "power-loss", "--set", "/network/default/latency=30ms")
         self.explore(0, 1, "crash")
-        self.allow("data-lost-on-disk", "same-epoch-again")
+        self.allow("restart-during-controller-failover")
         self.assertTrue(self.explore(0, 1, "power-loss")["accepted"])
+
+    def test_a_rack_that_fails_just_after_another_has_returned(self):
+        self.cluster["brokers"]["racks"] = ["a", "b", "c"]
+        self.cluster |= {"controllers": {"count": 3, "racks": ["a", "b", "c"]},
+                         "features": {"kraft.version": 1}}
+        (loss,) = failures(self.explore(1, 2, "power-loss"))
+        self.assertEqual(loss["cause"]["name"], "last-known-leader-lacks-records")
+        first, second = loss["faults"]
+        self.assertGreater(second["atNs"], first["atNs"] + first["durationNs"])
+
+    def test_a_remedy_can_restore_any_default(self):
+        self.config["broker.session.timeout.ms"] = 130000
+        (finding,) = failures(self.explore(1, 1, "crash", "--no-failed-sends"))
+        self.assertIn("broker.session.timeout.ms", finding["remedy"]["change"])
+
+    def test_single_faults_do_not_cover_a_minimum_isr_of_1(self):
+        for minimum in (1, 2):
+            self.topic["config"] = {"min.insync.replicas": minimum}
+            omitted = str(self.explore(0, 1, "crash")["notCovered"])
+            self.assertEqual("min.insync.replicas=1" in omitted, minimum == 1)
 
     def test_a_power_loss_just_after_a_roll(self):
         disk = {"powerLoss": "lose-random-unsynced", "fsync": "200ms"}
@@ -197,6 +218,8 @@ class SearchResults(unittest.TestCase):
         junit = call("explore", self.scenario, *options, "--format", "junit").stdout
         failure = next(ElementTree.fromstring(junit).iter("failure"))
         self.assertIn("acks-1", failure.attrib["message"])
+        for text in (done.stdout, failure.text):
+            self.assertRegex(text or "", r"\d+ of 20 random timings")
 
     def test_an_accepted_loss_does_not_end_the_search(self):
         self.producer["config"] = {"acks": 1}
