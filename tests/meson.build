@@ -195,7 +195,7 @@ foreach name : quick_tests
 endforeach
 test('digest_sample', python, args: [files('digest_test.py'), '--sample'], suite: 'quick',
   priority: 1, kwargs: quick_defaults)
-# These run hundreds of generated or converted scenarios, and are not among the slow suites.
+# These run hundreds of generated or converted scenarios, so the slow suites have only samples.
 sweep_tests = ['both_modes', 'generated/features', 'generated/generated',
   'verdicts/explore_schedules']
 shell = find_program('sh')
@@ -222,8 +222,12 @@ test('version', python, args: [files('../tools/scripts/copy_version.py'), '--che
 
 foreach name, args : {
   'generated/features': [files('generated/generated_test.py'), '--features', '--seeds=1..60'],
+  'generated/sample': [files('generated/generated_test.py'), '--seeds=1..30', '--no-pinned'],
   'manual/reference': [files('../tools/manual/generate.py'), odradek, '--check'],
   'serve/conformance': files('serve/conformance/compare.py'),
+  # This cluster survives two faults, so its schedules run.
+  'verdicts/explore_sample': [files('verdicts/explore_schedules_test.py'),
+    '--clusters=329..329', '--faults=2', '--schedules=60'],
 }
   test(name, python, args: args, depends: odradek,
     suite: [fs.name(name), name in sweep_tests ? 'sweeps' : []], kwargs: test_defaults)

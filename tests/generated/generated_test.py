@@ -155,13 +155,14 @@ def main():
     parser.add_argument(
         "--features", action="store_true", help="use tiered storage, share groups and disks"
     )
+    parser.add_argument("--no-pinned", action="store_true", help="do not add the pinned seeds")
     arguments = parser.parse_args()
     generator = feature_case if arguments.features else generate
     regressions = FEATURE_REGRESSIONS if arguments.features else REGRESSIONS
     if arguments.print is not None:
         print(json.dumps(make_case(generator, regressions, arguments.print).scenario, indent=2))
         return 0
-    seeds = sorted({*arguments.seeds, *regressions})
+    seeds = sorted({*arguments.seeds, *([] if arguments.no_pinned else regressions)})
     failed, totals = 0, Counter()
     with ProcessPoolExecutor(arguments.jobs) as pool:
         check = partial(run_seed, generator, regressions)

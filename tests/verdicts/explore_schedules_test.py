@@ -1,7 +1,8 @@
 """If `explore` passes with N faults, no random schedule of N such faults may lose data.
 
 The schedules share no code with the search: their targets, times, durations and seeds are random,
-and they run on the full scenario. Only the disks of a quorum's majority are spared.
+and they run on the full scenario. Half of the later faults begin or end near the end of the
+previous one. Only the disks of a quorum's majority are spared.
 
     explore_schedules_test.py --clusters 1..200 --schedules 60 --faults 2
 
@@ -170,14 +171,26 @@ def random_fault(rng, cluster, kind):
     }[kind]
 
 
+def random_times(rng, faults):
+    """Yields the start and the duration of each fault, in milliseconds."""
+    def any_duration():
+        return rng.randint(100, rng.choice([2000, 30000]))
+
+    at, duration = rng.randint(3000, 28000), any_duration()
+    for _ in range(faults):
+        yield at, duration
+        during = at + rng.randint(0, duration)
+        near_end = at + duration + rng.randint(-100, 2000)
+        at, duration = rng.choice([(at, any_duration()), (during, any_duration()),
+                                   (near_end, any_duration()),
+                                   (during, max(100, near_end - during))])
+
+
 def random_schedule(rng, cluster, kinds, faults):
     while True:
-        steps, at = [], rng.randint(3000, 28000)
-        for _ in range(faults):
-            duration = rng.randint(100, rng.choice([2000, 30000, 30000]))
-            times = {"at": f"{at}ms", "for": f"{duration}ms"}
-            steps.append(times | random_fault(rng, cluster, rng.choice(kinds)))
-            at += rng.choice([0, rng.randint(0, duration), duration + rng.randint(-100, 2000)])
+        steps = [{"at": f"{at}ms", "for": f"{duration}ms"}
+                 | random_fault(rng, cluster, rng.choice(kinds))
+                 for at, duration in random_times(rng, faults)]
         wiped = {server for s in steps if s["do"] == "disk-wipe" for server in s["target"]}
         if len(wiped.intersection(servers_of(cluster)[1])) < 2:
             return steps
