@@ -6,6 +6,7 @@ sources += files(
   'operations.cpp',
   'own_timeline.cpp',
   'portable.cpp',
+  'race_findings.cpp',
   'remedies.cpp',
   'remedy_candidates.cpp',
   'reproduction.cpp',
