@@ -162,7 +162,12 @@ void MetadataLaws::finish_images(ClusterEnd const& end, Verdicts& verdicts)
     for (BatchRef const& batch : end.metadata_log) {
         if (batch->base_offset != folded.end_offset())
             return;  // The log begins behind a snapshot.
-        folded.apply(*batch);
+        try {
+            folded.apply(*batch);
+        } catch (sim::BrokenLaw const& rule) {
+            return accuse(fmt::format("the metadata log breaks a rule at offset {}: {}",
+                                      batch->base_offset.value, rule.what()));
+        }
         auto const at = measure.find(folded.end_offset());
         if (at == measure.end())
             continue;

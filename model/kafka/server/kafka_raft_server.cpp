@@ -8,6 +8,7 @@
 #include "model/base/process/owners.h"
 #include "model/base/words/broker.h"
 #include "model/base/words/connection.h"
+#include "model/base/words/quorum.h"
 #include "model/kafka/metadata/image_snapshot.h"
 #include "model/kafka/metadata/supported_features.h"
 #include "sim/ensure.h"
@@ -52,6 +53,20 @@ KafkaRaftServer::parts() const
             controller_ ? &*controller_ : nullptr, &raft_, migration_ ? &*migration_ : nullptr};
 }
 
+// After the quorum has lost committed records, a new leader can reuse their epoch and offsets. Its
+// later records then need not fit this node's image, which is fatal (KAFKA-14275).
+// Unlike Kafka: a node that is only a broker exits too, instead of skipping the record.
+static bool replay_committed(RaftCommitted const& committed, MetadataLoader& loader, Out& out)
+{
+    try {
+        loader.apply(committed.batch, committed.leads, out);
+        return true;
+    } catch (sim::BrokenLaw const&) {
+        out.note_exit_reason(words::MetadataLogUnusable{"a record contradicts its metadata"});
+        return false;
+    }
+}
+
 void KafkaRaftServer::settle(Env const& env, Out& out)
 {
     look_at_broker(env, out);
@@ -66,7 +81,10 @@ void KafkaRaftServer::settle(Env const& env, Out& out)
             break;
         raft_.take_events(events_);
         for (RaftEvent const& event : events_)
-            take(env, event, out);
+            if (auto const* committed = std::get_if<RaftCommitted>(&event); committed == nullptr)
+                take(env, event, out);
+            else if (!replay_committed(*committed, loader_, out))
+                return out.exit();
         // The two lists take turns, and neither keeps the room that it took to catch up.
         if (constexpr std::size_t usual = 64; events_.capacity() > usual)
             events_ = std::vector<RaftEvent>();
@@ -101,9 +119,7 @@ void KafkaRaftServer::end_turn_of_broker(Env const& env, Out& out)
 
 void KafkaRaftServer::take(Env const& env, RaftEvent const& event, Out& out)
 {
-    if (auto const* committed = std::get_if<RaftCommitted>(&event)) {
-        loader_.apply(committed->batch, committed->leads, out);
-    } else if (auto const* loaded = std::get_if<RaftSnapshotLoaded>(&event)) {
+    if (auto const* loaded = std::get_if<RaftSnapshotLoaded>(&event)) {
         auto const& contents = static_cast<ImageSnapshot const&>(*loaded->snapshot->contents);
         loader_.load(contents.image());
     } else if (auto const* claimed = std::get_if<RaftClaimed>(&event)) {

@@ -115,6 +115,15 @@ void DataTree::apply(Transaction const& transaction, std::vector<WatcherEvent>& 
         sessions_.erase(txn.session);
     for (ZnodeChange const& change : txn.changes) {
         Result result;
+        // As in DataTree.processTxn, a change that does not fit is skipped. That happens if the
+        // ensemble has lost transactions, and has reused their zxids.
+        bool const exists = find(change.path) != nullptr;
+        if (change.verb == OpCode::create ? exists || find(parent_of(change.path)) == nullptr
+                                          : !exists) {
+            if (results != nullptr)
+                results->push_back({exists ? Code::node_exists : Code::no_node});
+            continue;
+        }
         switch (change.verb) {
         case OpCode::create:
             create(txn, change);
