@@ -324,6 +324,7 @@ Detection IncidentWatch::finish(RunResult const& result)
     check::ClusterEnd const end = cluster_.state();
     all.logs.finish(end);
     all.servers.finish(end, cluster_.violations());
+    all.servers.check_emptied_zookeepers(cluster_.deeds(), cluster_.violations());
     all.groups.finish();
     if (all.shares)
         all.shares->finish();

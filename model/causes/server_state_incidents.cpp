@@ -56,6 +56,8 @@ void ServerStateIncidents::track_zookeeper(check::Fact const& fact)
     if (auto const* commit = get_if<ZnodesCommitted>(&fact.is))
         committed_zxid_ = commit->zxid;
     auto const* const leader = get_if<EnsembleLeaderEstablished>(&fact.is);
+    if (leader != nullptr)
+        ensemble_elections_.push_back(fact.time);
     if (leader == nullptr || leader->after != 0 || !leader->history.empty() || committed_zxid_ == 0)
         return;
     Incident incident{
@@ -69,6 +71,32 @@ void ServerStateIncidents::track_zookeeper(check::Fact const& fact)
                         "partition-state-forward",
                         broken_by_stale_metadata)};
     add_for_every_partition(std::move(incident));
+}
+
+// A server with an empty disk still votes, and for any candidate.
+void ServerStateIncidents::check_emptied_zookeepers(std::vector<Deed> const& steps,
+                                                    std::vector<check::Violation> const& violations)
+{
+    auto const loss =
+        std::ranges::find(violations, "znodes-committed-kept", &check::Violation::name);
+    auto const is_zookeeper = [](SelectorTerm const& term) {
+        return term.kind == SelectorKind::zookeeper || term.kind == SelectorKind::zookeepers;
+    };
+    for (Deed const& step : steps) {
+        if (loss == violations.end() || step.action.verb != Verb::disk_wipe ||
+            std::ranges::none_of(step.action.target.terms, is_zookeeper))
+            continue;
+        auto const election =
+            std::ranges::lower_bound(ensemble_elections_, step.undone.value_or(step.at));
+        if (election != ensemble_elections_.end() && *election == loss->time)
+            return record_metadata_loss(
+                {.cause = named_cause("zookeeper-data-lost"),
+                 .evidence = fmt::format("a ZooKeeper server lost its disk at {}, and the next "
+                                         "leader lacked committed transactions",
+                                         to_string(step.at)),
+                 .time = step.at,
+                 .invariants = {}});
+    }
 }
 
 void ServerStateIncidents::track_quorum(check::Fact const& fact)

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "model/causes/incidents.h"
+#include "model/cluster/deed.h"
 
 namespace odradek::kafka::explain {
 
@@ -17,6 +18,8 @@ public:
     {
     }
     void see(check::Fact const& fact);
+    void check_emptied_zookeepers(std::vector<Deed> const& steps,
+                                  std::vector<check::Violation> const& violations);
     void finish(check::ClusterEnd const& end, std::vector<check::Violation> const& violations);
 
 private:
@@ -32,6 +35,7 @@ private:
     // The replicas in failed log directories.
     std::map<BrokerId, std::set<TopicPartition>> failed_;
     std::int64_t committed_zxid_{0};
+    std::vector<sim::Instant> ensemble_elections_;
     std::set<BrokerId> voters_;
     std::map<BrokerId, Offset> stored_metadata_;  // The highest high watermark of each node.
     // The voters that restarted without committed records, until they have caught up. The value is

@@ -280,8 +280,10 @@ constexpr CauseRow setting_cause_rows[] = {
      .category = CauseCategory::design,
      .title = "ZooKeeper loses its data",
      .summary = "Only ZooKeeper stores the metadata and the ID of the cluster. Brokers cannot "
-                "restore them after a majority of its servers has lost its data.",
-     .pattern = "a ZooKeeper server without data becomes the leader of an ensemble that had data"},
+                "restore them after a majority of its servers has lost its data. A server that has "
+                "lost its disk still votes, so a lagging one can become leader.",
+     .pattern = "a ZooKeeper server without data becomes the leader of an ensemble that had data, "
+                "or the first leader after a lost disk lacks committed transactions"},
     {.name = "metadata-quorum-data-lost",
      .category = CauseCategory::design,
      .title = "the controllers lose committed metadata",
