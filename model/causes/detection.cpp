@@ -325,6 +325,9 @@ Detection IncidentWatch::finish(RunResult const& result)
     all.logs.finish(end);
     all.servers.finish(end, cluster_.violations());
     all.servers.check_emptied_zookeepers(cluster_.deeds(), cluster_.violations());
+    if (auto const& features = cluster_.scenario().cluster.features;
+        features.contains("kraft.version") && features.at("kraft.version") == "1")
+        all.servers.check_emptied_observers();
     all.groups.finish();
     if (all.shares)
         all.shares->finish();

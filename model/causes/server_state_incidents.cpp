@@ -73,6 +73,24 @@ void ServerStateIncidents::track_zookeeper(check::Fact const& fact)
     add_for_every_partition(std::move(incident));
 }
 
+void ServerStateIncidents::check_emptied_observers()
+{
+    for (auto const& [broker, time] : emptied_observers_) {
+        Incident incident{
+            .cause = named_cause("broker-forgets-voters"),
+            .evidence = fmt::format(
+                "broker-{} restarted at {} with an empty metadata log, and never fetched it again",
+                broker.value, to_string(time)),
+            .time = time,
+            .invariants = "metadata-followed replicas-identical-after-settle"};
+        evidence_.incidents.push_back(incident);
+        for (TopicPartition const id : hosted_[broker]) {
+            incident.partition = id;
+            evidence_.incidents.push_back(incident);
+        }
+    }
+}
+
 // A server with an empty disk still votes, and for any candidate.
 void ServerStateIncidents::check_emptied_zookeepers(std::vector<Deed> const& steps,
                                                     std::vector<check::Violation> const& violations)
@@ -108,12 +126,16 @@ void ServerStateIncidents::track_quorum(check::Fact const& fact)
                 voter_losses_[voter.mapped()].until = fact.time;
         stored = std::max(stored, commit->to);
         emptied_voters_.erase(commit->node.id);
+        emptied_observers_.erase(commit->node.id);
         if (commit->as_leader)
             voters_.clear();
         for (ReplicaKey const& voter : commit->voters)
             voters_.insert(voter.id);
     }
     auto const* const start = get_if<QuorumNodeStarted>(&fact.is);
+    if (start != nullptr && voters_.size() == 1 && !voters_.contains(start->node.id) &&
+        start->log_end <= Offset{0} && start->epoch > Epoch{0})
+        emptied_observers_.try_emplace(start->node.id, fact.time);
     if (start == nullptr || !voters_.contains(start->node.id) ||
         start->log_end >= stored_metadata_[start->node.id])
         return;

@@ -20,6 +20,7 @@ public:
     void see(check::Fact const& fact);
     void check_emptied_zookeepers(std::vector<Deed> const& steps,
                                   std::vector<check::Violation> const& violations);
+    void check_emptied_observers();  // Only for a dynamic quorum.
     void finish(check::ClusterEnd const& end, std::vector<check::Violation> const& violations);
 
 private:
@@ -42,6 +43,7 @@ private:
     // an index into `voter_losses_`.
     std::map<BrokerId, std::size_t> voters_with_lost_records_;
     std::set<BrokerId> emptied_voters_;
+    std::map<BrokerId, sim::Instant> emptied_observers_;  // Until they follow the leader again.
     std::vector<Incident> voter_losses_;
 };
 

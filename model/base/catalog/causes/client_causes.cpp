@@ -131,6 +131,14 @@ constexpr CauseRow client_cause_rows[] = {
                 "an empty state, and treats its clients as unknown. Simulated only; not confirmed "
                 "on real brokers.",
      .pattern = "a coordinator loads an empty state, because its log directory has just failed"},
+    {.name = "broker-forgets-voters",
+     .title = "a broker without its metadata log cannot follow the only controller",
+     .summary = "With kraft.version=1, only the metadata log has the controller's address. A "
+                "broker that loses this log, but not the stored ID of the leader, cannot handle "
+                "the leader's response, and does not start again.",
+     .pattern = "a broker restarts with an epoch and an empty metadata log, and never follows the "
+                "only voter",
+     .settings = "kraft.version"},
     {.name = "stale-coordinator-rejects-commit",
      .title = "a replaced coordinator rejects valid requests",
      .summary = "A transaction coordinator that has been replaced and does not know it rejects "
