@@ -148,6 +148,15 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
         add_lasting({stored.group, stored.partition}, "share-late-deletion", "share-group-drains",
                     fmt::format("broker-{} deleted a state that was initialized after the request",
                                 stored.broker.value));
+        // A leader that has already loaded the state delivers records, but cannot store outcomes.
+        Incident failed_work = evidence_.incidents.back();
+        failed_work.invariants = "work-mostly-fails";
+        failed_work.partition.reset();
+        failed_work.group.clear();  // That violation has the group's name as its workload.
+        failed_work.affects = [group = stored.group](auto const&, check::Violation const& one) {
+            return one.subject.workload == group;
+        };
+        evidence_.incidents.push_back(std::move(failed_work));
     }
     partition.deleted_since_load |= stored.kind == ShareStateStored::Kind::deleted;
     if (stored.kind == ShareStateStored::Kind::written &&
