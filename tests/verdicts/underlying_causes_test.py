@@ -7,7 +7,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from evidence import cause_names, causes, healthy
-from launcher import ROOT, first_run, main
+from launcher import ROOT, call_json, first_run, main
 
 RACE = "restart-during-controller-failover"
 ELR = "eligible.leader.replicas.version"
@@ -97,6 +97,34 @@ class FailedWork(unittest.TestCase):
         payments["config"]["max.request.size"] = 600
         (found,) = self.causes_of_failed_work(given, 1)
         self.assertNotEqual(found, cause)
+
+
+class LostMetadata(unittest.TestCase):
+    def check_election(self, version, quorum, down, seeds, cause):
+        """A lagging voter and an emptied one return together, and can reuse an epoch."""
+        given = {"version": 1, "name": "case",
+                 "run": {"kafka": version, "duration": "100s", "maxSettleExtension": "0s"},
+                 "cluster": {"brokers": {"count": 3, "racks": list("abc")}, **quorum},
+                 "topics": {"orders": {"replicationFactor": 3}},
+                 "timeline": [step(15, "power-loss", "rack:c", down),
+                              step(down + 7, "disk-wipe", "rack:a", 8)]}
+        result = call_json("run", allowing(given, cause), "--seeds", seeds, code=0)[1]
+        self.assertIn({cause}, map(cause_names, result["variants"][0]["runs"]))
+
+    def test_kraft_nodes_survive_contradicting_records(self):
+        self.check_election("4.4", {"controllers": {"count": 3, "racks": list("abc")}}, 25, 40,
+                            "metadata-quorum-data-lost")
+
+    def test_a_lagging_zookeeper_leader_has_a_cause(self):
+        quorum = {"controllers": {"mode": "zookeeper"}, "zookeeper": {"racks": list("abc")}}
+        self.check_election("3.9", quorum, 43, 3, "zookeeper-data-lost")
+
+
+class LateShareDeletion(unittest.TestCase):
+    def test_it_explains_failed_acknowledgements(self):
+        run = first_run("share-late-deletion", "--set", "/chaos/profile=heavy", code=1)
+        self.assertEqual([(one["name"], one["cause"]["name"]) for one in run["violations"]],
+                         [("work-mostly-fails", "share-late-deletion")])
 
 
 if __name__ == "__main__":
