@@ -186,6 +186,10 @@ class Records(ServiceCase):
         self.passes(worker("'dead' if order <= 11 else 'invoices'"))
         self.violates("work-mostly-fails", worker("'dead' if order > 1 else 'invoices'"))
         self.assertEqual([self.accounts["order"][key] for key in ("done", "deadLettered")], [1, 19])
+        self.scenario["topics"]["unused"] = self.scenario["topics"]["dead"]
+        self.scenario["timeline"] = [
+            {"at": "4s", "do": "delete-topic", "with": {"topic": "unused"}}]
+        self.violates("work-mostly-fails", worker("'dead' if order > 1 else 'invoices'"))
 
     def test_exactly_once_allows_one_outcome(self):
         for topics in "invoices dead", "dead dead":
