@@ -144,13 +144,13 @@ Race race_of(Finding const& finding, Exploration const& all)
     race.scenario = finding.confirmed ? finding.full.scenario : finding.reduced;
     race.recurrence = finding.recurrence;
     race.recurrence_in = [context = all.context, full = all.classes[finding.origin].full,
-                          faults = finding.reduced_faults,
-                          wanted = finding.reduced_symptom](kafka::Scenario const& changed) {
+                          faults = finding.reduced_faults, wanted = finding.reduced_symptom](
+                             kafka::Scenario const& changed, std::optional<unsigned> runs) {
         Subject const subject = adapt_subject(full, baseline_for_races(changed).scenario);
         Recurrence result;
         within_budget([&] {
             result = measure_recurrence(wanted, adapt_faults(faults, subject, context.space),
-                                        reduce(subject), context);
+                                        reduce(subject), context, runs);
         });
         return result;
     };

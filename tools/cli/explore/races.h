@@ -31,8 +31,9 @@ struct Race {
     kafka::Scenario scenario;
     Recurrence recurrence;
     // The same random timings, with the user's scenario after a change of its settings, replication
-    // factors or racks.
-    std::function<Recurrence(kafka::Scenario const& changed)> recurrence_in;
+    // factors or racks. `runs` fixes their number.
+    std::function<Recurrence(kafka::Scenario const& changed, std::optional<unsigned> runs)>
+        recurrence_in;
 };
 
 struct Races {

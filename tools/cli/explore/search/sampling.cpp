@@ -51,10 +51,10 @@ bool run_samples(Subject const& reduced, std::vector<Sample> samples, Context co
 }
 
 Recurrence measure_recurrence(Symptom const& symptom, Faults const& faults, Subject reduced,
-                              Context const& context)
+                              Context const& context, std::optional<unsigned> runs)
 {
     constexpr unsigned batch = 20;
-    unsigned const max_runs = symptom.fails ? 200 : batch;
+    unsigned const max_runs = runs.value_or(symptom.fails ? 200 : batch);
     constexpr unsigned enough_hits = 4;  // Twice the rate of 1 in 100, even with all runs.
     // These symptoms show early, but a client that they leave stuck would prolong every run.
     if (kafka::Run& run = reduced.scenario.run; symptom.category < Category::invariant)
@@ -69,7 +69,8 @@ Recurrence measure_recurrence(Symptom const& symptom, Faults const& faults, Subj
             sample.symptoms, [&](Symptom const& found) { return found.repeats(symptom); });
         result.hits += is_hit ? 1 : 0;
         result.runs += is_hit || sample.gap.empty() ? 1 : 0;
-        return result.runs < max_runs && (result.hits < enough_hits || result.runs % batch != 0);
+        return result.runs < max_runs &&
+               (runs || result.hits < enough_hits || result.runs % batch != 0);
     });
     return result;
 }

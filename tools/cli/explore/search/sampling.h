@@ -30,9 +30,9 @@ struct Sample {
 bool run_samples(Subject const& reduced, std::vector<Sample> samples, Context const& context,
                  std::function<bool(std::size_t, Sample const&)> const& visit);
 
-// Counts the runs with random seeds and timings that have the symptom. Stops early if it is
-// frequent, or is no failure.
+// Counts the runs with random seeds and timings that have the symptom. Without `runs`, it stops
+// early if the symptom is frequent, or is no failure.
 Recurrence measure_recurrence(Symptom const& symptom, Faults const& faults, Subject reduced,
-                              Context const& context);
+                              Context const& context, std::optional<unsigned> runs = {});
 
 }  // namespace odradek::cli::explore

@@ -15,6 +15,7 @@
 #include "model/base/versions/metadata_version.h"
 #include "model/causes/user_settings.h"
 #include "model/scenario/extensions.h"
+#include "model/scenario/named_subject.h"
 
 namespace odradek::cli::explore {
 
@@ -131,20 +132,12 @@ bool writes_transactions(kafka::Workload const& workload)
             transform->pattern == kafka::TransformWorkload::Pattern::exactly_once);
 }
 
-std::vector<std::string> topics_written_by(kafka::Workload const& workload)
-{
-    if (auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is))
-        return producer->topics;
-    auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is);
-    return transform != nullptr ? transform->to : std::vector<std::string>{};
-}
-
 class SafeSettingList {
 public:
     explicit SafeSettingList(Scenario const& scenario) : scenario_(scenario)
     {
         for (kafka::Workload const& workload : scenario.workloads)
-            for (std::string const& topic : topics_written_by(workload)) {
+            for (std::string const& topic : kafka::declared_outputs(workload)) {
                 if (writes_transactions(workload))
                     transactional_topics_.insert(topic);
                 if (std::ranges::count(scenario.topics, topic, &kafka::Topic::name) == 0)

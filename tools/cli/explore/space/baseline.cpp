@@ -27,13 +27,6 @@ bool changes_placement(kafka::Action const& action)
     return action.verb == add_broker || action.verb == decommission || action.verb == reassign;
 }
 
-bool reconfigures_cluster(kafka::Action const& action)
-{
-    auto const* const upgrade = std::get_if<kafka::CleanRestartDetails>(&action.with);
-    return verb_row(action.verb).has(kafka::VerbRow::reconfigures) ||
-           (upgrade != nullptr && upgrade->kafka);
-}
-
 void remove_own_faults(Baseline& baseline)
 {
     kafka::Scenario& scenario = baseline.scenario;
@@ -165,6 +158,13 @@ void select_bounds(Baseline& baseline)
 
 }  // namespace
 
+bool reconfigures_cluster(kafka::Action const& action)
+{
+    auto const* const upgrade = std::get_if<kafka::CleanRestartDetails>(&action.with);
+    return verb_row(action.verb).has(kafka::VerbRow::reconfigures) ||
+           (upgrade != nullptr && upgrade->kafka);
+}
+
 std::set<std::uint32_t> operation_steps(kafka::Scenario const& scenario)
 {
     std::set<std::uint32_t> steps;
@@ -176,7 +176,7 @@ std::set<std::uint32_t> operation_steps(kafka::Scenario const& scenario)
 
 bool is_loss_invariant(std::string const& name) { return name == "lost-write" || name == "unseen"; }
 
-Baseline make_baseline(kafka::Scenario scenario)
+Baseline make_baseline(kafka::Scenario scenario, Traffic traffic)
 {
     Baseline baseline{scenario, sim::Instant{} + 15_s, {}, {}, std::move(scenario)};
     remove_own_faults(baseline);
@@ -184,7 +184,7 @@ Baseline make_baseline(kafka::Scenario scenario)
     require_durability(baseline);
     check_transform_starts(baseline);
     select_bounds(baseline);
-    prepare_features(baseline);
+    prepare_features(baseline, traffic);
     kafka::Run& run = baseline.scenario.run;
     // A share group recovers only after a session and a record lock have expired.
     sim::Duration const settle = kafka::uses_share_groups(baseline.scenario) ? 90_s : 30_s;

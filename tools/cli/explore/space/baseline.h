@@ -18,8 +18,12 @@ struct Baseline {
     kafka::Scenario original;
 };
 
-Baseline make_baseline(kafka::Scenario scenario);
+// With reduced traffic, segments must roll by time instead of by size.
+enum class Traffic : std::uint8_t { reduced, full };
 
+Baseline make_baseline(kafka::Scenario scenario, Traffic traffic = Traffic::reduced);
+
+bool reconfigures_cluster(kafka::Action const& action);
 // The indices of the steps that change only the set of brokers and the placement of replicas.
 std::set<std::uint32_t> operation_steps(kafka::Scenario const& scenario);
 

@@ -151,9 +151,10 @@ bool loses_writes_at_random(kafka::Scenario const& scenario)
            std::ranges::any_of(storage.directories, is_random, &kafka::DirectoryDisk::is);
 }
 
-void prepare_features(Baseline& baseline)
+void prepare_features(Baseline& baseline, Traffic traffic)
 {
-    accelerate_rolling(baseline);
+    if (traffic == Traffic::reduced)
+        accelerate_rolling(baseline);
     if (kafka::uses_tiered_storage(baseline.scenario))
         accelerate_tiering(baseline);
     if (!kafka::uses_share_groups(baseline.scenario))

@@ -18,7 +18,7 @@ namespace odradek::cli::explore {
 std::string_view missing_feature(FaultKind kind, kafka::Scenario const& scenario);
 
 // Makes the features active within the few seconds before the first fault.
-void prepare_features(Baseline& baseline);
+void prepare_features(Baseline& baseline, Traffic traffic);
 // Keeps the topics and settings that the features need.
 void reduce_features(kafka::Scenario& reduced, Subject const& full);
 

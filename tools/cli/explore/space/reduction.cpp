@@ -24,28 +24,6 @@ namespace {
 
 constexpr kafka::Rate reduced_rate{1, 500_ms};
 
-bool writes_topic(kafka::Workload const& workload, std::string const& topic)
-{
-    if (auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is))
-        return std::ranges::count(transform->to, topic) != 0;
-    auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
-    return producer != nullptr && std::ranges::count(producer->topics, topic) != 0;
-}
-
-bool reads_topic(kafka::Workload const& workload, std::string const& topic)
-{
-    auto const* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is);
-    return reader != nullptr && (reader->topic_pattern.empty()
-                                     ? std::ranges::count(reader->topics, topic) != 0
-                                     : kafka::NamePattern{reader->topic_pattern}.matches(topic));
-}
-
-bool transforms_topic(kafka::Workload const& workload, std::string const& topic)
-{
-    auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is);
-    return transform != nullptr && std::ranges::count(transform->topics, topic) != 0;
-}
-
 bool repeats_failed_sends(kafka::Workload const& workload)
 {
     auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is);
@@ -248,39 +226,6 @@ void keep_transforms(Subject& reduced, Subject const& full)
     }
 }
 
-// Idle brokers would take most of the time of a run. Those that stay can host the internal topics.
-void remove_idle_brokers(kafka::Scenario& reduced)
-{
-    kafka::ClusterSpec& cluster = reduced.cluster;
-    std::int32_t const first = cluster.brokers.first_id;
-    auto const config = kafka::resolve_broker_config(reduced.run.kafka, cluster.config);
-    auto const needed = std::max<std::int32_t>({6, config.offsets_topic_replication_factor,
-                                                config.transaction_state_log_replication_factor});
-    if (cluster.brokers.initial_count() <= needed + 2 || !cluster.broker_config.empty() ||
-        kafka::uses_tiered_storage(reduced) || kafka::uses_share_groups(reduced))
-        return;
-    std::set<std::int32_t> kept;
-    for (kafka::Topic const& topic : reduced.topics)
-        for (auto const& [partition, replicas] : topic.assignment)
-            kept.insert(replicas.begin(), replicas.end());
-    for (std::int32_t i = 0; cluster.controllers.combined && i < cluster.controllers.count; ++i)
-        kept.insert(first + i);
-    std::map<std::string, std::int32_t> in_rack;
-    for (std::int32_t const id : kept)
-        ++in_rack[cluster.rack_of_broker(id)];
-    std::vector<std::int32_t> idle;
-    for (std::int32_t id = first; id < first + cluster.brokers.count; ++id)
-        if (!kept.contains(id) && !cluster.brokers.is_spare(id))
-            idle.push_back(id);
-    for (auto count = std::ssize(kept); count < needed; ++count) {
-        auto const next = std::ranges::min_element(
-            idle, {}, [&](std::int32_t id) { return in_rack[cluster.rack_of_broker(id)]; });
-        ++in_rack[cluster.rack_of_broker(*next)];
-        idle.erase(next);
-    }
-    cluster.brokers.spare.insert(cluster.brokers.spare.end(), idle.begin(), idle.end());
-}
-
 Subject reduce_to_partition(Subject const& full)
 {
     sim::Duration const lead = std::min(client_starts(full).consumer_lead(), 15_s);
@@ -352,6 +297,60 @@ std::set<std::string> reader_keys(Subject const& reduced)
 }
 
 }  // namespace
+
+bool writes_topic(kafka::Workload const& workload, std::string const& topic)
+{
+    if (auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is))
+        return std::ranges::count(transform->to, topic) != 0;
+    auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
+    return producer != nullptr && std::ranges::count(producer->topics, topic) != 0;
+}
+
+bool reads_topic(kafka::Workload const& workload, std::string const& topic)
+{
+    auto const* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is);
+    return reader != nullptr && (reader->topic_pattern.empty()
+                                     ? std::ranges::count(reader->topics, topic) != 0
+                                     : kafka::NamePattern{reader->topic_pattern}.matches(topic));
+}
+
+bool transforms_topic(kafka::Workload const& workload, std::string const& topic)
+{
+    auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is);
+    return transform != nullptr && std::ranges::count(transform->topics, topic) != 0;
+}
+
+void remove_idle_brokers(kafka::Scenario& reduced)
+{
+    kafka::ClusterSpec& cluster = reduced.cluster;
+    std::int32_t const first = cluster.brokers.first_id;
+    auto const config = kafka::resolve_broker_config(reduced.run.kafka, cluster.config);
+    auto const needed = std::max<std::int32_t>({6, config.offsets_topic_replication_factor,
+                                                config.transaction_state_log_replication_factor});
+    if (cluster.brokers.initial_count() <= needed + 2 || !cluster.broker_config.empty() ||
+        kafka::uses_tiered_storage(reduced) || kafka::uses_share_groups(reduced))
+        return;
+    std::set<std::int32_t> kept;
+    for (kafka::Topic const& topic : reduced.topics)
+        for (auto const& [partition, replicas] : topic.assignment)
+            kept.insert(replicas.begin(), replicas.end());
+    for (std::int32_t i = 0; cluster.controllers.combined && i < cluster.controllers.count; ++i)
+        kept.insert(first + i);
+    std::map<std::string, std::int32_t> in_rack;
+    for (std::int32_t const id : kept)
+        ++in_rack[cluster.rack_of_broker(id)];
+    std::vector<std::int32_t> idle;
+    for (std::int32_t id = first; id < first + cluster.brokers.count; ++id)
+        if (!kept.contains(id) && !cluster.brokers.is_spare(id))
+            idle.push_back(id);
+    for (auto count = std::ssize(kept); count < needed; ++count) {
+        auto const next = std::ranges::min_element(
+            idle, {}, [&](std::int32_t id) { return in_rack[cluster.rack_of_broker(id)]; });
+        ++in_rack[cluster.rack_of_broker(*next)];
+        idle.erase(next);
+    }
+    cluster.brokers.spare.insert(cluster.brokers.spare.end(), idle.begin(), idle.end());
+}
 
 bool is_kafka_topic(std::string const& topic)
 {

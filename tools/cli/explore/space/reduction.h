@@ -42,6 +42,13 @@ ClientStarts client_starts(Subject const& subject);
 
 Subject reduce(Subject const& full);
 
+// Idle brokers would take most of the time of a run. Those that stay can host the internal topics.
+void remove_idle_brokers(kafka::Scenario& reduced);
+
+bool writes_topic(kafka::Workload const& workload, std::string const& topic);
+bool reads_topic(kafka::Workload const& workload, std::string const& topic);  // Not a transform.
+bool transforms_topic(kafka::Workload const& workload, std::string const& topic);
+
 // Equal for topics whose reduced scenarios differ only in names and placement.
 std::string settings_key(kafka::Scenario const& scenario, std::string const& topic);
 
