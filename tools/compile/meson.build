@@ -36,6 +36,7 @@ units = [
     'tools/cli/serving']],
   ['real', 'cli', 'g', ['tools/cli/real']],
   ['importer', 'cli', 'g', ['tools/cli/commands/new', 'tools/cli/importer']],
+  ['assess', 'cli', 'g', ['tools/cli/commands/assess']],
   ['explore', 'cli', 'g', ['tools/cli/commands/explore', 'tools/cli/explore']],
   ['campaigns', 'cli', 'g', ['tools/cli/commands/check',
     'tools/cli/commands/risk', 'tools/cli/commands/shrink', 'tools/cli/commands/sweep',

@@ -38,6 +38,7 @@ std::vector<Subcommand> verbs()
     COMMAND(complete, new_verb, "new", "Generate a scenario, or import your cluster.");
     COMMAND(base, validate_verb, "validate", "Check scenarios for errors without running them.");
     COMMAND(base, run_verb, "run", "Run a scenario and check its invariants.");
+    COMMAND(complete, assess_verb, "assess", "Show which failures a cluster survives.");
     COMMAND(complete, sweep_verb, "sweep", "Run many seeds and scenarios on all cores.");
     COMMAND(complete, explore_verb, "explore", "Find the fewest faults that break a cluster.");
     COMMAND(complete, merge_verb, "merge", "Combine the results of a sharded sweep.");

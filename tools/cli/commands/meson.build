@@ -1,3 +1,4 @@
+subdir('assess')
 subdir('check')
 subdir('course')
 subdir('ctl')

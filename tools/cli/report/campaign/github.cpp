@@ -79,11 +79,16 @@ void tell_github(CampaignResult const& result)
             annotate(
                 "warning", {}, each.scenario,
                 fmt::format("{}: never reached in {}", each.name, campaign.count_text(each.runs)));
+    add_github_summary(campaign_markdown(result));
+}
+
+void add_github_summary(std::string const& markdown)
+{
     std::string const summary = environment_text("GITHUB_STEP_SUMMARY");
-    if (summary.empty())
+    if (summary.empty() || environment_text("GITHUB_ACTIONS") != "true")
         return;
     if (std::FILE* const file = std::fopen(summary.c_str(), "ab")) {
-        fmt::print(file, "{}", campaign_markdown(result));
+        fmt::print(file, "{}", markdown);
         std::fclose(file);
     }
 }

@@ -80,6 +80,13 @@ std::shared_ptr<kafka::Scenario const> read_with(kafka::Scenario const& scenario
 
 }  // namespace
 
+std::shared_ptr<kafka::Scenario const>
+with_settings(kafka::Scenario const& scenario, std::vector<std::string> set,
+              std::string_view option)
+{
+    return read_with(scenario, std::move(set), "", option);
+}
+
 std::vector<std::string> step_settings(std::string const& given, std::size_t number,
                                        sim::Instant now, std::string_view option)
 {

@@ -20,6 +20,11 @@ std::shared_ptr<kafka::Scenario const>
 with_more_steps(kafka::Scenario const& scenario, std::string const& given, sim::Instant now,
                 std::string_view option, std::vector<std::string>* warnings = nullptr);
 
+// The scenario after these --set values. UserError (65) as above.
+std::shared_ptr<kafka::Scenario const> with_settings(kafka::Scenario const& scenario,
+                                                     std::vector<std::string> set,
+                                                     std::string_view option);
+
 // A condition as `when` has it, or the name of an event alone. UserError (65) as above.
 std::shared_ptr<kafka::Condition const>
 read_condition(kafka::Scenario const& scenario, std::string const& given, std::string_view option);

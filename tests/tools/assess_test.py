@@ -1,0 +1,194 @@
+"""`odradek assess`: its table, verdict rules, remedies and files. See also gate_test.py."""
+
+import json
+import pathlib
+import sys
+import tempfile
+import unittest
+from xml.etree import ElementTree
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from launcher import SCENARIOS, first_run, main, odradek
+
+
+def cluster(**producer):
+    given = json.loads((SCENARIOS / "checkout.json").read_text())
+    given["workloads"]["shop"]["config"] = producer
+    return given
+
+
+def row(result, name):
+    return next(each for each in result["rows"] if each["name"] == name)
+
+
+def failing(result):
+    return {(one["harm"], one["subject"]) for one in result["findings"] if one["status"] == "fails"}
+
+
+def pointers(result):
+    return [change["pointer"] for remedy in result["remedies"] for change in remedy["changes"]]
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+
+    def assess(self, given, rows, *arguments, code):
+        if isinstance(given, dict):
+            (self.folder / "case.json").write_text(json.dumps(given, indent=1))
+            given = "case.json"
+        return json.loads(odradek("assess", given, "--only", rows, "--seeds", 4, "--format", "json",
+                                  *arguments, cwd=self.folder, code=code).stdout)
+
+
+class Table(Case):
+    def test_run_repeats_each_cell(self):
+        result = self.assess(cluster(acks=1), "leader-cut-off,consumer-killed,random-faults",
+                             "--no-remedies", code=1)
+        lost = row(result, "leader-cut-off")["lost"]
+        self.assertEqual(first_run(self.folder / lost["file"])["records"]["lost"], lost["max"])
+        repeated = row(result, "consumer-killed")["repeated"]
+        accounts = first_run(self.folder / repeated["file"])["accounts"]
+        self.assertEqual(sum(account["repeated"] for account in accounts), repeated["max"])
+        self.assertEqual(row(result, "consumer-killed")["result"], "survived")
+        odradek("explain", lost["file"], cwd=self.folder, code=0)
+
+    def test_the_result_does_not_depend_on_the_jobs(self):
+        one, three = (self.assess(cluster(acks=1), "leader-cut-off", "--jobs", jobs, code=1)
+                      for jobs in (1, 3))
+        self.assertEqual(one, three)
+
+    def test_a_row_without_a_target_is_skipped_and_proves_nothing(self):
+        result = self.assess(cluster(), "zone-loss,broker-crash", code=0)
+        self.assertEqual(row(result, "zone-loss")["result"], "skipped")
+        self.assess(cluster(), "zone-loss", code=2)
+
+    def test_a_fault_without_work_does_not_count(self):
+        given = cluster()
+        given["workloads"]["idle"] = {"type": "consumer-group", "group": "idle",
+                                      "topicPattern": "absent.*"}
+        killed = row(self.assess(given, "consumer-killed", code=2), "consumer-killed")
+        self.assertEqual((killed["result"], killed["runs"]), ("inconclusive", 2))
+
+    def test_a_stopped_assessment_is_inconclusive_also_in_junit(self):
+        result = self.assess(cluster(), "broker-crash", "--time-budget", "0s",
+                             "--report", "junit=a.xml", code=2)
+        self.assertTrue(result["stopped"])
+        self.assertEqual(len(ElementTree.parse(self.folder / "a.xml").findall(".//failure")), 1)
+
+    def test_a_topic_without_a_producer_is_tested(self):
+        given = cluster()
+        given["topics"]["audit"] = {"replicationFactor": 1}
+        self.assertIn(("lost", "audit"), failing(self.assess(given, "power-loss", code=1)))
+
+    def test_faults_meet_the_cluster_that_the_timeline_leaves(self):
+        given = cluster()
+        given["timeline"] = [{"at": "40s", "do": "config",
+                              "with": {"topic": "orders", "set": {"min.insync.replicas": 3}}}]
+        result = self.assess(given, "broker-crash", "--no-remedies", code=1)
+        self.assertIn(("blocked-writes", "orders"), failing(result))
+
+    def test_a_large_cluster_is_reduced_without_losing_its_weak_topics(self):
+        given = cluster()
+        given["topics"] |= {"safe-[1-6]": {"partitions": 20, "replicationFactor": 3},
+                            "weak-[1-3]": {"replicationFactor": 2}}
+        result = self.assess(given, "broker-crash", code=1)
+        self.assertIsNotNone(result["reduction"])
+        self.assertEqual(pointers(result), ["/topics/weak-[1-3]/replicationFactor"])
+        self.assertTrue(result["fixed"]["passes"])
+
+
+class Verdict(Case):
+    def test_harm_that_the_control_shares_fails_only_with_strict(self):
+        given = cluster(**{"linger.ms": 20})
+        given["run"]["kafka"] = "3.9"
+        result = self.assess(given, "followers-behind", code=0)
+        self.assertEqual(row(result, "followers-behind")["result"], "risk")
+        self.assertGreater(result["findings"][0]["comparison"]["control"]["hits"], 0)
+        self.assess(given, "followers-behind", "--strict", "--no-remedies", code=1)
+
+    def test_one_zone_fails_although_the_cause_is_kafkas_design(self):
+        given = cluster()
+        given["cluster"]["brokers"]["racks"] = ["a"]
+        result = self.assess(given, "zone-loss", code=1)
+        self.assertIn(("lost", "orders"), failing(result))
+        self.assertEqual(pointers(result), ["/cluster/brokers/racks"])
+        self.assertIsNotNone(result["remedies"][0]["changes"][0]["operation"])
+
+    def test_the_control_keeps_a_setting_that_the_application_needs(self):
+        given = cluster(**{"max.request.size": 3000000, "delivery.timeout.ms": 3000,
+                           "request.timeout.ms": 2000})
+        given["workloads"]["shop"] |= {"value": {"size": 1500000}, "rate": "1/s"}
+        given["topics"]["orders"]["config"] = {"max.message.bytes": 3000000}
+        result = self.assess(given, "broker-crash", code=1)
+        self.assertEqual(pointers(result), ["/workloads/shop/config/delivery.timeout.ms"])
+
+    def test_a_bound_fails_with_one_fault_but_not_where_every_cluster_exceeds_it(self):
+        given = cluster()
+        given["expect"]["metrics"] = [{"metric": "partition.unwritable.time", "max": {"max": "2s"}}]
+        self.assertEqual(failing(self.assess(given, "broker-crash", code=1)), {("bound", None)})
+        self.assess(given, "lost-responses", code=0)
+
+    def test_the_printed_acceptance_covers_one_subject(self):
+        given = cluster(acks=1)
+        given["topics"]["logs"] = {"replicationFactor": 3}
+        given["workloads"]["logger"] = given["workloads"]["shop"] | {"topic": "logs"}
+        result = self.assess(given, "leader-cut-off", "--no-remedies", code=1)
+        accepted = [f"--accept={one['accept']}" for one in result["findings"]
+                    if one["subject"] == "logs"]
+        result = self.assess(given, "leader-cut-off", *accepted, code=1)
+        self.assertEqual({subject for _, subject in failing(result)}, {"orders"})
+        self.assertEqual(pointers(result), ["/workloads/shop/config/acks"])
+
+
+class Remedies(Case):
+    def test_a_remedy_has_its_line_and_price_and_spares_harmless_settings(self):
+        result = self.assess(cluster(**{"acks": 1, "linger.ms": 0}), "leader-cut-off", code=1)
+        [remedy] = result["remedies"]
+        [change] = remedy["changes"]
+        line = int(change["location"].removeprefix("case.json:"))
+        self.assertIn('"acks"', (self.folder / "case.json").read_text().splitlines()[line - 1])
+        self.assertEqual((change["from"], change["to"], remedy["after"]["hits"]), ("1", "all", 0))
+        self.assertTrue(remedy["prices"])
+        self.assess(result["fixed"]["file"], "leader-cut-off", code=0)
+
+    def test_a_weakness_that_another_hides_is_found_in_the_same_call(self):
+        given = cluster()
+        given["topics"]["orders"] = {"replicationFactor": 1, "config": {"min.insync.replicas": 1}}
+        result = self.assess(given, "lost-disk,followers-behind", code=1)
+        self.assertEqual(pointers(result), ["/topics/orders/replicationFactor",
+                                            "/topics/orders/config/min.insync.replicas"])
+        self.assertTrue(result["fixed"]["passes"])
+
+    def test_a_remedy_points_into_the_imported_file(self):
+        (self.folder / "producer.properties").write_text("bootstrap.servers=kafka:9092\nacks=1\n")
+        result = self.assess("--from=producer.properties", "leader-cut-off", code=1)
+        self.assertEqual(result["remedies"][0]["changes"][0]["location"], "producer.properties:2")
+
+
+class Files(Case):
+    def test_names_stay_text_in_every_report(self):
+        name = "<img src=x>|@all"
+        given = cluster()
+        given["cluster"]["brokers"]["racks"] = [name]
+        self.assess(given, "broker-crash", *(f"--report={kind}={kind}"
+                                             for kind in ("markdown", "junit", "html")), code=0)
+        self.assertIn(r"\<img src=x\>\|@<!-- -->all", (self.folder / "markdown").read_text())
+        junit = ElementTree.parse(self.folder / "junit").getroot()
+        self.assertIn("<img", "".join(junit.itertext()))
+        self.assertNotIn("<img src=x>", (self.folder / "html").read_text())
+
+    def test_bad_arguments_are_refused_before_anything_is_written(self):
+        text = json.dumps(cluster())
+        (self.folder / "checkout-fixed.json").write_text(text)
+        for arguments in ("--only crash", "--accept lost", "--accept acks1", "--seeds 99999",
+                          "--brokers 5", "--report json=checkout-fixed.json", "--out .", "other"):
+            odradek("assess", "checkout-fixed.json", *arguments.split(), cwd=self.folder, code=64)
+        odradek("assess", cwd=self.folder, code=64)
+        self.assertEqual([file.read_text() for file in self.folder.iterdir()], [text])
+
+
+if __name__ == "__main__":
+    main()

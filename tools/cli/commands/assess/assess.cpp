@@ -1,0 +1,272 @@
+// `odradek assess`: runs a fixed list of failures on a cluster, and shows which ones it survives.
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/scenario/json.h"
+#include "tools/cli/commands/assess/output/output.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/importer/import.h"
+#include "tools/cli/output/csv_line.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/report/campaign/github.h"
+#include "tools/cli/runner/loading/chosen_variants.h"
+#include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/options/verb.h"
+
+namespace odradek::cli::assess {
+
+namespace {
+
+struct AssessArguments : ScenarioArguments {
+    ImportArguments inputs;
+    std::string only;
+    std::vector<std::string> accepted;
+    std::string budget;
+    std::string out{"odradek-findings"};
+    std::vector<std::string> reports;
+    bool is_strict{false};
+    bool skips_remedies{false};
+};
+
+using Locator = std::function<std::string(std::string const&)>;
+
+// Finds the line of a setting, or of the object to which it must be added.
+Locator locator_in(ScenarioText const& file)
+{
+    kafka::Diagnostics unused;
+    return [name = file.name,
+            root = kafka::parse_json(file.text, unused.add_text(file.name, file.text), unused)](
+               std::string pointer) {
+        for (; root && !pointer.empty(); pointer.erase(pointer.rfind('/')))
+            if (kafka::Node const* const node = kafka::value_at(*root, pointer))
+                return fmt::format("{}:{}", name, node->place.line);
+        return std::string{};
+    };
+}
+
+struct AssessedInput {
+    ScenarioText text;
+    Locator locate;
+    bool is_imported{false};
+};
+
+AssessedInput read_assessed_input(AssessArguments const& arguments)
+{
+    bool const imports =
+        arguments.inputs != ImportArguments{.command_line = arguments.inputs.command_line};
+    if (arguments.files.size() > (imports ? 0 : 1))
+        throw usage_error(fmt::format("unexpected argument \"{}\"", arguments.files.back()),
+                          imports ? "pass either a scenario file, or the options of `odradek new`; "
+                                    "--set changes a scenario"
+                                  : "assess one scenario at a time");
+    if (imports) {
+        ImportedScenario imported = import_scenario(arguments.inputs, arguments);
+        if (!arguments.quiet)
+            fmt::print(stderr, "{}", imported.messages);
+        return {{"the imported scenario", std::move(imported.text)},
+                std::move(imported.origin_of),
+                true};
+    }
+    if (arguments.files.empty())
+        throw usage_error("assess needs a scenario file, --from or --bootstrap-server",
+                          "try `odradek assess leader-crash`");
+    ScenarioText text = find_scenario(arguments.files.front());
+    return {text, locator_in(text)};
+}
+
+std::optional<kafka::Scenario> read_assessed_scenario(AssessedInput const& input,
+                                                      AssessArguments const& arguments)
+{
+    kafka::ReadResult read = refuse_external_workloads(
+        read_text(input.text, {.set = arguments.set, .lenient_config = arguments.lenient_config}),
+        input.text.name);
+    if (!input.is_imported || read.has_errors())  // The import has printed its warnings.
+        print_load_diagnostics(input.text.name, read, arguments);
+    if (read.has_errors())
+        return {};
+    std::vector<std::size_t> const variants = chosen_variants(read.variants, arguments.variant);
+    if (variants.size() != 1)
+        throw usage_error(
+            fmt::format("the scenario has {} variants, but assess takes one", variants.size()),
+            "choose it, as in --variant " + shell_word(read.variants.front().variant));
+    return std::move(read.variants[variants.front()]);
+}
+
+// A broken guarantee can be accepted only by its cause, and a bound is changed in the file.
+void check_accepted(std::string const& value)
+{
+    std::string const name = value.substr(0, value.find(':'));
+    auto const kind =
+        static_cast<HarmKind>(std::ranges::find(harm_kind_names, name) - harm_kind_names.begin());
+    if ((kind <= HarmKind::guarantee || kind >= HarmKind::bound) &&
+        kafka::find_cause_row(name) == nullptr && kafka::find_switch(name) == nullptr)
+        throw usage_error(
+            fmt::format("--accept: \"{}\" is neither a cause nor a harm that can be accepted",
+                        name),
+            "copy the value from the result of -v, as in --accept failed-sends:checkout");
+}
+
+AssessOptions read_assess_options(AssessArguments const& arguments)
+{
+    constexpr std::uint64_t max_runs = 10'000;
+    AssessOptions options;
+    options.is_strict = arguments.is_strict;
+    options.finds_remedies = !arguments.skips_remedies;
+    if (!arguments.seeds.empty()) {
+        SeedRange const seeds = read_seeds_in_a_row(arguments.seeds);
+        if (seeds.count == 0 || seeds.count > max_runs)
+            throw usage_error(fmt::format("--seeds: the limit is {}", max_runs),
+                              "use `odradek sweep` on a saved run");
+        options.runs = seeds.count;
+    }
+    std::vector<std::string_view> rows;
+    for (Failure const& failure : all_failures())
+        rows.push_back(failure.name);
+    for (std::string const& name : csv_fields(arguments.only))
+        options.only.emplace(choose("--only", name, rows));
+    std::ranges::for_each(arguments.accepted, check_accepted);
+    options.accepted = {arguments.accepted.begin(), arguments.accepted.end()};
+    return options;
+}
+
+std::uint64_t first_seed(AssessArguments const& arguments, kafka::Scenario const& scenario)
+{
+    SeedRange const seeds =
+        arguments.seeds.empty() ? SeedRange{} : read_seeds_in_a_row(arguments.seeds);
+    return seeds.has_first ? seeds.first : scenario.run.seed.value_or(1);
+}
+
+// Fails before the runs if a result could not be saved, or would replace an input.
+void prepare_outputs(AssessArguments const& arguments, std::vector<ReportFile> const& reports,
+                     std::string const& name)
+{
+    namespace fs = std::filesystem;
+    if (arguments.out.empty())
+        throw usage_error("--out: the folder name is empty", "use . for the current folder");
+    std::string const prefix = fs::weakly_canonical(fs::absolute(file_prefix(arguments.out, name)));
+    for (auto const& inputs :
+         {arguments.files, arguments.inputs.from, {arguments.inputs.command_config}})
+        for (std::string const& input : inputs) {
+            std::error_code missing;
+            for (ReportFile const& file : reports)
+                if (fs::equivalent(file.path, input, missing))
+                    throw usage_error(fmt::format("--report: \"{}\" is an input", file.path),
+                                      "choose another name");
+            if (fs::canonical(input, missing).string().starts_with(prefix))
+                throw usage_error(fmt::format("the results could overwrite \"{}\"", input),
+                                  "choose another folder with --out");
+        }
+    fs::create_directories(arguments.out);
+    check_writable(prefix + "fixed.json");
+}
+
+void print_assessment(Output const& output, AssessArguments const& arguments,
+                      std::vector<ReportFile> reports, Paint const& color)
+{
+    auto const render = [&](std::string const& format, Paint const& paint) {
+        return format == "json"       ? assessment_json(output)
+               : format == "junit"    ? assessment_junit(output)
+               : format == "markdown" ? assessment_markdown(output)
+                                      : assessment_text(output, arguments.verbose, paint);
+    };
+    fmt::print("{}", render(arguments.format, color));
+    std::fflush(stdout);
+    add_github_summary(assessment_markdown(output));
+    for (ReportFile const& file : reports)
+        if (!file.shows_runs())
+            write_file(file.path, render(file.format, {}));
+    std::erase_if(reports, [](ReportFile const& file) { return !file.shows_runs(); });
+    // The values of --var can be secrets.
+    write_run_reports(output, reports,
+                      arguments.inputs.variables.empty() ? arguments.inputs.command_line : "");
+}
+
+ExitCode assess_command(AssessArguments const& arguments)
+{
+    std::vector<std::string_view> const formats{"text", "json", "junit", "markdown"};
+    choose("--format", arguments.format, formats);
+    read_exit_code_style(arguments.exit_code_style);
+    Paint const color{shows_color(arguments.color, stdout)};
+    std::vector<ReportFile> reports = read_reports(arguments.reports, arguments.quiet, formats);
+    AssessOptions options = read_assess_options(arguments);
+    unsigned const jobs = read_jobs(arguments.jobs);
+    std::optional<std::int64_t> budget_ms;
+    if (!arguments.budget.empty())
+        budget_ms = (read_time("--time-budget", arguments.budget) - sim::Instant{}).ms();
+    AssessedInput input = read_assessed_input(arguments);
+    std::optional<kafka::Scenario> scenario = read_assessed_scenario(input, arguments);
+    if (!scenario)
+        return ExitCode::invalid;
+    options.first_seed = first_seed(arguments, *scenario);
+    prepare_outputs(arguments, reports, scenario->name);
+    if (input.is_imported) {
+        input.text.name = (std::filesystem::path{arguments.out} / "imported-").string() +
+                          scenario->name + ".json";
+        write_file(input.text.name, input.text.text);
+        if (!arguments.quiet)
+            fmt::print(stderr, "odradek: the scenario is saved as {}\n",
+                       shell_word(input.text.name));
+    }
+
+    Workers workers{std::make_shared<CampaignRunner>(jobs, arguments.quiet, budget_ms)};
+    Assessment const result = run_assessment(std::move(*scenario), std::move(options), workers);
+    workers.runner->progress.clear();
+    Output output{result, workers, input.locate,
+                  arguments.lenient_config ? " --lenient-config" : ""};
+    save_runs(output, arguments.out);
+    print_assessment(output, arguments, std::move(reports), color);
+    return interrupted_flag() ? ExitCode::interrupted : result.exit_code();
+}
+
+void assess_options(Options& options, AssessArguments& a)
+{
+    a.inputs.command_line = "odradek assess " + options.line();
+    options.value("FILE", a.files, "FILE",
+                  "Scenario to assess: a file or the name of a built-in example. Instead, use "
+                  "--from, --bootstrap-server or the other options of `odradek new`.");
+    options.flag(
+        "--strict", a.is_strict,
+        "Also fail for rare races, and for harm that the usual safe settings do not prevent.");
+    options.value("--accept", a.accepted, "NAME[:SUBJECT]",
+                  "Accept a cause or a kind of harm, for one topic, workload or group or for all, "
+                  "as in failed-sends:checkout. May be repeated.");
+    options.format(a, "text|json|junit|markdown");
+    options.value("--report", a.reports, "FORMAT=FILE",
+                  "Also write the result to a file, as in --report junit=assess.xml or --report "
+                  "html=assess.html. May be repeated.");
+    options.flag("-v,--verbose", a.verbose,
+                 "List every finding, with the command that repeats it.");
+    options.value("--only", a.only, "ROW,ROW,...",
+                  "Run only these rows, such as broker-crash,zone-loss.");
+    options.value("--seeds", a.seeds, "N|A..B", "Run each row at least N times (default: 12).");
+    options.flag("--no-remedies", a.skips_remedies, "Do not search for remedies.");
+    options.time_budget(
+        a.budget, "Stop after this much wall-clock time. An incomplete assessment cannot pass.");
+    options.value("--out", a.out, "DIR",
+                  "Save the scenario of each cell in DIR (default: odradek-findings).");
+    declare_import_options(options, a.inputs);
+    options.variant(a);
+    options.set(a);
+    options.lenient_config(a);
+    options.jobs(a);
+    options.quiet(a);
+    options.color(a);
+    options.exit_code_style(a);
+}
+
+}  // namespace
+
+}  // namespace odradek::cli::assess
+
+namespace odradek::cli {
+
+Subcommand assess_verb() { return {assess::assess_options, assess::assess_command}; }
+
+}  // namespace odradek::cli

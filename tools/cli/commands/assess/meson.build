@@ -1,0 +1,5 @@
+sources += files('assess.cpp')
+subdir('output')
+subdir('plan')
+subdir('runs')
+subdir('verdict')

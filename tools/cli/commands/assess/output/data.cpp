@@ -1,0 +1,155 @@
+// The result for programs: JSON (odradek/assess/1) and JUnit.
+#include <nlohmann/json.hpp>
+
+#include "sim/trace/one_line.h"
+#include "tools/cli/commands/assess/output/sentences.h"
+#include "tools/cli/output/json_text.h"
+#include "tools/cli/report/campaign/junit.h"
+#include "tools/cli/runner/results/violation_causes.h"
+
+namespace odradek::cli::assess {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+Json text_or_null(std::string const& text) { return text.empty() ? Json() : Json(text); }
+
+Json recurrence_json(Recurrence const& found)
+{
+    return {{"hits", found.hits}, {"runs", found.runs}};
+}
+
+Json row_json(Output const& output, std::size_t index)
+{
+    static std::map<std::string, char const*> const results{{"", "skipped"},
+                                                            {"ok", "survived"},
+                                                            {"risk", "risk"},
+                                                            {"?", "inconclusive"},
+                                                            {"FAIL", "failed"}};
+    Row const& row = output.result.rows[index];
+    Json json{{"name", row.failure->name},
+              {"title", row.failure->title},
+              {"result", results.at(row_mark(output.result, index))},
+              {"reason", text_or_null(row.skipped + row.gap)},
+              {"runs", row.runs}};
+    for (std::size_t i = 0;
+         i < columns.size() && row.runs != 0 && row.failure->severity != Severity::race; ++i) {
+        Cell const& cell = row.cells.at(i);
+        Json& own = json[columns.at(i).key];
+        own = i == delay_column ? Json{{"minNs", cell.least}, {"maxNs", cell.most}}
+                                : Json{{"runs", cell.hits}, {"max", cell.most}};
+        own["file"] = text_or_null(output.file_of(cell.example));
+    }
+    return json;
+}
+
+Json finding_json(Output const& output, Finding const& finding)
+{
+    Harm const& harm = finding.harm;
+    auto const& compared = finding.comparison;
+    return {{"row", all_failures()[finding.row].name},
+            {"harm", harm.kind_name()},
+            {"subject", text_or_null(harm.subject)},
+            {"name", text_or_null(harm.name)},
+            {"text", harm.text},
+            {"cause", harm.cause ? cause_json(*harm.cause) : Json()},
+            {"status", status_names.at(static_cast<std::size_t>(finding.status))},
+            {"recurrence", recurrence_json(finding.recurrence)},
+            {"comparison", compared ? Json{{"own", recurrence_json(compared->first)},
+                                           {"control", recurrence_json(compared->second)}}
+                                    : Json()},
+            {"remedy", finding.remedy ? Json(*finding.remedy) : Json()},
+            {"accept", text_or_null(accept_value(harm))},
+            {"file", text_or_null(output.file_of(finding.example))}};
+}
+
+Json change_json(Output const& output, SafeSetting const& change)
+{
+    return {{"key", change.key},
+            {"from", text_or_null(change.value)},
+            {"to", text_or_null(change.replacement)},
+            {"place", change.place},
+            {"pointer", change.pointer},
+            {"location", text_or_null(output.locate(change.pointer))},
+            {"operation", text_or_null(change.operation)}};
+}
+
+template <class Item>
+Json list_json(Output const& output, std::vector<Item> const& items,
+               Json (*convert)(Output const&, Item const&))
+{
+    Json list = Json::array();
+    for (Item const& item : items)
+        list.push_back(convert(output, item));
+    return list;
+}
+
+Json remedy_json(Output const& output, Remedy const& remedy)
+{
+    return {{"changes", list_json(output, remedy.changes, change_json)},
+            {"alternative", list_json(output, remedy.alternative, change_json)},
+            {"finding", finding_json(output, remedy.finding)},
+            {"after", recurrence_json(remedy.after)},
+            {"prices", remedy.prices},
+            {"followUp", remedy.is_follow_up}};
+}
+
+}  // namespace
+
+std::string assessment_json(Output const& output)
+{
+    Assessment const& result = output.result;
+    ExitCode const code = result.exit_code();
+    Json rows = Json::array();
+    for (std::size_t i = 0; i < result.rows.size(); ++i)
+        rows.push_back(row_json(output, i));
+    Json fixed;
+    if (result.fixed)
+        fixed = {{"file", output.file_of(result.fixed)},
+                 {"passes", result.fixed_passes ? Json(*result.fixed_passes) : Json()},
+                 {"remaining", list_json(output, result.remaining, finding_json)}};
+    return dump({{"schema", "odradek/assess/1"},
+                 {"scenario", result.file.name},
+                 {"verdict", code == ExitCode::held       ? "held"
+                             : code == ExitCode::violated ? "violated"
+                                                          : "inconclusive"},
+                 {"exitCode", static_cast<int>(code)},
+                 {"strict", result.options.is_strict},
+                 {"stopped", result.is_stopped},
+                 {"rows", rows},
+                 {"findings", list_json(output, result.findings, finding_json)},
+                 {"remedies", list_json(output, result.remedies, remedy_json)},
+                 {"fixed", fixed},
+                 {"unusual", list_json(output, result.unusual, change_json)},
+                 {"reduction", text_or_null(result.plan.reduction)},
+                 {"raceReduction", text_or_null(result.race_reduction)},
+                 {"changes", result.plan.changes},
+                 {"cost", {{"runs", output.workers.runs}, {"events", output.workers.events}}}});
+}
+
+std::string assessment_junit(Output const& output)
+{
+    Assessment const& result = output.result;
+    JunitSuite suite{
+        "assess " + sim::one_line(result.file.name), {}, assessment_text(output, false, {})};
+    for (std::size_t i = 0; i < result.rows.size(); ++i) {
+        Row const& row = result.rows[i];
+        std::string const mark = row_mark(result, i);
+        // A row in doubt must not look like one that does not apply.
+        JunitCase& test = suite.cases.emplace_back(
+            JunitCase{std::string{row.failure->title},
+                      mark.empty()                    ? JunitCase::Status::skipped
+                      : mark == "FAIL" || mark == "?" ? JunitCase::Status::failed
+                                                      : JunitCase::Status::passed,
+                      mark == "FAIL" ? "" : row.skipped + row.gap});
+        for (Finding const& finding : result.findings)
+            if (finding.row == i) {
+                test.message = test.message.empty() ? finding_sentence(finding) : test.message;
+                test.text += finding_details(output, finding);
+            }
+    }
+    return junit_xml({suite});
+}
+
+}  // namespace odradek::cli::assess

@@ -1,0 +1,112 @@
+// The scenario files that repeat the runs of an assessment, and its HTML report.
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/scenario/concise.h"
+#include "model/scenario/reader.h"
+#include "tools/cli/commands/assess/output/sentences.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/report/written_reports.h"
+
+namespace odradek::cli::assess {
+
+std::string file_prefix(std::string const& folder, std::string const& scenario)
+{
+    constexpr std::size_t max_name_length = 200;
+    return std::filesystem::path{folder} / (scenario.substr(0, max_name_length) + "-");
+}
+
+void save_runs(Output& output, std::string const& folder)
+{
+    Assessment const& result = output.result;
+    std::map<std::string, int> uses;
+    auto const save = [&](RunScenario const& run, std::string name) {
+        constexpr std::size_t max_concise_bytes = 30'000;  // concise_json() takes quadratic time.
+        if (int const number = ++uses[name]; number > 1)
+            name += fmt::format("-{}", number);
+        std::string const path = file_prefix(folder, result.file.name) + name + ".json";
+        kafka::Scenario named = *run;
+        named.name = std::filesystem::path{path}.stem();
+        std::string const text = kafka::resolved_json(named);
+        write_file(path, run == result.fixed && text.size() <= max_concise_bytes
+                             ? kafka::concise_json(named)
+                             : text);
+        output.files.try_emplace(run, path);
+    };
+    auto const save_finding = [&](Finding const& finding, char const* prefix) {
+        if (!output.files.contains(finding.example))
+            save(finding.example, fmt::format("{}{}-{}", prefix, all_failures()[finding.row].name,
+                                              finding.harm.kind_name()));
+    };
+    for (Row const& row : result.rows)
+        for (std::size_t i = 0; i < columns.size(); ++i)
+            if (RunScenario const& run = row.cells.at(i).example)
+                save(run, fmt::format("{}-{}", row.failure->name, columns.at(i).name));
+    for (Finding const& finding : result.findings)
+        save_finding(finding, "");
+    for (Remedy const& remedy : result.remedies)
+        save_finding(remedy.finding, "partly-fixed-");
+    for (Finding const& finding : result.remaining)
+        save_finding(finding, "fixed-");
+    if (result.fixed)
+        save(result.fixed, "fixed");
+}
+
+void write_run_reports(Output const& output, std::vector<ReportFile> const& files,
+                       std::string const& command)
+{
+    Assessment const& result = output.result;
+    report::ReportData data{
+        .kind = "assess",
+        .title = result.file.name,
+        .command = command,
+        .text = assessment_text(output, true, {}),
+        .summary = {fmt::format("{}: {}.", verdict_word(result), verdict_sentence(result))}};
+    for (int number = 0; Advice const& advice : advice_of(output))
+        data.summary.push_back(
+            fmt::format("{}. {} {} {}", ++number, advice.action, advice.evidence, advice.price));
+    for (auto const& notes : {risk_notes(result), scope_notes(result)})
+        data.summary.insert(data.summary.end(), notes.begin(), notes.end());
+
+    std::vector<report::RunToRecord> runs;
+    std::map<RunScenario, std::size_t> indexes;
+    auto const index_of = [&](RunScenario const& run,
+                              std::size_t row) -> std::optional<std::size_t> {
+        if (!run || result.is_stopped)
+            return {};
+        if (indexes.try_emplace(run, runs.size()).second) {
+            auto named = std::make_shared<kafka::Scenario>(*run);
+            named->variant = result.rows[row].failure->title;
+            runs.push_back({.scenario = std::move(named), .seed = run->run.seed.value_or(1)});
+        }
+        return indexes[run];
+    };
+    if (!result.findings.empty())  // The page opens with the first run.
+        index_of(result.findings.front().example, result.findings.front().row);
+
+    Table& table = data.tables.emplace_back(Table{heading(result),
+                                                  {{"failure", "failure", TableColumn::Is::text},
+                                                   {"result", "result", TableColumn::Is::text}},
+                                                  {}});
+    for (Column const& column : columns)
+        table.columns.push_back({column.title, column.key, TableColumn::Is::text});
+    for (std::size_t i = 0; i < result.rows.size(); ++i) {
+        Row const& row = result.rows[i];
+        auto const worst = std::ranges::find(result.findings, i, &Finding::row);
+        TableRow& line = table.rows.emplace_back(
+            TableRow{{std::string{row.failure->title}, row_mark(result, i)}});
+        line.cell_runs = {std::nullopt,
+                          index_of(worst == result.findings.end() ? nullptr : worst->example, i)};
+        std::vector<std::string> texts = row_cells(result, i);
+        texts.resize(columns.size());
+        line.cells.insert(line.cells.end(), texts.begin(), texts.end());
+        for (Cell const& cell : row.cells)
+            line.cell_runs.push_back(index_of(cell.example, i));
+    }
+    report::write_reports(files, std::move(data), std::move(runs));
+}
+
+}  // namespace odradek::cli::assess

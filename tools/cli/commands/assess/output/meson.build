@@ -1,0 +1,1 @@
+sources += files('data.cpp', 'files.cpp', 'sentences.cpp', 'text.cpp')

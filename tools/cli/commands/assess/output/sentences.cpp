@@ -1,0 +1,318 @@
+#include "tools/cli/commands/assess/output/sentences.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "model/base/words/listed.h"
+#include "tools/cli/output/counted.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/results/violation_causes.h"
+
+namespace odradek::cli::assess {
+
+namespace {
+
+std::string delay_range(Cell const& cell)
+{
+    auto const seconds = [](std::int64_t ns) {
+        double const value = static_cast<double>(ns) / 1e9;
+        return fmt::format("{:.{}f}", value, value < 0.05 || value >= 3 ? 0 : 1);
+    };
+    std::string const least = seconds(cell.least);
+    std::string const most = seconds(cell.most);
+    if (most == "0")
+        return fmt::format("{} ms", (cell.most + 999'999) / 1'000'000);
+    return (least == most ? most : least + "-" + most) + " s";
+}
+
+std::string share_text(Recurrence const& found)
+{
+    return fmt::format("{} of {}", found.hits == 0 ? "none" : std::to_string(found.hits),
+                       found.runs);
+}
+
+std::string races_text(Assessment const& result, std::size_t row)
+{
+    std::size_t found = 0;
+    Recurrence most;
+    for (Finding const& finding : result.findings)
+        if (finding.row == row && (++found == 1 || finding.recurrence.hits * most.runs >
+                                                       most.hits * finding.recurrence.runs))
+            most = finding.recurrence;
+    return found == 0 ? fmt::format("nothing new in {}", counted(result.rows[row].runs, "run"))
+                      : fmt::format("{} found; {}in {} random timings", found,
+                                    found > 1 && most.hits != 0 ? "one " : "", share_text(most));
+}
+
+std::string setting_text(SafeSetting const& setting)
+{
+    return setting.value.empty() ? setting.key : setting.key + "=" + setting.value;
+}
+
+std::string changes_text(Output const& output, std::vector<SafeSetting> const& changes)
+{
+    std::vector<std::string> parts;
+    for (SafeSetting const& change : changes) {
+        std::string const location = output.locate(change.pointer);
+        bool const is_removed = change.replacement.empty();
+        parts.push_back(fmt::format("{} {} of {}{} ({})",
+                                    !is_removed                            ? "change"
+                                    : change.key.starts_with("processing") ? "shorten"
+                                                                           : "remove",
+                                    setting_text(change), change.place,
+                                    is_removed ? "" : " to " + change.replacement,
+                                    location.empty() ? change.pointer : location));
+    }
+    return kafka::words::listed(parts, SIZE_MAX, ", and ");
+}
+
+std::string as_sentence(std::string text)
+{
+    if (!text.empty() && text[0] >= 'a' && text[0] <= 'z')
+        text[0] = static_cast<char>(text[0] - 'a' + 'A');
+    return text + ".";
+}
+
+Advice remedy_advice(Output const& output, Remedy const& remedy)
+{
+    std::string price =
+        "Price: " +
+        (remedy.prices.empty() ? "none measured" : fmt::to_string(fmt::join(remedy.prices, "; "))) +
+        ".";
+    std::string action = as_sentence(
+        changes_text(output, remedy.changes) +
+        (remedy.alternative.empty() ? "" : "; or " + changes_text(output, remedy.alternative)));
+    for (SafeSetting const& change : remedy.changes)
+        if (std::string const text = as_sentence(change.operation);
+            !change.operation.empty() && action.find(text) == std::string::npos)
+            action += " " + text;
+    return {action,
+            fmt::format("{}, {}; with it, in {}.",
+                        remedy.is_follow_up ? "With only the changes above" : "Without it",
+                        finding_sentence(remedy.finding), share_text(remedy.after)),
+            price};
+}
+
+// The worst finding for each cause, or for each kind of harm that has none.
+template <class Filter>
+std::vector<Finding const*> distinct_findings(std::vector<Finding> const& findings, Filter filter)
+{
+    std::vector<Finding const*> distinct;
+    std::set<std::string> seen;
+    for (Finding const& finding : findings)
+        if (Harm const& harm = finding.harm;
+            filter(finding) &&
+            seen.insert(harm.cause ? harm.cause->name : harm.kind_name() + harm.name).second)
+            distinct.push_back(&finding);
+    return distinct;
+}
+
+std::vector<Finding const*> with_status(Assessment const& result, Status status)
+{
+    return distinct_findings(result.findings,
+                             [&](Finding const& finding) { return finding.status == status; });
+}
+
+}  // namespace
+
+std::string heading(Assessment const& result)
+{
+    kafka::Scenario const& file = result.file;
+    return fmt::format(
+        "{}: Kafka {}{}, {}, faults of up to {} s", file.name, to_string(file.run.kafka),
+        file.cluster.zookeeper ? " with ZooKeeper" : "",
+        counted(static_cast<std::uint64_t>(file.cluster.brokers.initial_count()), "broker"),
+        result.plan.longest_fault.ms() / 1000);
+}
+
+std::string verdict_word(Assessment const& result)
+{
+    ExitCode const code = result.exit_code();
+    return code == ExitCode::held ? "PASS" : code == ExitCode::violated ? "FAIL" : "INCONCLUSIVE";
+}
+
+std::string verdict_sentence(Assessment const& result)
+{
+    std::map<std::string, std::size_t> marks;
+    for (std::size_t row = 0; row < result.rows.size(); ++row)
+        ++marks[row_mark(result, row)];
+    std::vector<std::string> parts{fmt::format("{} survived", counted(marks["ok"], "row"))};
+    for (auto const& [mark, text] :
+         {std::pair{"FAIL", "failed"}, {"?", "in doubt"}, {"", "not run"}})
+        if (marks[mark] != 0)
+            parts.push_back(fmt::format("{} {}", marks[mark], text));
+    std::vector<std::string> risks;
+    for (auto const& [status, text] : {std::pair{Status::shared, "Kafka's own"},
+                                       {Status::rare, "rare"},
+                                       {Status::accepted, "accepted"}})
+        if (!with_status(result, status).empty())
+            risks.emplace_back(text);
+    if (marks["risk"] != 0)
+        parts.push_back(fmt::format("{} with harm ({})", marks["risk"], fmt::join(risks, ", ")));
+    return fmt::format("{}{}", fmt::join(parts, ", "), result.is_stopped ? "; stopped early" : "");
+}
+
+std::string row_mark(Assessment const& result, std::size_t row)
+{
+    if (!result.rows[row].skipped.empty())
+        return "";
+    std::string mark = result.rows[row].gap.empty() ? "ok" : "?";
+    for (Finding const& finding : result.findings)
+        if (finding.row == row) {
+            if (result.fails(finding))
+                return "FAIL";
+            mark = mark == "?" || finding.status <= Status::deferred ? "?" : "risk";
+        }
+    return mark;
+}
+
+std::vector<std::string> row_cells(Assessment const& result, std::size_t row)
+{
+    Row const& own = result.rows[row];
+    if (own.runs == 0)
+        return {"not run: " + own.skipped + own.gap};
+    if (own.failure->severity == Severity::race)
+        return {races_text(result, row)};
+    std::vector<std::string> texts;
+    for (Cell const& cell : own.cells)
+        texts.push_back(cell.hits == 0 ? "none" : fmt::format("{} of {}", cell.hits, own.runs));
+    texts[delay_column] = delay_range(own.cells[delay_column]);
+    return texts;
+}
+
+std::string finding_sentence(Finding const& finding)
+{
+    Failure const& failure = all_failures()[finding.row];
+    return failure.severity == Severity::race
+               ? fmt::format("{} in a race, and in {} random timings", finding.harm.text,
+                             share_text(finding.recurrence))
+               : fmt::format("{} in {} runs of \"{}\"", finding.harm.text,
+                             share_text(finding.recurrence), failure.title);
+}
+
+std::string accept_value(Harm const& harm)
+{
+    if (harm.is_unexplained() || harm.kind == HarmKind::bound)
+        return "";
+    return (harm.cause ? harm.cause->name : harm.kind_name()) +
+           (harm.subject.empty() ? "" : ":" + harm.subject);
+}
+
+std::string finding_details(Output const& output, Finding const& finding)
+{
+    Harm const& harm = finding.harm;
+    std::string text =
+        fmt::format("{}: {}\n", status_names.at(static_cast<std::size_t>(finding.status)),
+                    finding_sentence(finding));
+    if (harm.cause || harm.is_unexplained())
+        text += fmt::format("  cause: {}\n", harm.cause ? cause_title(*harm.cause) : "unknown");
+    if (auto const& compared = finding.comparison)
+        text += fmt::format("  control: {} runs, against {}\n", share_text(compared->second),
+                            share_text(compared->first));
+    if (finding.remedy)
+        text += fmt::format("  remedy: {}\n",
+                            changes_text(output, output.result.remedies[*finding.remedy].changes));
+    if (output.result.fails(finding) && !accept_value(harm).empty())
+        text += fmt::format("  to accept it: --accept {}\n", shell_word(accept_value(harm)));
+    if (std::string const file = output.file_of(finding.example); !file.empty())
+        text += fmt::format("  repeat: odradek run {}{}\n", shell_word(file), output.run_options);
+    return text;
+}
+
+std::vector<Advice> advice_of(Output const& output)
+{
+    Assessment const& result = output.result;
+    std::vector<Advice> advice;
+    for (Remedy const& remedy : result.remedies)
+        advice.push_back(remedy_advice(output, remedy));
+    auto const is_open = [&](Finding const& finding) {
+        return !finding.remedy && (result.fails(finding) || finding.status == Status::undecided);
+    };
+    bool const has_searched = result.options.finds_remedies && !result.is_stopped;
+    for (Finding const* finding :
+         distinct_findings(result.fixed_passes ? result.remaining : result.findings, is_open)) {
+        Harm const& harm = finding->harm;
+        advice.push_back({fmt::format("{}: {}.",
+                                      finding->status == Status::undecided ? "In doubt"
+                                      : has_searched                       ? "No remedy was found"
+                                                                           : "Failure",
+                                      finding_sentence(*finding)),
+                          harm.cause ? fmt::format("Cause: {}.", cause_title(*harm.cause))
+                          : harm.is_unexplained() ? "The cause is unknown."
+                                                  : "",
+                          accept_value(harm).empty()
+                              ? ""
+                              : "To accept it: --accept " + shell_word(accept_value(harm))});
+    }
+    return advice;
+}
+
+std::string other_harm_note(Assessment const& result)
+{
+    std::vector<std::string> texts;
+    std::set<std::size_t> rows;
+    for (Finding const& finding : result.findings)
+        if (HarmKind const kind = finding.harm.kind;
+            result.fails(finding) && rows.insert(finding.row).second &&
+            kind > HarmKind::duplicates && kind != HarmKind::failed_sends &&
+            std::ranges::count(texts, finding.harm.text) == 0)
+            texts.push_back(finding.harm.text);
+    return texts.empty() ? "" : fmt::format("Not in the columns: {}.", fmt::join(texts, "; "));
+}
+
+std::vector<std::string> risk_notes(Assessment const& result)
+{
+    std::vector<std::string> notes;
+    std::set<std::string> gaps;
+    for (Row const& row : result.rows)
+        if (!row.gap.empty() && row.runs != 0 && gaps.insert(row.gap).second)
+            notes.push_back(fmt::format("\"{}\" is incomplete: {}.", row.failure->title, row.gap));
+    for (auto const& [status, lead] : {std::pair{Status::shared, "Also with safe settings"},
+                                       {Status::rare, "Rare"},
+                                       {Status::accepted, "Accepted"}})
+        for (Finding const* finding : with_status(result, status))
+            if (!result.fails(*finding))
+                notes.push_back(
+                    fmt::format("{}: {}{}.", lead, finding_sentence(*finding),
+                                finding->harm.cause ? " (" + finding->harm.cause->name + ")" : ""));
+    return notes;
+}
+
+std::vector<std::string> scope_notes(Assessment const& result)
+{
+    std::vector<std::string> notes;
+    if (!result.plan.reduction.empty())
+        notes.push_back(result.plan.reduction);
+    std::vector<std::string> unusual;
+    for (SafeSetting const& setting : result.unusual)
+        unusual.push_back(setting_text(setting) + " of " + setting.place);
+    if (!unusual.empty())
+        notes.push_back(
+            fmt::format("Unlike the usual safe settings: {}.", fmt::join(unusual, ", ")));
+    kafka::ClusterSpec const& cluster = result.file.cluster;
+    if (!cluster.brokers.racks.empty() && !cluster.controllers.combined &&
+        (cluster.zookeeper ? cluster.zookeeper->racks : cluster.controllers.racks).empty())
+        notes.emplace_back(
+            "The metadata quorum has no racks, so it survives every zone's failure.");
+    if (!result.plan.changes.empty())
+        notes.push_back(fmt::format("Unlike the file: {}.", fmt::join(result.plan.changes, "; ")));
+    return notes;
+}
+
+std::string fixed_note(Output const& output)
+{
+    Assessment const& result = output.result;
+    if (!result.fixed)
+        return "";
+    return fmt::format("With {}, it {}: {}",
+                       result.remedies.size() == 1 ? "that change" : "these changes",
+                       !result.fixed_passes   ? "was not assessed"
+                       : *result.fixed_passes ? "passes"
+                                              : "does not pass yet",
+                       output.file_of(result.fixed));
+}
+
+}  // namespace odradek::cli::assess

@@ -1,0 +1,154 @@
+// The result for a terminal, and for a pull request.
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/trace/one_line.h"
+#include "tools/cli/commands/assess/output/sentences.h"
+#include "tools/cli/output/counted.h"
+#include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/screen.h"
+#include "tools/cli/output/values.h"
+
+namespace odradek::cli::assess {
+
+namespace {
+
+constexpr std::ptrdiff_t assessment_height = 40;
+
+std::string painted_mark(std::string const& mark, Paint const& paint)
+{
+    return mark == "FAIL"                   ? paint.bad(mark)
+           : mark == "ok" || mark == "PASS" ? paint.good(mark)
+                                            : paint.warning(mark);
+}
+
+std::string table_lines(Assessment const& result, Paint const& paint)
+{
+    auto const line = [&](std::string const& mark, std::string_view title,
+                          std::vector<std::string> const& cells) {
+        return fmt::format("{}{:{}}{:<31}{}\n", painted_mark(mark, paint), "", 5 - mark.size(),
+                           title,
+                           cells.size() == 1 ? sim::one_line(cells[0])
+                                             : fmt::format("{:<9} {:<9} {:<13} {}", cells[0],
+                                                           cells[1], cells[2], cells[3]));
+    };
+    std::string text = line(
+        "", "failure", {columns[0].title, columns[1].title, columns[2].title, columns[3].title});
+    for (std::size_t row = 0; row < result.rows.size(); ++row)
+        if (Failure const& failure = *result.rows[row].failure;
+            result.options.only.empty() || result.options.only.contains(failure.name))
+            text += line(row_mark(result, row), failure.title, row_cells(result, row));
+    std::string const note = other_harm_note(result);
+    return text + (note.empty() ? "" : screen_lines(5, note, 2));
+}
+
+// Only the first `detailed` entries have their evidence and price.
+std::string advice_lines(std::vector<Advice> const& advice, std::size_t detailed)
+{
+    std::string text;
+    for (std::size_t i = 0; i < advice.size(); ++i) {
+        text += paragraph(fmt::format("{}. ", i + 1), 3, sim::one_line(advice[i].action));
+        std::string const details =
+            advice[i].evidence + (advice[i].evidence.empty() ? "" : " ") + advice[i].price;
+        if (i < detailed && !details.empty())
+            text += paragraph("   ", 3, sim::one_line(details));
+    }
+    return text;
+}
+
+std::string repeat_line(Output const& output)
+{
+    Assessment const& result = output.result;
+    RunScenario example = result.findings.empty() ? nullptr : result.findings.front().example;
+    for (Row const& row : result.rows)
+        if (!example && row.failure->severity == Severity::single)
+            example = row.cells[delay_column].example;
+    std::string const file = output.file_of(example);
+    return file.empty() ? ""
+                        : fmt::format("Repeat a cell: odradek run {}{}\n", shell_word(file),
+                                      output.run_options);
+}
+
+// No name in the text can become a link, a tag or a mention.
+std::string markdown_text(std::string const& text)
+{
+    std::string escaped;
+    for (char const c : sim::one_line(text)) {
+        if (std::string_view{"\\`*_[]<>|&~#$!"}.find(c) != std::string_view::npos)
+            escaped += '\\';
+        escaped += c;
+        if (c == '@' || escaped.ends_with(":/") || escaped.ends_with("www"))
+            escaped += "<!-- -->";
+    }
+    return escaped;
+}
+
+}  // namespace
+
+std::string assessment_text(Output const& output, bool verbose, Paint const& paint)
+{
+    Assessment const& result = output.result;
+    std::string const top = fmt::format("{}\n\n{}\n", paint.strong(sim::one_line(heading(result))),
+                                        table_lines(result, paint));
+    std::string bottom;
+    for (std::string const& note : scope_notes(result))
+        bottom += screen_lines(0, note, verbose ? SIZE_MAX : 3);
+    if (verbose && !result.race_reduction.empty())
+        bottom += screen_lines(0, "Rare races: " + result.race_reduction, SIZE_MAX);
+    for (std::size_t i = 0; verbose && i < result.findings.size(); ++i)
+        bottom += finding_details(output, result.findings[i]);
+    bottom += fmt::format("{}{}  {}\n", repeat_line(output),
+                          painted_mark(verdict_word(result), paint), verdict_sentence(result));
+
+    // Every remedy is named. To fit the screen, the risks go first, and then the remedies' details.
+    std::vector<Advice> const advice = advice_of(output);
+    std::vector<std::string> const risks = risk_notes(result);
+    for (std::size_t omitted = 0;; ++omitted) {
+        std::size_t const shown = advice.size() + risks.size() - omitted;
+        std::string text = top + advice_lines(advice, shown);
+        if (result.fixed)
+            text += sim::one_line(fixed_note(output)) + "\n";
+        for (std::size_t i = 0; i + omitted < risks.size(); ++i)
+            text += screen_lines(0, risks[i], verbose ? SIZE_MAX : 3);
+        if (omitted != 0)
+            text += fmt::format("-v shows the details of all {}.\n",
+                                counted(result.findings.size(), "finding"));
+        text += bottom;
+        if (verbose || shown == 0 || std::ranges::count(text, '\n') <= assessment_height)
+            return text;
+    }
+}
+
+std::string assessment_markdown(Output const& output)
+{
+    Assessment const& result = output.result;
+    std::string text =
+        fmt::format("### {}: {}\n\n{}.\n\n| failure | result |", verdict_word(result),
+                    markdown_text(heading(result)), verdict_sentence(result));
+    for (Column const& column : columns)
+        text += fmt::format(" {} |", column.title);
+    text += "\n|---|---|---|---|---|---|\n";
+    for (std::size_t row = 0; row < result.rows.size(); ++row) {
+        std::string const mark = row_mark(result, row);
+        std::vector<std::string> cells = row_cells(result, row);
+        cells.resize(columns.size());
+        std::ranges::transform(cells, cells.begin(), markdown_text);
+        text += fmt::format("| {} | {} | {} |\n", result.rows[row].failure->title,
+                            mark == "FAIL" ? "**FAIL**" : mark, fmt::join(cells, " | "));
+    }
+    text += "\n" + markdown_text(other_harm_note(result)) + "\n\n";
+    for (int number = 0; Advice const& advice : advice_of(output))
+        text += fmt::format("{}. **{}** {}\n", ++number, markdown_text(advice.action),
+                            markdown_text(advice.evidence + " " + advice.price));
+    if (result.fixed)
+        text += "\n" + markdown_text(fixed_note(output)) + "\n";
+    text += "\n";
+    for (auto const& notes : {risk_notes(result), scope_notes(result)})
+        for (std::string const& note : notes)
+            text += "- " + markdown_text(note) + "\n";
+    return text;
+}
+
+}  // namespace odradek::cli::assess

@@ -1,0 +1,1 @@
+sources += files('failures.cpp', 'plan.cpp', 'setup.cpp', 'slice.cpp')

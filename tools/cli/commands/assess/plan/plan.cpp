@@ -1,0 +1,237 @@
+#include "tools/cli/commands/assess/plan/plan.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/config/server_config.h"
+#include "model/scenario/extensions.h"
+#include "model/scenario/named_subject.h"
+#include "tools/cli/commands/assess/plan/setup.h"
+#include "tools/cli/commands/assess/plan/slice.h"
+#include "tools/cli/explore/space/features.h"
+#include "tools/cli/explore/space/reduction.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/counted.h"
+
+namespace odradek::cli::assess {
+
+namespace {
+
+// Includes the topics that steps or producers create.
+std::map<std::string, kafka::Topic> user_topics(kafka::Scenario const& scenario)
+{
+    std::map<std::string, kafka::Topic> topics;
+    for (kafka::Topic const& topic : scenario.topics)
+        if (!explore::is_kafka_topic(topic.name))
+            topics[topic.name] = topic;
+    for (kafka::Step const& step : scenario.timeline)
+        if (auto const* const creation = std::get_if<kafka::CreateTopicDetails>(&step.action.with))
+            topics.try_emplace(creation->topic.name, creation->topic);
+    kafka::Topic const created{
+        .replication_factor =
+            kafka::resolve_controller_config(scenario.run.kafka, scenario.cluster.config)
+                .default_replication_factor};
+    for (kafka::Workload const& workload : scenario.workloads)
+        for (std::string const& name : kafka::declared_outputs(workload))
+            topics.try_emplace(name, created);
+    return topics;
+}
+
+// The busiest topic among those with the same settings, clients and spread over the racks.
+std::set<std::string> one_topic_of_each_kind(kafka::Scenario const& scenario)
+{
+    std::map<std::string, double> rates;
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is))
+            for (std::string const& topic : producer->topics)
+                rates[topic] +=
+                    static_cast<double>(workload.count * producer->rate->events) /
+                    static_cast<double>(producer->rate->per.ns * std::ssize(producer->topics));
+    std::map<std::string, std::string> busiest;
+    for (auto const& [name, topic] : user_topics(scenario)) {
+        std::int64_t spread = topic.replication_factor;
+        for (auto const& [partition, replicas] : topic.assignment)
+            spread = std::min(spread, replicas_after_rack_loss(replicas, scenario.cluster));
+        // A step can change any single topic.
+        std::string& chosen =
+            busiest[scenario.timeline.empty()
+                        ? fmt::format("{} {} {}", topic.replication_factor, spread,
+                                      explore::settings_key(scenario, name))
+                        : name];
+        if (chosen.empty() || rates[name] > rates[chosen])
+            chosen = name;
+    }
+    std::set<std::string> topics;
+    for (auto const& [kind, name] : busiest)
+        topics.insert(name);
+    return topics;
+}
+
+std::vector<Target> coordinators_of(kafka::Scenario const& scenario, TargetKind kind)
+{
+    std::vector<Target> targets;
+    std::set<std::string> seen;
+    for (kafka::Workload const& workload : scenario.workloads) {
+        auto const add = [&](std::string const& role, std::string const& id) {
+            if (workload.count != 0 && !id.empty() &&
+                seen.insert(kind == TargetKind::coordinator ? role + id : role).second)
+                targets.push_back({kind, workload.name, role + id});
+        };
+        kafka::ShareSpec const* const share = kafka::share_spec_of(workload);
+        add("coordinator:", share != nullptr ? share->group : explore::group_of(workload));
+        add("txn-coordinator:", explore::transactional_id_of(workload));
+        add("share-coordinator:", share != nullptr ? share->group + "/$partition" : "");
+    }
+    return targets;
+}
+
+std::vector<Target> racks_of(kafka::ClusterSpec const& cluster)
+{
+    std::set<std::string> racks;
+    for (std::int32_t i = 0; i < cluster.brokers.count; ++i)
+        if (!cluster.brokers.is_spare(cluster.brokers.first_id + i))
+            racks.insert(cluster.rack_of_broker(cluster.brokers.first_id + i));
+    for (std::int32_t i = 0; !cluster.controllers.combined && i < cluster.controllers.count; ++i)
+        racks.insert(cluster.rack_of_controller(i));
+    for (std::int32_t i = 0; cluster.zookeeper && i < cluster.zookeeper->count; ++i)
+        racks.insert(cluster.rack_of_zookeeper(i));
+    std::vector<Target> targets;
+    for (std::string const& rack : racks)
+        if (!rack.empty())
+            targets.push_back({TargetKind::rack, rack, "rack:" + rack});
+    return targets;
+}
+
+std::vector<Target> targets_of(TargetKind kind, kafka::Scenario const& scenario,
+                               std::set<std::string> const& topics)
+{
+    std::vector<Target> targets;
+    switch (kind) {
+    case TargetKind::cluster:
+        return {Target{}};
+    case TargetKind::leader:
+    case TargetKind::replicated_leader:
+        for (auto const& [name, topic] : user_topics(scenario))
+            if (topics.contains(name) &&
+                (kind == TargetKind::leader || topic.replication_factor > 1))
+                targets.push_back({kind, name, "leader:$partition"});
+        break;
+    case TargetKind::internal_leader:
+        return scenario.cluster.brokers.initial_count() > 1 ? coordinators_of(scenario, kind)
+                                                            : targets;
+    case TargetKind::coordinator:
+        return coordinators_of(scenario, kind);
+    case TargetKind::rack:
+        return racks_of(scenario.cluster);
+    case TargetKind::consumer:
+    case TargetKind::producer:
+        for (kafka::Workload const& workload : scenario.workloads)
+            if (workload.count != 0 && std::holds_alternative<kafka::ProducerWorkload>(
+                                           workload.is) == (kind == TargetKind::producer))
+                targets.push_back({kind, workload.name, "client:$client"});
+        break;
+    }
+    return targets;
+}
+
+bool is_large(kafka::Scenario const& scenario)
+{
+    constexpr std::int64_t max_partitions = 150;
+    constexpr std::int32_t max_brokers = 12;
+    constexpr std::size_t max_topics = 8;
+    std::int64_t partitions = 0;
+    for (kafka::Topic const& topic : scenario.topics)
+        partitions += explore::is_kafka_topic(topic.name) ? 0 : topic.partitions;
+    return partitions > max_partitions || scenario.cluster.brokers.count > max_brokers ||
+           scenario.topics.size() > max_topics;
+}
+
+void add_cases(Plan& plan, kafka::Scenario const& scenario, std::string const& slice)
+{
+    std::set<std::string> const topics = slice.empty() ? plan.topics : std::set{slice};
+    for (RowPlan& row : plan.rows)
+        for (FailureVariant const& variant : row.failure->variants)
+            for (TargetKind const kind : variant.targets)
+                for (Target const& target : targets_of(kind, scenario, topics))
+                    row.cases.push_back({&variant, target, slice});
+}
+
+void add_sliced_cases(Plan& plan, kafka::Scenario const& whole)
+{
+    std::int32_t brokers = 0;
+    std::int32_t partitions = 1;
+    for (std::string const& topic : plan.topics) {
+        kafka::Scenario slice = whole;
+        reduce_to_slice(slice, topic);
+        add_cases(plan, slice, topic);
+        brokers = std::max(brokers, slice.cluster.brokers.initial_count());
+        for (kafka::Topic const& kept : slice.topics)
+            partitions = std::max(partitions, kept.partitions);
+    }
+    for (RowPlan& row : plan.rows)
+        for (FailureVariant const& variant : row.failure->variants)
+            if (variant.runs_at_full_size)
+                row.cases.push_back({&variant, {.selector = "leader:$partition"}, "", true});
+    plan.reduction = fmt::format(
+        "Each run has one topic ({} among {}), with at most {} on {} of {}. The whole cluster runs "
+        "once without a fault, with a crash, with a power loss and with its own faults.",
+        counted(plan.topics.size(), "kind"), user_topics(whole).size(),
+        counted(static_cast<std::uint64_t>(partitions), "partition"), brokers,
+        counted(static_cast<std::uint64_t>(whole.cluster.brokers.initial_count()), "broker"));
+}
+
+// Every case runs at least twice: with a long fault, and with one of a random length.
+void add_runs(RowPlan& row, std::size_t index, std::uint64_t wanted)
+{
+    if (row.failure->severity == Severity::none)  // Only the seed varies.
+        wanted = wanted / 4;
+    for (std::uint64_t repetition = 0; repetition < std::max<std::uint64_t>(wanted, 2);
+         ++repetition)
+        for (std::size_t number = 0; number < row.cases.size(); ++number)
+            if (row.cases[number].is_costly ? repetition == 0
+                                            : repetition < 2 || row.runs.size() < wanted)
+                row.runs.push_back({index, repetition, number});
+}
+
+}  // namespace
+
+Plan make_plan(kafka::Scenario const& file, PlanOptions const& options)
+{
+    Plan plan;
+    plan.first_seed = options.first_seed;
+    plan.topics = one_topic_of_each_kind(make_setup(file, {}).scenario);
+    if (plan.topics.empty())
+        throw usage_error("the scenario has no topic, so there is nothing to assess",
+                          "add one to \"topics\"");
+    Setup setup = make_setup(file, plan.topics);
+    raise_low_rates(setup);
+    plan.longest_fault = setup.longest;
+    plan.changes = setup.changes;
+    for (Failure const& failure : all_failures())
+        plan.rows.push_back({&failure});
+    bool const is_sliced = is_large(file) && setup.scenario.timeline.empty();
+    if (is_sliced)
+        add_sliced_cases(plan, setup.scenario);
+    else
+        add_cases(plan, setup.scenario, "");
+    // Bounds with a window or a lower limit apply only to the file as it is.
+    bool const has_own_run = !file.timeline.empty() || file.chaos ||
+                             file.expect.metrics != setup.scenario.expect.metrics;
+    for (std::size_t i = 0; i < plan.rows.size(); ++i) {
+        RowPlan& row = plan.rows[i];
+        if (row.failure->severity == Severity::own && has_own_run)
+            row.cases.push_back({.is_costly = is_sliced});
+        if (!options.only.empty() && !options.only.contains(row.failure->name))
+            row.skipped = "--only omits it";
+        else if (row.cases.empty())
+            row.skipped = row.failure->missing;
+        else
+            add_runs(row, i, options.runs);
+    }
+    return plan;
+}
+
+}  // namespace odradek::cli::assess

@@ -1,0 +1,68 @@
+// The runs of an assessment: each variant of each failure, aimed at each of its targets.
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/scenario/scenario.h"
+#include "tools/cli/commands/assess/plan/failures.h"
+
+namespace odradek::cli::assess {
+
+struct Target {
+    TargetKind kind{TargetKind::cluster};
+    std::string name{};      // Of a topic, workload or rack.
+    std::string selector{};  // It can have placeholders.
+};
+
+struct Case {
+    FailureVariant const* variant{nullptr};  // Null for the file's own faults.
+    Target target{};
+    std::string slice{};    // The topic that the cluster is reduced to; empty: the whole cluster.
+    bool is_costly{false};  // It runs the whole of a large cluster.
+};
+
+// A case runs several times, each with its own seed and timing.
+struct RunKey {
+    std::size_t row{0};
+    std::uint64_t repetition{0};
+    std::size_t number{0};  // Of the case in its row.
+
+    auto operator<=>(RunKey const&) const = default;
+};
+
+struct RowPlan {
+    Failure const* failure{nullptr};
+    std::vector<Case> cases{};
+    std::vector<RunKey> runs{};
+    std::string skipped{};  // The reason why the row does not apply.
+};
+
+struct PlanOptions {
+    std::uint64_t first_seed{1};
+    std::uint64_t runs{12};                     // The least number for a row.
+    std::set<std::string, std::less<>> only{};  // Names of rows; empty: all.
+};
+
+struct Plan {
+    std::uint64_t first_seed{1};
+    std::set<std::string> topics;  // One of each kind.
+    std::vector<RowPlan> rows;
+    sim::Duration longest_fault;
+    std::string reduction;             // Empty if every run has the whole cluster.
+    std::vector<std::string> changes;  // The other differences from the file.
+
+    Case const& case_of(RunKey const& key) const { return rows[key.row].cases[key.number]; }
+    std::uint64_t seed_of(RunKey const& key) const
+    {
+        return first_seed + key.repetition * rows[key.row].cases.size() + key.number;
+    }
+};
+
+Plan make_plan(kafka::Scenario const& file, PlanOptions const& options);
+
+}  // namespace odradek::cli::assess

@@ -1,0 +1,35 @@
+// Turns the user's scenario into one that faults can be added to.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/scenario/scenario.h"
+
+namespace odradek::cli::assess {
+
+struct Setup {
+    kafka::Scenario scenario;            // Its clients never stop, and it has no faults.
+    sim::Duration start;                 // Faults can begin here.
+    sim::Duration session;               // Of a broker.
+    sim::Duration failover;              // Every failover takes less.
+    sim::Duration lag;                   // A follower that is cut off has left the ISR.
+    sim::Duration timeout;               // The longest of any server or client, or of a failover.
+    sim::Duration longest;               // A fault of this length outlasts every timeout.
+    std::vector<std::string> changes{};  // The differences from the file.
+};
+
+// Each of the `targeted` topics gets a producer if it has none.
+Setup make_setup(kafka::Scenario const& file, std::set<std::string> const& targeted);
+
+// A fault that falls between two records tests nothing.
+void raise_low_rates(Setup& setup);
+
+// Turns the step into a note, because other steps can wait for it.
+void leave_out(kafka::Step& step);
+
+// Keeps the file's own faults, clients and bounds.
+Setup own_setup(kafka::Scenario const& file);
+
+}  // namespace odradek::cli::assess

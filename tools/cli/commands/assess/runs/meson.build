@@ -1,0 +1,1 @@
+sources += files('harm.cpp', 'sample.cpp', 'schedule.cpp', 'trials.cpp')

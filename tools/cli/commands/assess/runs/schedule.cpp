@@ -1,0 +1,173 @@
+#include "tools/cli/commands/assess/runs/schedule.h"
+
+#include <algorithm>
+#include <functional>
+
+#include <fmt/format.h>
+
+#include "model/base/config/values.h"
+#include "model/base/observations/any.h"
+#include "model/cluster/cluster.h"
+#include "model/cluster/situation.h"
+#include "model/cluster/steps/selection.h"
+#include "model/scenario/json.h"
+#include "model/scenario/selector.h"
+#include "model/scenario/units.h"
+#include "sim/random/chance.h"
+
+namespace odradek::cli::assess {
+
+using namespace sim::literals;
+
+namespace {
+
+// A write was acknowledged, or a consumer received records.
+struct ClientWork {
+    sim::Instant time;
+    std::uint32_t client{0};
+    kafka::TopicPartition partition;
+    bool is_write{false};
+};
+
+std::optional<ClientWork> work_in(kafka::check::Fact const& fact)
+{
+    if (auto const* const write = get_if<kafka::RecordsAcknowledged>(&fact.is))
+        return ClientWork{fact.time, write->client, write->partition, true};
+    if (auto const* const read = get_if<kafka::RecordsConsumed>(&fact.is);
+        read != nullptr && !read->batches.empty())
+        return ClientWork{fact.time, read->client, read->partition};
+    if (auto const* const share = get_if<kafka::ShareConsumerEvent>(&fact.is);
+        share != nullptr && share->kind == kafka::ShareConsumerEvent::Kind::delivered)
+        return ClientWork{fact.time, share->client, share->partition};
+    return {};
+}
+
+bool is_work_of(Target const& target, ClientWork const& work, kafka::Cluster const& cluster)
+{
+    switch (target.kind) {
+    case TargetKind::cluster:
+    case TargetKind::rack:
+        return work.is_write;
+    case TargetKind::leader:
+    case TargetKind::replicated_leader:
+        return work.is_write && cluster.names().topic(work.partition.topic) == target.name;
+    default:
+        auto const& clients = cluster.situation().roster.plans();
+        return work.client < clients.size() &&
+               cluster.scenario().workloads[clients[work.client].workload].name == target.name;
+    }
+}
+
+// "broker:2" for the first broker that a selector names now, or else the selector.
+std::string fixed_broker(std::string const& selector, kafka::Cluster const& cluster)
+{
+    sim::Chance unused(0);
+    if (auto const term = kafka::parse_selector_term(selector).value)
+        for (kafka::NodeId const node :
+             kafka::Selection().resolve({{*term}}, cluster.situation(), unused))
+            if (cluster.broker_id(node) != kafka::no_broker)
+                return fmt::format("broker:{}", cluster.broker_id(node).value);
+    return selector;
+}
+
+}  // namespace
+
+Schedule::Schedule(Setup const& setup, Case const& planned, RunKey const& key, std::uint64_t seed)
+    : case_(planned)
+{
+    constexpr sim::Site site("assess.timing");
+    sim::Chance chance(seed);
+    auto const up_to = [&](sim::Duration most) {
+        return sim::Duration{1000} * static_cast<std::int64_t>(chance.below(
+                                         site, key.row, static_cast<std::uint64_t>(most.us()) + 1));
+    };
+    // Half of the faults end before the cluster has noticed them.
+    auto const length = [&] {
+        return 100_ms +
+               up_to(chance.one_in(site, key.row, 2) ? setup.session : setup.longest - 100_ms);
+    };
+    kafka::ClusterSpec const& cluster = setup.scenario.cluster;
+    std::int32_t const voters =
+        cluster.zookeeper ? cluster.zookeeper->count : cluster.controllers.count;
+    std::int32_t const brokers =
+        setup.scenario.timeline.empty() ? cluster.brokers.initial_count() : cluster.brokers.count;
+    times_ = {{"$start", setup.start + up_to(10_s)},
+              {"$again", length()},
+              {"$gap", up_to(setup.session)},
+              {"$time", key.repetition % 2 == 0 ? setup.longest : length()},
+              {"$failover", setup.failover},
+              {"$lag", setup.lag},
+              {"$brokerRoll", (setup.session + 10_s) * brokers},
+              {"$voterRoll", (setup.session + 10_s) * voters}};
+    selectors_ = {{"$voters", cluster.zookeeper ? "zookeepers" : "controllers"},
+                  {"$voter", cluster.zookeeper ? "zk:leader" : "controller:active"}};
+}
+
+sim::Duration Schedule::sum(std::string_view terms) const
+{
+    sim::Duration total;
+    for (std::string_view const term : kafka::split(terms, '+'))
+        if (!term.empty())
+            total += term.starts_with('$') ? times_.at(std::string{term})
+                                           : kafka::parse_duration(term).value.value();
+    return total;
+}
+
+std::string Schedule::selector(std::string text) const
+{
+    for (auto const& [name, value] : selectors_)
+        if (std::size_t const at = text.find(name); at != std::string::npos)
+            return text.replace(at, name.size(), value);
+    return text;
+}
+
+std::string Schedule::expanded(std::string_view json) const
+{
+    std::function<void(kafka::Node&)> const expand = [&](kafka::Node& node) {
+        node.text = selector(node.text);
+        std::ranges::for_each(node.items, expand);
+        for (kafka::Member& member : node.members)
+            if (member.name == "at" || member.name == "for" || member.name == "from")
+                member.value.text = kafka::duration_text(sum(member.value.text));
+            else
+                expand(member.value);
+    };
+    kafka::Node root = kafka::node_of(json);
+    expand(root);
+    return kafka::to_json_text(root);
+}
+
+sim::Duration Schedule::run_duration() const
+{
+    sim::Duration end = times_.at("$start") + sum(case_.variant->length);
+    for (kafka::Node const& step : kafka::node_of(case_.variant->steps).items)
+        if (kafka::Member const* const length = step.member("for"))
+            end = std::max(end, sum(step.member("at")->value.text) + sum(length->value.text));
+    // The traffic continues while the cluster recovers.
+    return 1_s * ((end + 15_s) / 1_s);
+}
+
+std::string Schedule::chaos() const { return expanded(case_.variant->chaos); }
+
+std::optional<std::string> Schedule::aim(kafka::Cluster& cluster)
+{
+    std::optional<ClientWork> last;
+    cluster.listen_to_facts([&](kafka::check::Fact const& fact) {
+        if (auto const work = work_in(fact); work && is_work_of(case_.target, *work, cluster))
+            last = work;
+    });
+    while ((cluster.now().ns == 0 || cluster.next_event_time() < start()) && cluster.step()) {
+    }
+    cluster.listen_to_facts({});
+    // Clients never stop, so the next record follows about as soon after the start of the fault.
+    if (!last || start() - last->time > std::max(times_.at("$time"), 2_s))
+        return {};
+    selectors_["$partition"] = cluster.names().partition(last->partition);
+    selectors_["$client"] = cluster.name(cluster.clients().at(last->client));
+    selectors_["$target"] = selector(case_.target.selector);
+    selectors_["$broker"] = fixed_broker(selectors_["$target"], cluster);
+    selectors_["$neighbor"] = fixed_broker(selector("follower:$partition"), cluster);
+    return expanded(case_.variant->steps);
+}
+
+}  // namespace odradek::cli::assess

@@ -1,0 +1,107 @@
+#include "tools/cli/commands/assess/verdict/assessment.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "tools/cli/commands/assess/verdict/remedies.h"
+
+namespace odradek::cli::assess {
+
+namespace {
+
+void rank_findings(Assessment& result)
+{
+    std::ranges::stable_sort(result.findings, std::mem_fn(&Finding::is_worse_than));
+}
+
+void assess_file(Assessment& result, Workers& workers)
+{
+    Round round(result, workers);
+    std::ranges::copy_if(
+        round.settings(), std::back_inserter(result.unusual),
+        [](SafeSetting const& setting) { return setting.tier == SafeSetting::Tier::usual; });
+    round.run_table();
+    round.search_races();
+    rank_findings(result);
+    workers.phase = "searching for remedies";
+    if (result.options.finds_remedies)
+        find_remedies(round);
+}
+
+// One weakness can hide another, so the whole assessment is repeated with the remedies.
+void verify_remedies(Assessment& result, Workers& workers)
+{
+    constexpr int max_rounds = 6;
+    for (int i = 0; i < max_rounds; ++i) {
+        Assessment next{*result.fixed, result.options};
+        Round round(next, workers);
+        workers.phase = "with the remedies, ";
+        round.run_table();
+        if (next.exit_code() != ExitCode::violated)
+            round.search_races();
+        rank_findings(next);
+        workers.phase = "searching for further remedies";
+        find_remedies(round);
+        if (next.remedies.empty()) {
+            result.fixed_passes = next.exit_code() == ExitCode::held;
+            std::ranges::copy_if(
+                next.findings, std::back_inserter(result.remaining), [&](Finding const& finding) {
+                    return next.fails(finding) || finding.status == Status::undecided;
+                });
+            return;
+        }
+        for (Remedy& remedy : next.remedies)
+            result.remedies.emplace_back(std::move(remedy)).is_follow_up = true;
+        result.fixed = next.fixed;
+    }
+}
+
+}  // namespace
+
+bool Finding::is_worse_than(Finding const& other) const
+{
+    auto const rank = [](Finding const& one, Finding const& rival) {
+        return std::tuple{one.status, one.harm.kind, all_failures()[one.row].severity,
+                          std::uint64_t{rival.recurrence.hits} * std::max(one.recurrence.runs, 1U)};
+    };
+    return rank(*this, other) < rank(other, *this);
+}
+
+bool Assessment::fails(Finding const& finding) const
+{
+    return finding.status == Status::fails ||
+           (options.is_strict &&
+            (finding.status == Status::shared || finding.status == Status::rare));
+}
+
+ExitCode Assessment::exit_code() const
+{
+    if (std::ranges::any_of(findings, [&](Finding const& finding) { return fails(finding); }))
+        return ExitCode::violated;
+    bool const has_doubt =
+        std::ranges::count(findings, Status::undecided, &Finding::status) != 0 ||
+        std::ranges::any_of(rows, [](Row const& row) { return !row.gap.empty(); }) ||
+        std::ranges::none_of(rows, &Row::runs);
+    return has_doubt || is_stopped ? ExitCode::inconclusive : ExitCode::held;
+}
+
+Assessment run_assessment(kafka::Scenario file, AssessOptions options, Workers& workers)
+{
+    Assessment result{std::move(file), std::move(options)};
+    try {
+        assess_file(result, workers);
+        if (result.fixed)
+            verify_remedies(result, workers);
+    } catch (Stopped const&) {
+        result.is_stopped = true;
+    }
+    rank_findings(result);
+    for (Remedy const& remedy : result.remedies)
+        for (SafeSetting const& change : remedy.changes)
+            std::erase_if(result.unusual, [&](SafeSetting const& other) {
+                return other.pointer == change.pointer;
+            });
+    return result;
+}
+
+}  // namespace odradek::cli::assess

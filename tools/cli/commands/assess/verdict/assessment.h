@@ -1,0 +1,98 @@
+// The result of `odradek assess`. tools/manual/reference/assess.md has the rules.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tools/cli/commands/assess/runs/trials.h"
+#include "tools/cli/explore/races.h"
+#include "tools/cli/explore/settings/safe_settings.h"
+#include "tools/cli/host/exit_code.h"
+
+namespace odradek::cli::assess {
+
+using explore::Recurrence;
+using explore::SafeSetting;
+
+struct Cell {
+    unsigned hits{0};  // The runs with a value above 0.
+    std::int64_t least{0};
+    std::int64_t most{0};
+    RunScenario example{};  // The run with the most.
+};
+
+struct Row {
+    Failure const* failure{nullptr};
+    std::string skipped{};  // The reason why the row does not apply.
+    std::string gap{};      // The reason why it is incomplete, although it applies.
+    std::uint64_t runs{0};  // Only those that count.
+    std::array<Cell, columns.size()> cells{};
+};
+
+enum class Status : std::uint8_t {
+    fails,
+    undecided,
+    deferred,  // Another finding fails, so the comparison with the control awaits the remedies.
+    shared,    // The control suffers it as often.
+    rare,      // It recurs in less than 1 of 100 runs.
+    accepted,  // By `expect.allow` or --accept.
+};
+inline constexpr std::array status_names{"fails",  "undecided", "deferred",
+                                         "shared", "rare",      "accepted"};
+
+// One harm in one row.
+struct Finding {
+    std::size_t row{0};
+    Harm harm;
+    RunScenario example;
+    Recurrence recurrence{};  // In the runs of its row, or with random timings of a race.
+    Status status{Status::undecided};
+    // The file and its control, in the runs that were compared.
+    std::optional<std::pair<Recurrence, Recurrence>> comparison{};
+    std::optional<std::size_t> remedy{};
+    std::set<std::size_t> cases{};                           // Those of the row that had the harm.
+    decltype(explore::Race::recurrence_in) recurrence_in{};  // Only for a race.
+
+    bool is_worse_than(Finding const& other) const;
+};
+
+struct Remedy {
+    std::vector<SafeSetting> changes;
+    std::vector<SafeSetting> alternative{};
+    Finding finding{};  // The worst one that it prevents.
+    Recurrence after{};
+    std::vector<std::string> prices{};
+    bool is_follow_up{false};  // Its harm showed only after the earlier remedies.
+};
+
+struct AssessOptions : PlanOptions {
+    bool is_strict{false};
+    bool finds_remedies{true};
+    std::set<std::string> accepted{};  // NAME or NAME:SUBJECT
+};
+
+struct Assessment {
+    kafka::Scenario file;
+    AssessOptions options;
+    Plan plan{};
+    std::vector<Row> rows{};
+    std::vector<Finding> findings{};  // The worst comes first.
+    std::string race_reduction{};
+    std::vector<Remedy> remedies{};
+    std::vector<SafeSetting> unusual{};  // Differences from the usual settings, without a remedy.
+    RunScenario fixed{};                 // The file with all remedies.
+    std::optional<bool> fixed_passes{};  // Nothing if that assessment did not finish.
+    std::vector<Finding> remaining{};    // The failures of `fixed`.
+    bool is_stopped{false};
+
+    bool fails(Finding const& finding) const;
+    ExitCode exit_code() const;
+};
+
+Assessment run_assessment(kafka::Scenario file, AssessOptions options, Workers& workers);
+
+}  // namespace odradek::cli::assess

@@ -1,0 +1,1 @@
+sources += files('assessment.cpp', 'remedies.cpp', 'round.cpp')

@@ -1,0 +1,398 @@
+#include "tools/cli/commands/assess/verdict/round.h"
+
+#include <algorithm>
+#include <span>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/cli/explore/search/symptoms.h"
+#include "tools/cli/explore/space/baseline.h"
+#include "tools/cli/runner/trials/interval.h"
+
+namespace odradek::cli::assess {
+
+namespace {
+
+using Tier = SafeSetting::Tier;
+
+// Makes one change of a setting that many places share. The runs of a reduced cluster have only one
+// topic of each kind, so there all equal settings change together.
+std::vector<SafeSetting> merge_repeated(std::vector<SafeSetting> const& all, bool is_reduced)
+{
+    constexpr std::size_t max_separate = 4;
+    auto const kind_of = [](SafeSetting const& one) {
+        return std::tuple{one.tier, one.key, one.value, one.replacement,
+                          one.pointer.starts_with("/cluster/config")};
+    };
+    std::map<decltype(kind_of({})), std::vector<SafeSetting>> kinds;
+    for (SafeSetting const& setting : all)
+        kinds[kind_of(setting)].push_back(setting);
+    std::vector<SafeSetting> merged;
+    for (SafeSetting const& setting : all) {
+        std::vector<SafeSetting>& equal = kinds[kind_of(setting)];
+        if (equal.empty())
+            continue;
+        merged.push_back(setting);
+        if (equal.size() <= (is_reduced ? 1 : max_separate) ||
+            setting.pointer.starts_with("/cluster/"))
+            continue;
+        merged.back().place += fmt::format(" and {} more", equal.size() - 1);
+        merged.back().apply = [parts = std::exchange(equal, {})](kafka::Scenario& scenario) {
+            for (SafeSetting const& part : parts)
+                part.apply(scenario);
+        };
+    }
+    return merged;
+}
+
+// A step can weaken the cluster in any way, so the control also runs without it.
+std::vector<SafeSetting> candidate_changes(kafka::Scenario const& file, bool is_reduced)
+{
+    std::vector<SafeSetting> all = merge_repeated(explore::safe_settings(file), is_reduced);
+    for (std::size_t i = 0; i < file.timeline.size(); ++i)
+        if (kafka::Action const& action = file.timeline[i].action;
+            explore::reconfigures_cluster(action))
+            all.push_back({{.key = fmt::format("the {} step", to_string(action.verb)),
+                            .place = "the timeline",
+                            .pointer = fmt::format("/timeline/{}", i),
+                            .apply = [i](kafka::Scenario& in) { leave_out(in.timeline[i]); }},
+                           Tier::revert});
+    return all;
+}
+
+Assessment& planned(Assessment& result)
+{
+    result.plan = make_plan(result.file, result.options);
+    for (RowPlan const& row : result.plan.rows)
+        result.rows.push_back(
+            {row.failure, row.skipped, row.skipped.empty() ? "the assessment was stopped" : ""});
+    return result;
+}
+
+void add_to_cells(Row& row, Sample const& sample)
+{
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+        Cell& cell = row.cells.at(i);
+        std::int64_t const value = sample.values.at(i);
+        cell.hits += value != 0 ? 1 : 0;
+        cell.least = row.runs == 0 ? value : std::min(cell.least, value);
+        if (value > cell.most || (i == delay_column && !cell.example))
+            cell.example = sample.scenario;
+        cell.most = std::max(cell.most, value);
+    }
+    ++row.runs;
+}
+
+bool is_rare(Recurrence const& found) { return found.runs >= 200 && found.hits * 100 < found.runs; }
+
+bool is_clearly_more(Recurrence const& found, Recurrence const& control)
+{
+    return control.runs != 0 &&
+           interval_of(found.hits, found.runs).low > interval_of(control.hits, control.runs).high;
+}
+
+}  // namespace
+
+Round::Round(Assessment& result, Workers& workers)
+    : result_(planned(result)),
+      workers_(workers),
+      settings_(candidate_changes(result.file, !result.plan.reduction.empty())),
+      experiment_(result.file, {settings_.begin(), settings_.end()},
+                  [&result, &workers](kafka::Scenario changed, int) {
+                      return std::make_unique<Trials>(std::move(changed), result.plan, workers);
+                  })
+{
+}
+
+Trials& Round::trials(ChangeSet changes)
+{
+    std::ranges::sort(changes);
+    changes.erase(std::unique(changes.begin(), changes.end()), changes.end());
+    return *experiment_.outcome(changes);
+}
+
+// A control that rejected every record, because a size limit was reverted, would prove nothing.
+ChangeSet const& Round::harmless_changes(Tier tier)
+{
+    if (harmless_.contains(tier))
+        return harmless_[tier];
+    ChangeSet kept = tier == Tier::usual
+                         ? ChangeSet{}
+                         : harmless_changes(static_cast<Tier>(static_cast<int>(tier) - 1));
+    ChangeSet added = experiment_.all_changes();
+    std::erase_if(added, [&](std::size_t i) { return settings_[i].tier != tier; });
+    auto const does_harm = [&](ChangeSet changes) {
+        changes.insert(changes.end(), kept.begin(), kept.end());
+        if (!trials(changes).is_valid())
+            return true;
+        for (RunKey key; key.number < result_.plan.rows[0].cases.size(); ++key.number)
+            if (tier != Tier::usual && !result_.plan.case_of(key).is_costly)
+                for (Harm const& harm : trials(changes).sample(key).harms)
+                    if (!harm.is_allowed && !trials(kept).sample(key).has(harm))
+                        return true;
+        return false;
+    };
+    for (ChangeSet harmful; !(harmful = Experiment::smallest_cure(added, does_harm)).empty();)
+        std::erase(added, harmful.back());
+    kept.insert(kept.end(), added.begin(), added.end());
+    return harmless_[tier] = kept;
+}
+
+std::vector<RunKey> Round::runs_of(Finding const& finding, std::size_t count) const
+{
+    std::vector<RunKey> runs;
+    for (std::uint64_t repetition = 0; runs.size() < count && !finding.cases.empty(); ++repetition)
+        for (std::size_t const number : finding.cases)
+            runs.push_back({finding.row, repetition, number});
+    return runs;
+}
+
+std::size_t Round::max_runs_of(Finding const& finding) const
+{
+    constexpr std::size_t max_runs = 1600;
+    constexpr std::size_t max_costly_runs = 12;
+    if (finding.cases.empty())
+        return 0;
+    return result_.plan.case_of({finding.row, 0, *finding.cases.begin()}).is_costly
+               ? max_costly_runs
+               : max_runs;
+}
+
+Recurrence Round::recurrence(Finding const& finding, ChangeSet const& changes,
+                             std::vector<RunKey> const& runs)
+{
+    Trials& changed = trials(changes);
+    if (!changed.is_valid())
+        return {};
+    if (finding.recurrence_in)
+        return race_recurrence(finding, changes, finding.recurrence.runs);
+    changed.run(runs);
+    Recurrence found;
+    for (RunKey const& key : runs) {
+        Sample const& sample = changed.sample(key);
+        found.hits += sample.has(finding.harm) ? 1U : 0U;
+        found.runs += sample.counts || sample.has(finding.harm) ? 1U : 0U;
+    }
+    return found;
+}
+
+Recurrence Round::race_recurrence(Finding const& race, ChangeSet const& changes, unsigned runs)
+{
+    if (changes.empty() && runs == race.recurrence.runs)
+        return race.recurrence;
+    Recurrence const found = race.recurrence_in(trials(changes).file(), runs);
+    if (workers_.runner->must_stop())
+        throw Stopped{};
+    workers_.runs += found.runs;
+    return found;
+}
+
+// Both sides have the same seeds and timings.
+Status Round::compare_race(Finding& race, ChangeSet const& control)
+{
+    constexpr unsigned max_runs = 1600;
+    for (unsigned runs = race.recurrence.runs; runs != 0 && runs <= max_runs; runs *= 2) {
+        Recurrence const own = race.recurrence = race_recurrence(race, {}, runs);
+        if (is_rare(own))
+            return Status::rare;
+        Recurrence const other = race_recurrence(race, control, runs);
+        race.comparison = {own, other};
+        if (is_clearly_more(own, other))
+            return Status::fails;
+        if (other.hits != 0 && 2 * other.hits >= own.hits)
+            return Status::shared;
+    }
+    return Status::undecided;
+}
+
+// Begins with the runs that had the harm, and then doubles a fair sample until the answer is clear.
+Status Round::compare_with_control(Finding& finding, ChangeSet const& control, Match match)
+{
+    constexpr unsigned few_hits = 3;
+    constexpr unsigned many_hits = 30;
+    std::vector<RunKey> harmed = result_.plan.rows[finding.row].runs;
+    std::erase_if(harmed,
+                  [&](RunKey const& key) { return !trials({}).sample(key).has(finding.harm); });
+    if (match == Match::ever && !harmed.empty())
+        harmed.resize(1);
+    if (!harmed.empty() && std::ranges::all_of(harmed, [&](RunKey const& key) {
+            return recurrence(finding, control, {key}).hits != 0;
+        })) {
+        finding.comparison = {recurrence(finding, {}, harmed),
+                              recurrence(finding, control, harmed)};
+        return Status::shared;
+    }
+    for (std::size_t scale = 1;; scale *= 2) {
+        std::size_t const count = scale * 25 / 4;  // 6, 12, 25, 50, 100, 200, ...
+        bool const is_last = count >= max_runs_of(finding);
+        std::vector<RunKey> const runs = runs_of(finding, count);
+        Recurrence const own = recurrence(finding, {}, runs);
+        if (is_rare(own)) {
+            finding.recurrence = own;
+            return Status::rare;
+        }
+        if (own.hits < few_hits && !is_last)
+            continue;
+        Recurrence const other = recurrence(finding, control, runs);
+        finding.comparison = {own, other};
+        if (match == Match::ever && other.hits != 0)
+            return Status::shared;
+        if (is_clearly_more(own, other))
+            return Status::fails;
+        std::uint64_t const quarters = own.hits >= many_hits || is_last ? 2 : 3;
+        if (other.hits != 0 &&
+            std::uint64_t{4} * other.hits * own.runs >= quarters * own.hits * other.runs)
+            return Status::shared;
+        if (is_last || other.runs == 0)
+            return Status::undecided;
+    }
+}
+
+Status Round::decide(Finding& finding)
+{
+    Harm const& harm = finding.harm;
+    Severity const severity = result_.rows[finding.row].failure->severity;
+    for (std::string const& name : {std::string{harm.kind_name()}, harm.cause_name()})
+        if (harm.is_allowed || result_.options.accepted.contains(name) ||
+            result_.options.accepted.contains(name + ":" + harm.subject))
+            return Status::accepted;
+    if (harm.is_unexplained())
+        return harm.kind == HarmKind::inconclusive ? Status::undecided : Status::fails;
+    if (severity == Severity::race && is_rare(finding.recurrence))
+        return Status::rare;
+    if (harm.is_due_to_setting() || (severity == Severity::none && !harm.cause) ||
+        (harm.kind == HarmKind::bound && severity <= Severity::single))
+        return Status::fails;
+    bool const is_infrequent = 2 * finding.recurrence.hits < finding.recurrence.runs;
+    if (std::ranges::any_of(result_.findings, [&](Finding const& other) {
+            return (other.row == finding.row || severity == Severity::race ||
+                    (is_infrequent && other.harm.resembles(harm))) &&
+                   other.status == Status::fails;
+        }))
+        return Status::deferred;
+    // The user's other settings can help or harm, so the control runs with and without them.
+    for (Tier const tier : {Tier::usual, Tier::revert}) {
+        bool const is_tuning = tier == Tier::revert;
+        if (is_tuning && harm.cause && (severity == Severity::race || harm.kind != HarmKind::lost))
+            break;
+        ChangeSet const& control = harmless_changes(tier);
+        if (control.size() == (is_tuning ? harmless_changes(Tier::usual).size() : 0))
+            continue;
+        // Any tuning makes Kafka's own flaws more or less frequent. It is to blame only for a loss
+        // that does not occur without it.
+        Status const status =
+            severity == Severity::race
+                ? compare_race(finding, control)
+                : compare_with_control(finding, control,
+                                       is_tuning && harm.cause ? Match::ever : Match::as_often);
+        if (status != Status::shared)
+            return status;
+    }
+    // A control that lacks one of the usual settings excuses nothing.
+    bool const is_complete = std::ssize(harmless_changes(Tier::usual)) ==
+                             std::ranges::count(settings_, Tier::usual, &SafeSetting::tier);
+    return is_complete ? Status::shared : Status::undecided;
+}
+
+void Round::add_findings(RunKey const& key, Sample const& sample)
+{
+    std::vector<Finding>& findings = result_.findings;
+    std::set<std::ptrdiff_t> counted;
+    for (Harm const& harm : sample.harms) {
+        auto known = std::ranges::find_if(findings, [&](Finding const& other) {
+            return other.row == key.row && other.harm.resembles(harm) &&
+                   other.harm.kind == harm.kind && other.harm.cause_name() == harm.cause_name();
+        });
+        if (known == findings.end())
+            known = findings.insert(known, {key.row, harm, sample.scenario});
+        if (sample.scenario == result_.rows[key.row].cells.front().example)
+            known->example = sample.scenario;  // It lost the most records so far.
+        if (counted.insert(known - findings.begin()).second)
+            ++known->recurrence.hits;
+        if (known->cases.empty() || !result_.plan.case_of(key).is_costly)
+            known->cases.insert(key.number);
+    }
+}
+
+void Round::run_row(std::size_t index)
+{
+    RowPlan const& plan = result_.plan.rows[index];
+    Row& row = result_.rows[index];
+    Trials& own = trials({});
+    own.run(plan.runs);
+    std::set<std::size_t> tested;
+    for (RunKey const& key : plan.runs) {
+        Sample const& sample = own.sample(key);
+        if (sample.counts) {
+            add_to_cells(row, sample);
+            tested.insert(key.number);
+        }
+        add_findings(key, sample);
+    }
+    row.gap.clear();
+    for (std::size_t i = 0; i < plan.cases.size() && row.gap.empty(); ++i)
+        if (std::string const& name = plan.cases[i].target.name; !tested.contains(i))
+            row.gap = "no fault met work" + (name.empty() ? "" : " of " + name);
+    std::span const found{std::ranges::find(result_.findings, index, &Finding::row),
+                          result_.findings.end()};
+    for (Finding& finding : found)
+        finding.recurrence.runs =
+            std::max(static_cast<unsigned>(row.runs), finding.recurrence.hits);
+    // Those that need the fewest runs come first.
+    std::ranges::stable_sort(found, std::greater{}, [](Finding const& finding) {
+        return std::pair{finding.harm.is_due_to_setting(), finding.recurrence.hits};
+    });
+    for (Finding& finding : found)
+        finding.status = decide(finding);
+}
+
+void Round::run_table()
+{
+    std::string const phase = workers_.phase;
+    for (std::size_t i = 0; i < result_.rows.size(); ++i)
+        if (!result_.plan.rows[i].runs.empty()) {
+            workers_.phase = fmt::format("{}row {} of {} ({})", phase, i + 1, result_.rows.size(),
+                                         result_.rows[i].failure->title);
+            run_row(i);
+        }
+}
+
+void Round::search_races()
+{
+    Row& row = result_.rows.back();
+    if (!row.skipped.empty())
+        return;
+    workers_.phase = row.failure->title;
+    kafka::Scenario seeded = result_.file;
+    seeded.run.seed = result_.plan.first_seed;
+    explore::Races races = explore::find_races(seeded, workers_.runner);
+    if (workers_.runner->must_stop())
+        throw Stopped{};
+    workers_.runs += races.runs;
+    row.runs = races.runs;
+    row.gap = races.gaps.empty() ? "" : races.gaps.front();
+    result_.race_reduction = races.reduction;
+    for (explore::Race& race : races.found) {
+        Harm harm = violation_harm(
+            race.invariant, race.cause ? explore::topic_of_partition(race.cause->partition) : "");
+        if (race.cause) {
+            harm.cause = race.cause->cause;
+            harm.settings = harm.cause->settings;
+        }
+        // An ordinary failure has shown it, so it is no race.
+        if (std::ranges::any_of(result_.findings, [&](Finding const& known) {
+                return harm.cause && known.harm.cause_name() == harm.cause->name &&
+                       (known.status == Status::fails || known.harm.subject == harm.subject);
+            }))
+            continue;
+        Finding& finding = result_.findings.emplace_back(Finding{
+            result_.rows.size() - 1, harm,
+            std::make_shared<kafka::Scenario const>(std::move(race.scenario)), race.recurrence});
+        finding.recurrence_in = std::move(race.recurrence_in);
+        finding.status = decide(finding);
+    }
+}
+
+}  // namespace odradek::cli::assess

@@ -1,0 +1,52 @@
+// Runs the table for one scenario, and decides each finding by comparing it with the control.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "tools/cli/commands/assess/verdict/assessment.h"
+
+namespace odradek::cli::assess {
+
+using kafka::explain::ChangeSet;
+
+class Round {
+public:
+    using Experiment = kafka::explain::Experiment<std::unique_ptr<Trials>>;
+
+    // Fills in the plan, the rows and the findings of `result`, which outlives the round.
+    Round(Assessment& result, Workers& workers);
+    void run_table();
+    void search_races();
+
+    Assessment& result() { return result_; }
+    std::vector<SafeSetting> const& settings() const { return settings_; }
+    Trials& trials(ChangeSet changes);
+    // The changes up to this tier, without those that keep the application from working.
+    ChangeSet const& harmless_changes(SafeSetting::Tier tier);
+
+    // The first runs of the cases that had the harm.
+    std::vector<RunKey> runs_of(Finding const& finding, std::size_t count) const;
+    std::size_t max_runs_of(Finding const& finding) const;
+    Recurrence recurrence(Finding const& finding, ChangeSet const& changes,
+                          std::vector<RunKey> const& runs);
+
+private:
+    enum class Match : std::uint8_t { as_often, ever };  // When the control shares a harm.
+
+    void run_row(std::size_t index);
+    void add_findings(RunKey const& key, Sample const& sample);
+    Status decide(Finding& finding);
+    Status compare_with_control(Finding& finding, ChangeSet const& control, Match match);
+    Status compare_race(Finding& race, ChangeSet const& control);
+    Recurrence race_recurrence(Finding const& race, ChangeSet const& changes, unsigned runs);
+
+    Assessment& result_;
+    Workers& workers_;
+    std::vector<SafeSetting> settings_;
+    Experiment experiment_;
+    std::map<SafeSetting::Tier, ChangeSet> harmless_;
+};
+
+}  // namespace odradek::cli::assess
