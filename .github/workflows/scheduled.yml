@@ -48,6 +48,7 @@ jobs:
       matrix:
         test: [gate, changed_settings, exhibit_causes]
     env:
+      GATE_ROWS: all
       GATE_SEEDS: 1001..2000
       GATE_GUIDED_RUNS: 500
       SETTINGS_STRIDE: 1

@@ -72,6 +72,12 @@ class Action(unittest.TestCase):
         self.assertEqual(sum("quiet" in row for row in rows), 2)
         self.assertEqual(sum("leader-crash" in row for row in rows), 2)
 
+    def test_a_cluster_is_assessed(self):
+        self.run_job({"archive": package("*.tar.gz"), "cluster": "checkout",
+                      "arguments": "--only leader-cut-off --no-remedies --report json=a.json"}, 1)
+        rows = json.loads((self.folder / "a.json").read_text())["rows"]
+        self.assertEqual(sum(row["runs"] for row in rows), 12)
+
     def test_the_default_seeds_give_way_to_the_arguments(self):
         inputs = {"archive": package("*.tar.gz"), "scenarios": "leader-crash"}
         for arguments, planned in [("", " 100 runs"), ("--seeds 3", " 3 runs"),
@@ -96,6 +102,7 @@ class Action(unittest.TestCase):
         valid = {"archive": package("*.tar.gz"), "scenarios": "leader-crash"}
         for name, value, message in [("scenarios", " \n", "scenarios is empty"),
                                      ("install-only", "true", "runs no sweep"),
+                                     ("cluster", "checkout", "are both set"),
                                      ("install-only", "no", "use true or false"),
                                      ("archive", "missing.tar.gz", "is not a file"),
                                      ("archive", ROOT / "LICENSE", "has no program"),
@@ -120,5 +127,5 @@ class Workflows(unittest.TestCase):
         (workflows / "manual.yml").write_text(example)
         call(actionlint, cwd=repository)
         # actionlint silently ignores a local action that it cannot find.
-        (workflows / "manual.yml").write_text(example.replace("seeds:", "seed:"))
+        (workflows / "manual.yml").write_text(example.replace("cluster:", "seed:"))
         self.assertIn('"seed" is not defined', call(actionlint, cwd=repository, status=1).stdout)

@@ -193,6 +193,12 @@ class Recipes(unittest.TestCase):
                   for index in range(1, count + 1) for line in jobs["shard"]["script"]]
         gitlab += [shell(line) for line in jobs["result"]["script"]]
 
+        steps = read("github-actions.yml")["jobs"]["assess"]["steps"]
+        for lines in (jobs["assess"]["script"], [step["run"] for step in steps if "run" in step]):
+            done = shell("\n".join(lines) + " --only no-fault", CLUSTER="checkout")
+            self.assertEqual(done.returncode, 0, done.stderr)
+            os.remove(self.path("assess.xml"))
+
         one = self.run_here(PROGRAM, "sweep", "chaos", "--seeds", "1..2")
         for done in (github, gitlab):
             for each in done[:-1]:

@@ -1,4 +1,4 @@
-"""The CI commands of gate_test.py cover availability, operations and small ZooKeeper clusters."""
+"""`sweep` and `explore` cover availability, operations and small ZooKeeper clusters."""
 
 import json
 import os

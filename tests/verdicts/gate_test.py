@@ -1,13 +1,12 @@
-"""The commands of tools/manual/guides/ci.md pass safe clusters and fail unsafe ones.
+"""The gate, `odradek assess`, passes safe clusters and fails unsafe ones.
 
-Only known Kafka bugs are accepted. CI runs a short form. For the long one, set
-GATE_SEEDS=1001..2000 and GATE_GUIDED_RUNS=500.
+The safe ones also pass sweeps and searches that accept known Kafka bugs. CI runs a short form.
+For the long one, set GATE_ROWS=all, GATE_SEEDS=1001..2000 and GATE_GUIDED_RUNS=500.
 """
 
 import json
 import os
 import pathlib
-import shlex
 import sys
 import tempfile
 import unittest
@@ -19,10 +18,10 @@ from launcher import ROOT, main, odradek
 SEEDS = os.environ.get("GATE_SEEDS", "1..4")
 GUIDED_RUNS = os.environ.get("GATE_GUIDED_RUNS", "6")
 CLUSTERS = ROOT / "tests/verdicts/clusters"
-GUIDE = (ROOT / "tools/manual/guides/ci.md").read_text().splitlines()
-FAILOVER, SWEEP, EXPLORE = (
-    shlex.split(line)[1:] for line in GUIDE
-    if line.startswith(("odradek sweep cluster.json", "odradek explore cluster.json")))
+RUNS_ALL_ROWS = os.environ.get("GATE_ROWS") == "all"
+FAILOVER = ["explore", "cluster.json", "--faults", 1, "--kinds", "crash,power-loss",
+            "--no-failed-sends", "--no-dropped-records"]
+EXPLORE = ["explore", "cluster.json", "--faults", 2]
 
 GENERATED = [
     "",
@@ -36,28 +35,37 @@ GENERATED = [
 PRODUCER = "/workloads/to-orders/config/"
 READERS = "/workloads/readers/"
 TOPIC = "/topics/orders/config/"
-# The expected cause: the cluster (None is the output of `new`), and the unsafe change.
-UNSAFE = {
-    "acks-0": (None, [PRODUCER + "acks=0"]),
-    "acks-1": (None, [PRODUCER + "acks=1"]),
-    "no-idempotence": (None, [PRODUCER + "enable.idempotence=false"]),
-    "replication-factor-1": (None, ["/topics/orders/replicationFactor=1",
-                                    TOPIC + "min.insync.replicas=1"]),
-    "min-insync-replicas-1": (None, [TOPIC + "min.insync.replicas=1"]),
-    "unclean-election": (None, [TOPIC + "unclean.leader.election.enable=true",
-                                TOPIC + "min.insync.replicas=1"]),
-    "offsets-replication-factor-1": (None, ["/cluster/config/offsets.topic.replication.factor=1"]),
-    "commit-before-processing": (None, [READERS + "pattern=at-most-once", READERS + "commit=sync",
-                                        READERS + "processing=100ms"]),
-    "work-handed-over-and-committed-by-the-clock": (None, [READERS + "work=handed-over",
-                                                           READERS + "processingPerRecord=40ms"]),
-    "retention-too-short": (None, [TOPIC + "retention.ms=10000", TOPIC + "segment.ms=5000",
-                                   "/cluster/config/log.retention.check.interval.ms=5000"]),
-    "transaction-state-replication-factor-1": (
-        "txn", ["/cluster/config/transaction.state.log.replication.factor=1",
-                "/cluster/config/transaction.state.log.min.isr=1"]),
-    "read-uncommitted": ("txn", [READERS + "config/isolation.level=read_uncommitted"]),
-}
+CONFIG = "/cluster/config/"
+# The cluster, the row that shows the harm, its cause or kind, and the changes. A remedy must name
+# the first of them.
+UNSAFE = [
+    ("new", "leader-cut-off", "acks-0", PRODUCER + "acks=0"),
+    ("new", "leader-cut-off", "acks-1", PRODUCER + "acks=1"),
+    ("new", "lost-responses", "no-idempotence", PRODUCER + "enable.idempotence=false"),
+    ("new", "power-loss", "failed-sends", PRODUCER + "retries=0"),
+    ("new", "broker-crash", "failed-sends", PRODUCER + "buffer.memory=16384",
+     PRODUCER + "max.block.ms=500"),
+    ("new", "power-loss", "replication-factor-1", "/topics/orders/replicationFactor=1",
+     TOPIC + "min.insync.replicas=1"),
+    ("new", "followers-behind", "min-insync-replicas-1", TOPIC + "min.insync.replicas=1"),
+    ("new", "followers-behind", "unclean-election",
+     TOPIC + "unclean.leader.election.enable=true"),
+    ("new", "coordinator-loss", "offsets-replication-factor-1",
+     CONFIG + "offsets.topic.replication.factor=1"),
+    ("new", "consumer-killed", "commit-before-processing", READERS + "pattern=at-most-once",
+     READERS + "commit=sync", READERS + "processing=100ms"),
+    ("new", "consumer-killed", "work-handed-over-and-committed-by-the-clock",
+     READERS + "work=handed-over", READERS + "processingPerRecord=40ms"),
+    ("new", "consumer-killed", "retention-too-short", TOPIC + "retention.ms=10000",
+     TOPIC + "segment.ms=5000"),
+    ("new", "no-fault", "backlog", "/quotas/0/config/consumer_byte_rate=500",
+     '/quotas=[{"clientId": "readers"}]'),
+    ("txn", "coordinator-loss", "transaction-state-replication-factor-1",
+     CONFIG + "transaction.state.log.replication.factor=1",
+     CONFIG + "transaction.state.log.min.isr=1"),
+    ("txn", "leader-cut-off", "read-uncommitted",
+     READERS + "config/isolation.level=read_uncommitted"),
+]
 
 
 def generated(options=""):
@@ -70,8 +78,12 @@ def safe_clusters():
 
 
 def with_seeds(seeds):
-    at = SWEEP.index("--seeds") + 1
-    return [*SWEEP[:at], seeds, *SWEEP[at + 1:]]
+    return ["sweep", "cluster.json", "--set", "/chaos/profile=moderate", "--seeds", seeds,
+            "--max-inconclusive", "1%"]
+
+
+def assessment(rows):
+    return ["assess", "cluster.json", *([] if RUNS_ALL_ROWS else ["--only", rows, "--seeds", 2])]
 
 
 def gate(command, cluster, *arguments):
@@ -84,10 +96,7 @@ def gate(command, cluster, *arguments):
 
 
 def failing_causes(result):
-    if "classes" in result:
-        rows = [one for one in result["findings"] if one["confirmed"] and one["fails"]]
-    else:
-        rows = [one for one in result["variants"][0]["causes"] if not one["accepted"]]
+    rows = [one for one in result["findings"] if one["confirmed"] and one["fails"]]
     return {(one["cause"]["name"], one["cause"]["category"]) for one in rows if one.get("cause")}
 
 
@@ -98,8 +107,8 @@ class Green(unittest.TestCase):
                 code, result = gate(command, cluster)
                 self.assertEqual(code, 0, result.get("failures", result))
 
-    def test_safe_clusters_pass_a_failover(self):
-        self.check_all(FAILOVER)
+    def test_safe_clusters_pass_the_gate(self):
+        self.check_all(assessment("no-fault,broker-crash,power-loss,zone-loss,consumer-killed"))
 
     def test_safe_clusters_pass_moderate_chaos(self):
         self.check_all(with_seeds(SEEDS))
@@ -114,22 +123,19 @@ class Green(unittest.TestCase):
 
 
 class Red(unittest.TestCase):
-    def test_each_unsafe_change_fails_with_its_setting_as_the_cause(self):
-        for cause, (name, changes) in UNSAFE.items():
-            cluster = (CLUSTERS / f"{name}.json").read_text() if name else generated()
-            arguments = [word for change in changes for word in ("--set", change)]
-            # The availability bound would stop a single replica before its loss is found.
-            if name is None and cause.endswith("replication-factor-1"):
-                arguments += ["--set", "/expect=" + json.dumps(
-                    {"allow": [{"cause": "known-kafka-bugs", "because": "they are in Kafka"}]})]
-            with self.subTest(cause):
-                sweep = with_seeds(os.environ.get("GATE_SEEDS", "1..20"))
-                for command in (sweep, FAILOVER, EXPLORE):  # The cheapest comes first.
-                    code, result = gate(command, cluster, *arguments)
-                    if code == 1:
-                        break
+    def test_each_unsafe_change_fails_and_its_remedy_passes(self):
+        for name, row, harm, *changes in UNSAFE:
+            cluster = generated() if name == "new" else (CLUSTERS / f"{name}.json").read_text()
+            arguments = [f"--set={change}" for change in reversed(changes)]
+            with self.subTest(changes[0]):
+                code, result = gate(assessment(row), cluster, *arguments)
                 self.assertEqual(code, 1)
-                self.assertIn((cause, "setting"), failing_causes(result))
+                self.assertIn(harm, [one["cause"]["name"] if one["cause"] else one["harm"]
+                                     for one in result["findings"] if one["status"] == "fails"])
+                self.assertIn(changes[0].split("=")[0],
+                              [change["pointer"] for remedy in result["remedies"]
+                               for change in remedy["changes"] + remedy["alternative"]])
+                self.assertTrue(result["fixed"]["passes"])
 
     def test_failed_sends_and_dropped_jobs_name_their_setting(self):
         impatient, strict, queue = healthy(), healthy(), healthy("share")

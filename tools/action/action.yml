@@ -1,17 +1,19 @@
-name: Odradek sweep
-description: Install Odradek, from an archive or from a cached build, and run a sweep.
+name: Odradek
+description: Install Odradek, from an archive or from a cached build, and assess a cluster or run a sweep.
 inputs:
+  cluster:
+    description: A scenario file for `odradek assess`.
   scenarios:
-    description: Scenario files, folders or built-in examples, one per line.
+    description: Scenario files, folders or built-in examples for `odradek sweep`, one per line.
   seeds:
     description: >-
-      The seeds to run, as a count, a range A..B or a list. `auto` means 100, unless `arguments`
-      has --seeds or --strategy guided.
+      The seeds to run, as a count, a range A..B or a list. For a sweep, `auto` means 100, unless
+      `arguments` has --seeds or --strategy guided.
     default: auto
   arguments:
-    description: More arguments for `odradek sweep`. Quote any argument that contains spaces.
+    description: More arguments for the command. Quote any argument that contains spaces.
   install-only:
-    description: If true, put `odradek` on the PATH and run no sweep.
+    description: If true, put `odradek` on the PATH and run nothing.
     default: "false"
   archive:
     description: The path of an archive from tools/package. By default, one is built and cached.
@@ -31,6 +33,7 @@ runs:
       shell: bash
       run: '"$GITHUB_ACTION_PATH/steps.sh" plan'
       env:
+        CLUSTER: ${{ inputs.cluster }}
         SCENARIOS: ${{ inputs.scenarios }}
         INSTALL_ONLY: ${{ inputs.install-only }}
         ARCHIVE: ${{ inputs.archive }}
@@ -46,7 +49,7 @@ runs:
       env:
         ARCHIVE: ${{ steps.plan.outputs.archive }}
         OPTIMIZE: ${{ inputs.optimize }}
-    # Saved before the sweep, so that a violation does not discard the build.
+    # Saved before the run, so that a violation does not discard the build.
     - if: steps.install.outputs.built == 'true'
       uses: actions/cache/save@v4
       with:
@@ -54,8 +57,9 @@ runs:
         key: ${{ steps.plan.outputs.key }}
     - if: inputs.install-only == 'false'
       shell: bash
-      run: '"$GITHUB_ACTION_PATH/steps.sh" sweep'
+      run: '"$GITHUB_ACTION_PATH/steps.sh" run'
       env:
+        CLUSTER: ${{ inputs.cluster }}
         SCENARIOS: ${{ inputs.scenarios }}
         SEEDS: ${{ inputs.seeds }}
         ARGUMENTS: ${{ inputs.arguments }}

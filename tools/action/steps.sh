@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The steps of action.yml: plan, install and sweep. Inputs are environment variables.
+# The steps of action.yml: plan, install and run. Inputs are environment variables.
 # shellcheck disable=SC2153  # action.yml sets the upper-case variables.
 set -euo pipefail
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/../.." && pwd -P)
@@ -21,10 +21,12 @@ cache_key() (
 step_plan() {
   [ "$(uname -s)" = Linux ] || fail 'this action needs a Linux runner'
   [[ $OPTIMIZE =~ ^(true|false)$ ]] || fail "optimize is \"$OPTIMIZE\"; use true or false"
-  case $INSTALL_ONLY,${SCENARIOS//[[:space:]]/} in
+  [[ -z $CLUSTER || -z ${SCENARIOS//[[:space:]]/} ]] ||
+    fail 'cluster and scenarios are both set; use one step for each'
+  case $INSTALL_ONLY,$CLUSTER${SCENARIOS//[[:space:]]/} in
     true, | false,?*) ;;
-    true,*) fail 'install-only runs no sweep; remove it or remove scenarios' ;;
-    false,) fail 'scenarios is empty; name a scenario or set install-only to true' ;;
+    true,*) fail 'install-only runs no sweep or assessment; remove it or the scenario' ;;
+    false,) fail 'scenarios is empty; name a scenario or a cluster, or set install-only to true' ;;
     *) fail "install-only is \"$INSTALL_ONLY\"; use true or false" ;;
   esac
   if [ -n "$ARCHIVE" ]; then
@@ -53,7 +55,7 @@ step_install() {
   echo "$prefix/bin" >>"$GITHUB_PATH"
 }
 
-step_sweep() {
+step_run() {
   # xargs splits at spaces and honours quotes, but expands and executes nothing.
   words=$(xargs -r printf '%s\n' <<<"$ARGUMENTS") || fail 'arguments has an unmatched quote'
   mapfile -t arguments < <(printf %s "$words")
@@ -64,9 +66,12 @@ step_sweep() {
   elif [ "$SEEDS" = auto ]; then
     SEEDS=100
     # Each guided seed is a search of hundreds of runs, so the program's own default applies.
-    if [[ " ${arguments[*]} " =~ \ --strategy[\ =]guided\  ]]; then SEEDS=; fi
+    # The same goes for an assessment.
+    if [[ -n $CLUSTER || " ${arguments[*]} " =~ \ --strategy[\ =]guided\  ]]; then SEEDS=; fi
   fi
-  exec odradek sweep "${scenarios[@]}" ${SEEDS:+--seeds "$SEEDS"} "${arguments[@]}"
+  command=(sweep "${scenarios[@]}")
+  [ -z "$CLUSTER" ] || command=(assess "$CLUSTER")
+  exec odradek "${command[@]}" ${SEEDS:+--seeds "$SEEDS"} "${arguments[@]}"
 }
 
 "step_$1"

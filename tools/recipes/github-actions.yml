@@ -1,9 +1,9 @@
-# .github/workflows/sweep.yml: one job builds odradek or restores it from the cache, four jobs run
-# one shard each, and a final job merges the results.
+# .github/workflows/kafka.yml: one job builds odradek or restores it from the cache, and one assesses
+# the cluster. Four jobs run one shard of a sweep each, and a final job merges their results.
 # Failures become annotations, and a table is added to the run summary.
 #
-# To use this in your repository, change the three values under `env`.
-name: sweep
+# To use this in your repository, change the four values under `env`.
+name: kafka
 on:
   pull_request:
   schedule:
@@ -12,6 +12,7 @@ on:
 env:
   ODRADEK_REPOSITORY: ${{ github.repository }} # OWNER/odradek
   ODRADEK_VERSION: ${{ github.sha }} # A tag or a commit.
+  CLUSTER: tests/verdicts/clusters/plain.json # The scenario of your cluster.
   SCENARIOS: scenarios/chaos # The folder with your scenarios.
 
 jobs:
@@ -31,6 +32,24 @@ jobs:
         with:
           name: odradek
           path: ${{ steps.odradek.outputs.archive }}
+
+  assess:
+    needs: build
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          name: odradek
+      - run: tar -xzf odradek.tar.gz --one-top-level=.odradek --strip-components 1
+      - run: .odradek/bin/odradek assess "$CLUSTER" --report junit=assess.xml
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: assessment
+          path: |
+            odradek-findings
+            assess.xml
 
   shard:
     needs: build

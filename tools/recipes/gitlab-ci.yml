@@ -1,13 +1,14 @@
-# .gitlab-ci.yml: one job builds odradek or restores it from the cache, four jobs run
-# one shard each, and a final job merges the results.
+# .gitlab-ci.yml: one job builds odradek or restores it from the cache, and one assesses the cluster.
+# Four jobs run one shard of a sweep each, and a final job merges their results.
 # The test cases appear in the merge request.
 #
-# To use this in your repository, change the three values under `variables`.
+# To use this in your repository, change the four values under `variables`.
 stages: [build, sweep, result]
 
 variables:
   ODRADEK_REPOSITORY: $CI_REPOSITORY_URL # https://.../odradek.git
   ODRADEK_VERSION: $CI_COMMIT_SHA # A tag or a commit.
+  CLUSTER: tests/verdicts/clusters/plain.json # The scenario of your cluster.
   SCENARIOS: scenarios/chaos # The folder with your scenarios.
 
 default:
@@ -31,6 +32,17 @@ build:
   artifacts:
     paths: [odradek.tar.gz]
     expire_in: 1 day
+
+assess:
+  stage: result
+  needs: [build]
+  script:
+    - tar -xzf odradek.tar.gz --one-top-level=.odradek --strip-components 1
+    - .odradek/bin/odradek assess "$CLUSTER" --report junit=assess.xml
+  artifacts:
+    when: always
+    paths: [odradek-findings]
+    reports: { junit: assess.xml }
 
 shard:
   stage: sweep
