@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/base/external/setup.h"
+#include "model/base/switches/rules/changes.h"
 #include "model/check/history/operations.h"
 #include "model/cluster/action_wiring.h"
 #include "model/cluster/external/initial_state.h"
@@ -26,9 +27,9 @@ static bool relaxes_reassignments(Scenario const& scenario)
     auto const upgrades = [](auto const& step) {
         auto const* const restart = std::get_if<CleanRestartDetails>(&step.action.with);
         return restart != nullptr && restart->kafka &&
-               default_switches(*restart->kafka).reassignment_waits_for_added_only;
+               default_switches(*restart->kafka)[rule::reassignment_waits_for_added_only];
     };
-    return scenario.protocol.reassignment_waits_for_added_only ||
+    return scenario.protocol[rule::reassignment_waits_for_added_only] ||
            std::any_of(scenario.timeline.begin(), scenario.timeline.end(), upgrades) ||
            (scenario.chaos &&
             std::any_of(scenario.chaos->faults.begin(), scenario.chaos->faults.end(), upgrades));

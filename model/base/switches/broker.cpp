@@ -1,12 +1,15 @@
 // Switches of what a broker does beside replication: reads from followers, log directories, start
 // and stop.
+#include "model/base/switches/rules/broker.h"
+
 #include "model/base/switches/table.h"
 
 namespace odradek::kafka {
 
 void add_broker_switches(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::preferred_replica_in_isr>(
+    switches.push_back(row(
+        rule::preferred_replica_in_isr,
         {.name = "preferred-replica-in-isr",
          .doc = "Whether a preferred read replica must be in the ISR.",
          .source = "KAFKA-14372",
@@ -17,7 +20,8 @@ void add_broker_switches(std::vector<Switch>& switches)
                "serves the fetch itself",
          .judge = "consumer lag does not reach zero: a consumer reads from an isolated follower "
                   "and receives no new records until metadata.max.age.ms expires"}));
-    switches.push_back(row<&ProtocolSwitches::preferred_replica_unfenced>(
+    switches.push_back(row(
+        rule::preferred_replica_unfenced,
         {.name = "preferred-replica-unfenced",
          .doc = "Whether a preferred read replica must be on an unfenced broker.",
          .source = "KAFKA-15390",
@@ -26,7 +30,8 @@ void add_broker_switches(std::vector<Switch>& switches)
          .on = "the leader never redirects a consumer to a fenced broker",
          .judge = "consumer lag does not reach zero: a consumer reads from a broker that cannot "
                   "reach the controller"}));
-    switches.push_back(row<&ProtocolSwitches::no_recreate_while_dir_offline>(
+    switches.push_back(row(
+        rule::no_recreate_while_dir_offline,
         {.name = "no-recreate-while-dir-offline",
          .doc = "Whether a broker recreates a missing replica while one of its log directories is "
                 "offline.",
@@ -36,7 +41,8 @@ void add_broker_switches(std::vector<Switch>& switches)
          .on = "the broker does not recreate a replica that may be in the offline directory",
          .judge = "leader-has-committed, unseen: the last in-sync replica restarts with an empty "
                   "log and becomes leader"}));
-    switches.push_back(row<&ProtocolSwitches::clean_marker_needs_loaded_logs>(
+    switches.push_back(row(
+        rule::clean_marker_needs_loaded_logs,
         {.name = "clean-marker-needs-loaded-logs",
          .doc = "Whether a broker records a clean shutdown for logs that it never loaded.",
          .source = "KAFKA-15375",
@@ -46,7 +52,8 @@ void add_broker_switches(std::vector<Switch>& switches)
                "loaded since startup, and leaves the others unchanged",
          .judge = "unseen: the broker accepts a partially written batch, and recovery after the "
                   "next crash discards the flushed records that follow it"}));
-    switches.push_back(row<&ProtocolSwitches::clean_marker_needs_flushed_logs>(
+    switches.push_back(row(
+        rule::clean_marker_needs_flushed_logs,
         {.name = "clean-marker-needs-flushed-logs",
          .doc = "Whether a broker waits for its logs to be flushed successfully before it records "
                 "a clean shutdown.",
@@ -56,7 +63,8 @@ void add_broker_switches(std::vector<Switch>& switches)
          .on = "the broker writes the clean-shutdown file only after every flush has succeeded",
          .judge = "leader-has-committed, unseen: a broker that lost records stays in the ISR and "
                   "becomes leader"}));
-    switches.push_back(row<&ProtocolSwitches::deletes_where_nothing_cleans>(
+    switches.push_back(row(
+        rule::deletes_where_nothing_cleans,
         {.name = "deletes-where-nothing-cleans",
          .doc = "Whether DeleteRecords is allowed on a topic with an empty cleanup.policy.",
          .source = "KIP-1161",

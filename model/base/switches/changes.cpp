@@ -1,4 +1,6 @@
 // Switches for behaviour changes between Kafka releases that are not bug fixes.
+#include "model/base/switches/rules/changes.h"
+
 #include "model/base/switches/table.h"
 
 namespace odradek::kafka {
@@ -7,7 +9,8 @@ namespace {
 
 void add_controller_changes(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::controller_looks_at_the_beat>(
+    switches.push_back(row(
+        rule::controller_looks_at_the_beat,
         {.name = "controller-looks-at-the-beat",
          .doc = "When the controller checks for expired broker sessions, leaderless partitions and "
                 "leader imbalance.",
@@ -20,7 +23,8 @@ void add_controller_changes(std::vector<Switch>& switches)
                "leaderless partitions every 5 minutes, and imbalance every "
                "leader.imbalance.check.interval.seconds",
          .judge = "none: neither behavior is a bug"}));
-    switches.push_back(row<&ProtocolSwitches::session_of_each_life>(
+    switches.push_back(row(
+        rule::session_of_each_life,
         {.name = "session-of-each-life",
          .doc = "Whether a broker's session remains valid after the broker is fenced or completes "
                 "a controlled shutdown.",
@@ -31,7 +35,8 @@ void add_controller_changes(std::vector<Switch>& switches)
          .on = "the restarted broker receives DUPLICATE_BROKER_REGISTRATION until the session "
                "timeout has passed since its last heartbeat",
          .judge = "none: neither behavior is a bug"}));
-    switches.push_back(row<&ProtocolSwitches::heartbeat_interval_after_failure>(
+    switches.push_back(row(
+        rule::heartbeat_interval_after_failure,
         {.name = "heartbeat-interval-after-failure",
          .doc = "When a broker retries a failed registration or heartbeat.",
          .source = "Kafka 4.0",
@@ -45,7 +50,8 @@ void add_controller_changes(std::vector<Switch>& switches)
 
 void add_producer_changes(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::producer_ids_in_log>(
+    switches.push_back(row(
+        rule::producer_ids_in_log,
         {.name = "producer-ids-in-log",
          .doc = "Whether the transaction log stores the previous and next producer id of a "
                 "producer that has exhausted its epochs.",
@@ -56,17 +62,19 @@ void add_producer_changes(std::vector<Switch>& switches)
          .on = "a new coordinator loads both ids from the log (transaction.version 1 or later)",
          .judge = "fenced-for-a-reason: the coordinator rejects the producer id that the producer "
                   "was assigned"}));
-    switches.push_back(row<&ProtocolSwitches::concurrent_transactions_told>(
-        {.name = "concurrent-transactions-told",
-         .doc = "The error for a produce request that arrives while the producer's previous "
-                "transaction is still completing (transaction.version 2).",
-         .source = "Kafka 4.0",
-         .read_in = "ReplicaManager.handleProduceAppend",
-         .since = {4, 0},
-         .off = "the leader returns NOT_ENOUGH_REPLICAS",
-         .on = "the leader returns CONCURRENT_TRANSACTIONS",
-         .judge = "none: the producer retries in both cases"}));
-    switches.push_back(row<&ProtocolSwitches::produce_by_topic_id>(
+    switches.push_back(
+        row(rule::concurrent_transactions_told,
+            {.name = "concurrent-transactions-told",
+             .doc = "The error for a produce request that arrives while the producer's previous "
+                    "transaction is still completing (transaction.version 2).",
+             .source = "Kafka 4.0",
+             .read_in = "ReplicaManager.handleProduceAppend",
+             .since = {4, 0},
+             .off = "the leader returns NOT_ENOUGH_REPLICAS",
+             .on = "the leader returns CONCURRENT_TRANSACTIONS",
+             .judge = "none: the producer retries in both cases"}));
+    switches.push_back(row(
+        rule::produce_by_topic_id,
         {.name = "produce-by-topic-id",
          .doc = "How a produce request identifies its topic.",
          .source = "KIP-516",
@@ -81,17 +89,19 @@ void add_producer_changes(std::vector<Switch>& switches)
 
 void add_server_changes(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::reassignment_waits_for_added_only>(
-        {.name = "reassignment-waits-for-added-only",
-         .doc = "The replicas that must be in sync before a reassignment completes.",
-         .source = "KAFKA-19975",
-         .read_in = "PartitionReassignmentReplicas.maybeCompleteReassignment",
-         .since = {4, 3},
-         .off = "all target replicas must be in sync",
-         .on = "the added replicas must be in sync, or all target replicas if the replication "
-               "factor decreases",
-         .judge = "none: neither behavior is a bug"}));
-    switches.push_back(row<&ProtocolSwitches::index_files_fsynced>(
+    switches.push_back(
+        row(rule::reassignment_waits_for_added_only,
+            {.name = "reassignment-waits-for-added-only",
+             .doc = "The replicas that must be in sync before a reassignment completes.",
+             .source = "KAFKA-19975",
+             .read_in = "PartitionReassignmentReplicas.maybeCompleteReassignment",
+             .since = {4, 3},
+             .off = "all target replicas must be in sync",
+             .on = "the added replicas must be in sync, or all target replicas if the replication "
+                   "factor decreases",
+             .judge = "none: neither behavior is a bug"}));
+    switches.push_back(row(
+        rule::index_files_fsynced,
         {.name = "index-files-fsynced",
          .doc =
              "The number of fsync calls that an append waits for when it reaches flush.messages.",
@@ -101,7 +111,8 @@ void add_server_changes(std::vector<Switch>& switches)
          .off = "one, for the segment",
          .on = "three in a row, for the segment, its offset index and its time index",
          .judge = "none: neither behavior is a bug"}));
-    switches.push_back(row<&ProtocolSwitches::quota_removal_stops_metering>(
+    switches.push_back(row(
+        rule::quota_removal_stops_metering,
         {.name = "quota-removal-stops-metering",
          .doc = "Whether a broker keeps measuring client traffic after the last quota of a type is "
                 "deleted.",
@@ -112,17 +123,19 @@ void add_server_changes(std::vector<Switch>& switches)
              "the broker keeps measuring until it restarts, so a new quota counts earlier traffic",
          .on = "the broker stops measuring",
          .judge = "none: neither behavior is a bug"}));
-    switches.push_back(row<&ProtocolSwitches::begin_epoch_skips_active_voters>(
-        {.name = "begin-epoch-skips-active-voters",
-         .doc = "The voters to which the quorum leader resends BeginQuorumEpoch.",
-         .source = "Kafka 4.2",
-         .read_in = "LeaderState.needToSendBeginQuorumRequests",
-         .since = {4, 2},
-         .off = "the leader resends the request to all voters",
-         .on = "the leader resends the request to voters that have not fetched for half of "
-               "controller.quorum.fetch.timeout.ms",
-         .judge = "none: neither behavior is a bug"}));
-    switches.push_back(row<&ProtocolSwitches::observer_retries_leader>(
+    switches.push_back(
+        row(rule::begin_epoch_skips_active_voters,
+            {.name = "begin-epoch-skips-active-voters",
+             .doc = "The voters to which the quorum leader resends BeginQuorumEpoch.",
+             .source = "Kafka 4.2",
+             .read_in = "LeaderState.needToSendBeginQuorumRequests",
+             .since = {4, 2},
+             .off = "the leader resends the request to all voters",
+             .on = "the leader resends the request to voters that have not fetched for half of "
+                   "controller.quorum.fetch.timeout.ms",
+             .judge = "none: neither behavior is a bug"}));
+    switches.push_back(row(
+        rule::observer_retries_leader,
         {.name = "observer-retries-leader",
          .doc = "Where an observer fetches metadata after its fetch timeout has expired.",
          .source = "Kafka 4.2",
@@ -136,25 +149,27 @@ void add_server_changes(std::vector<Switch>& switches)
 
 void add_group_changes(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::classic_join_needs_migration>(
-        {.name = "classic-join-needs-migration",
-         .doc = "Whether a classic member can join a non-empty KIP-848 group with "
-                "group.consumer.migration.policy=disabled.",
-         .source = "Kafka 4.3",
-         .read_in = "GroupMetadataManager.throwIfClassicMemberCannotJoinConsumerGroup",
-         .since = {4, 3},
-         .off = "the join succeeds",
-         .on = "the join fails with INCONSISTENT_GROUP_PROTOCOL",
-         .judge = "none: neither behavior is a bug"}));
-    switches.push_back(row<&ProtocolSwitches::revocation_starts_in_poll>(
-        {.name = "revocation-starts-in-poll",
-         .doc = "When a KIP-848 member without auto-commit starts to revoke partitions.",
-         .source = "Kafka 4.3",
-         .read_in = "AbstractMembershipManager.maybeReconcile",
-         .since = {4, 3},
-         .off = "revocation starts when the new assignment arrives",
-         .on = "revocation starts in the next poll()",
-         .judge = "none: neither behavior is a bug"}));
+    switches.push_back(
+        row(rule::classic_join_needs_migration,
+            {.name = "classic-join-needs-migration",
+             .doc = "Whether a classic member can join a non-empty KIP-848 group with "
+                    "group.consumer.migration.policy=disabled.",
+             .source = "Kafka 4.3",
+             .read_in = "GroupMetadataManager.throwIfClassicMemberCannotJoinConsumerGroup",
+             .since = {4, 3},
+             .off = "the join succeeds",
+             .on = "the join fails with INCONSISTENT_GROUP_PROTOCOL",
+             .judge = "none: neither behavior is a bug"}));
+    switches.push_back(
+        row(rule::revocation_starts_in_poll,
+            {.name = "revocation-starts-in-poll",
+             .doc = "When a KIP-848 member without auto-commit starts to revoke partitions.",
+             .source = "Kafka 4.3",
+             .read_in = "AbstractMembershipManager.maybeReconcile",
+             .since = {4, 3},
+             .off = "revocation starts when the new assignment arrives",
+             .on = "revocation starts in the next poll()",
+             .judge = "none: neither behavior is a bug"}));
 }
 
 }  // namespace

@@ -1,19 +1,23 @@
 // Switches of consumer groups of KIP-848.
+#include "model/base/switches/rules/consumer_groups.h"
+
 #include "model/base/switches/table.h"
 
 namespace odradek::kafka {
 
 void add_consumer_group_switches(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::released_before_assigned>(
-        {.name = "released-before-assigned",
-         .doc = "When a KIP-848 coordinator assigns a partition to its next owner.",
-         .source = "KIP-848",
-         .read_in = "CurrentAssignmentBuilder.computeNextAssignment",
-         .off = "the partition is assigned as soon as the target assignment changes",
-         .on = "the partition is assigned after the previous owner has revoked it",
-         .judge = "group-single-owner: two members consume the same partition"}));
-    switches.push_back(row<&ProtocolSwitches::commit_needs_member_epoch>(
+    switches.push_back(
+        row(rule::released_before_assigned,
+            {.name = "released-before-assigned",
+             .doc = "When a KIP-848 coordinator assigns a partition to its next owner.",
+             .source = "KIP-848",
+             .read_in = "CurrentAssignmentBuilder.computeNextAssignment",
+             .off = "the partition is assigned as soon as the target assignment changes",
+             .on = "the partition is assigned after the previous owner has revoked it",
+             .judge = "group-single-owner: two members consume the same partition"}));
+    switches.push_back(row(
+        rule::commit_needs_member_epoch,
         {.name = "commit-needs-member-epoch",
          .doc = "Whether a KIP-848 coordinator validates the member epoch of an offset commit.",
          .source = "KIP-848",
@@ -22,7 +26,8 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
          .on = "the coordinator accepts commits only from members with a valid member epoch",
          .judge = "committed-offset-monotonic: a former member overwrites newer offsets with stale "
                   "ones"}));
-    switches.push_back(row<&ProtocolSwitches::rebalance_timeout_enforced>(
+    switches.push_back(row(
+        rule::rebalance_timeout_enforced,
         {.name = "rebalance-timeout-enforced",
          .doc = "How a KIP-848 coordinator handles a member that does not revoke its partitions.",
          .source = "KIP-848",
@@ -30,7 +35,8 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
          .off = "the coordinator waits as long as the member sends heartbeats",
          .on = "the coordinator removes the member after its max.poll.interval.ms",
          .judge = "group-rebalance-ends"}));
-    switches.push_back(row<&ProtocolSwitches::committed_before_fetched>(
+    switches.push_back(row(
+        rule::committed_before_fetched,
         {.name = "committed-before-fetched",
          .doc = "When a KIP-848 consumer auto-commits offsets.",
          .source = "KAFKA-18641",
@@ -42,7 +48,8 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
                "previous records",
          .judge = "lost-processing: the application stops, and records below the committed offset "
                   "are never processed"}));
-    switches.push_back(row<&ProtocolSwitches::refused_offsets_asked_again>(
+    switches.push_back(row(
+        rule::refused_offsets_asked_again,
         {.name = "refused-offsets-asked-again",
          .doc = "How a KIP-848 member handles an OffsetFetch request that fails because its member "
                 "epoch has changed.",
@@ -51,7 +58,8 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
          .off = "the member assumes that there are no committed offsets",
          .on = "the member retries with its new epoch",
          .judge = "committed-offset-monotonic: the member falls back to auto.offset.reset"}));
-    switches.push_back(row<&ProtocolSwitches::balanced_assignment_stays>(
+    switches.push_back(row(
+        rule::balanced_assignment_stays,
         {.name = "balanced-assignment-stays",
          .doc =
              "Which partitions the server-side uniform assignor moves when members join or leave.",
@@ -61,17 +69,19 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
          .off = "the assignor also takes partitions from members that do not exceed their share",
          .on = "the assignor moves only the partitions that exceed a member's share",
          .judge = "group-moves-few"}));
-    switches.push_back(row<&ProtocolSwitches::downgrade_heeds_subscription>(
-        {.name = "downgrade-heeds-subscription",
-         .doc = "Whether a group rebalances when a static classic member with a different "
-                "subscription replaces its last KIP-848 member.",
-         .source = "KAFKA-19546",
-         .read_in = "GroupMetadataManager.convertToClassicGroup",
-         .since = {4, 1},
-         .off = "the group downgrades to the classic protocol and keeps its assignment",
-         .on = "the group downgrades to the classic protocol and rebalances",
-         .judge = "group-owns-all: no member consumes the newly subscribed topic"}));
-    switches.push_back(row<&ProtocolSwitches::fenced_member_joins_at_once>(
+    switches.push_back(
+        row(rule::downgrade_heeds_subscription,
+            {.name = "downgrade-heeds-subscription",
+             .doc = "Whether a group rebalances when a static classic member with a different "
+                    "subscription replaces its last KIP-848 member.",
+             .source = "KAFKA-19546",
+             .read_in = "GroupMetadataManager.convertToClassicGroup",
+             .since = {4, 1},
+             .off = "the group downgrades to the classic protocol and keeps its assignment",
+             .on = "the group downgrades to the classic protocol and rebalances",
+             .judge = "group-owns-all: no member consumes the newly subscribed topic"}));
+    switches.push_back(row(
+        rule::fenced_member_joins_at_once,
         {.name = "fenced-member-joins-at-once",
          .doc = "Whether a KIP-848 member that was fenced because of its epoch can rejoin "
                 "immediately.",
@@ -83,7 +93,8 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
          .on = "the coordinator accepts the member immediately",
          .judge = "group.idle.time: the member's partitions are not consumed for a full session "
                   "timeout"}));
-    switches.push_back(row<&ProtocolSwitches::taken_back_at_once>(
+    switches.push_back(row(
+        rule::taken_back_at_once,
         {.name = "taken-back-at-once",
          .doc = "When a KIP-848 member regains a partition that it has just revoked and that is "
                 "back in its target assignment.",
@@ -94,7 +105,8 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
                 "as the previous owner until then",
          .on = "the member regains the partition immediately",
          .judge = "group.idle.time: the partition is not consumed for one heartbeat interval"}));
-    switches.push_back(row<&ProtocolSwitches::epoch_stays_till_all_given>(
+    switches.push_back(row(
+        rule::epoch_stays_till_all_given,
         {.name = "epoch-stays-till-all-is-given",
          .doc =
              "The epoch of a KIP-848 member that has revoked some partitions and must revoke more.",
@@ -105,7 +117,8 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
          .on = "the member stays in its current epoch",
          .judge = "none: commits are rejected until the member learns its new epoch, and are then "
                   "retried"}));
-    switches.push_back(row<&ProtocolSwitches::older_commit_of_owned>(
+    switches.push_back(row(
+        rule::older_commit_of_owned,
         {.name = "older-commit-of-owned",
          .doc = "Whether the coordinator accepts an offset commit that a KIP-848 member sent "
                 "before it learned its new epoch.",
@@ -117,7 +130,8 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
                "request",
          .judge =
              "none: the member retries with the new epoch, unless the application stops first"}));
-    switches.push_back(row<&ProtocolSwitches::failed_heartbeat_backs_off>(
+    switches.push_back(row(
+        rule::failed_heartbeat_backs_off,
         {.name = "failed-heartbeat-backs-off",
          .doc = "When a KIP-848 member retries a failed heartbeat.",
          .source = "KAFKA-19813",
@@ -128,7 +142,8 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
          .on = "the member retries with exponential backoff, from retry.backoff.ms up to "
                "retry.backoff.max.ms",
          .judge = "none: the only cost is extra requests"}));
-    switches.push_back(row<&ProtocolSwitches::assignments_wait>(
+    switches.push_back(row(
+        rule::assignments_wait,
         {.name = "assignments-wait",
          .doc =
              "When the coordinator computes a new target assignment after a KIP-848 group changes.",
@@ -140,7 +155,8 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
                "group.consumer.assignment.interval.ms after the previous assignment",
          .judge = "none: with the switch on, members that join in quick succession wait one more "
                   "heartbeat and fewer partitions move"}));
-    switches.push_back(row<&ProtocolSwitches::unsubscribed_taken_at_once>(
+    switches.push_back(row(
+        rule::unsubscribed_taken_at_once,
         {.name = "unsubscribed-taken-at-once",
          .doc = "When a KIP-848 member must revoke the partitions of a topic that it has "
                 "unsubscribed from.",
@@ -151,16 +167,18 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
          .on = "the member revokes the partitions as soon as it reports its new subscription",
          .judge = "none: the new target assignment is computed immediately unless assignments-wait "
                   "is on"}));
-    switches.push_back(row<&ProtocolSwitches::full_group_takes_replacement>(
-        {.name = "full-group-takes-replacement",
-         .doc = "Whether a static member can rejoin a full KIP-848 group with a new member id.",
-         .source = "Kafka 4.4",
-         .read_in = "GroupMetadataManager.throwIfConsumerGroupIsFull",
-         .since = {4, 4},
-         .off = "the member counts as an additional member and receives GROUP_MAX_SIZE_REACHED",
-         .on = "the member replaces its previous instance",
-         .judge = "group-owns-all: the member's partitions are not consumed"}));
-    switches.push_back(row<&ProtocolSwitches::new_assignor_counts>(
+    switches.push_back(
+        row(rule::full_group_takes_replacement,
+            {.name = "full-group-takes-replacement",
+             .doc = "Whether a static member can rejoin a full KIP-848 group with a new member id.",
+             .source = "Kafka 4.4",
+             .read_in = "GroupMetadataManager.throwIfConsumerGroupIsFull",
+             .since = {4, 4},
+             .off = "the member counts as an additional member and receives GROUP_MAX_SIZE_REACHED",
+             .on = "the member replaces its previous instance",
+             .judge = "group-owns-all: the member's partitions are not consumed"}));
+    switches.push_back(row(
+        rule::new_assignor_counts,
         {.name = "new-assignor-counts",
          .doc = "When a KIP-848 group switches to a new server-side assignor that its members have "
                 "selected.",

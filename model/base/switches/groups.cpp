@@ -1,11 +1,14 @@
 // Switches of consumer groups: membership, assignment, offsets.
+#include "model/base/switches/rules/groups.h"
+
 #include "model/base/switches/table.h"
 
 namespace odradek::kafka {
 
 void add_group_switches(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::static_rejoin_rebalances>(
+    switches.push_back(row(
+        rule::static_rejoin_rebalances,
         {.name = "static-rejoin-rebalances",
          .doc = "How the coordinator handles a static member that rejoins while the group leader "
                 "is computing the assignment.",
@@ -15,7 +18,8 @@ void add_group_switches(std::vector<Switch>& switches)
          .on = "the group rebalances, so the group leader learns the new member id",
          .judge =
              "group-owns-all: the partitions assigned to the old member id are not consumed"}));
-    switches.push_back(row<&ProtocolSwitches::member_id_required>(
+    switches.push_back(row(
+        rule::member_id_required,
         {.name = "member-id-required",
          .doc = "Whether a consumer must obtain a member id before it joins a group.",
          .source = "KIP-394",
@@ -26,7 +30,8 @@ void add_group_switches(std::vector<Switch>& switches)
                "with that id",
          .judge = "group-rebalance-ends: each lost JoinGroup response leaves an orphaned member "
                   "that the group waits for"}));
-    switches.push_back(row<&ProtocolSwitches::static_member_replaced>(
+    switches.push_back(row(
+        rule::static_member_replaced,
         {.name = "static-member-replaced",
          .doc = "How the coordinator handles a static member that rejoins during a rebalance.",
          .source = "KAFKA-8500",
@@ -35,17 +40,19 @@ void add_group_switches(std::vector<Switch>& switches)
          .on = "the member replaces its previous instance, which is fenced",
          .judge =
              "group-owns-all: the partitions assigned to the previous instance are not consumed"}));
-    switches.push_back(row<&ProtocolSwitches::static_member_id_written>(
-        {.name = "static-member-id-written",
-         .doc = "Whether the new member id of a rejoining static member is written to "
-                "__consumer_offsets.",
-         .source = "KAFKA-10284",
-         .read_in = "GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin",
-         .off = "the coordinator keeps the new member id only in memory",
-         .on = "the coordinator writes the new member id before it responds",
-         .judge = "group-owns-all: the next coordinator loads the old member id and fences the "
-                  "member"}));
-    switches.push_back(row<&ProtocolSwitches::former_claims_count>(
+    switches.push_back(
+        row(rule::static_member_id_written,
+            {.name = "static-member-id-written",
+             .doc = "Whether the new member id of a rejoining static member is written to "
+                    "__consumer_offsets.",
+             .source = "KAFKA-10284",
+             .read_in = "GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin",
+             .off = "the coordinator keeps the new member id only in memory",
+             .on = "the coordinator writes the new member id before it responds",
+             .judge = "group-owns-all: the next coordinator loads the old member id and fences the "
+                      "member"}));
+    switches.push_back(row(
+        rule::former_claims_count,
         {.name = "former-claims-count",
          .doc =
              "Which partitions a member of a cooperative group keeps after it misses a generation.",
@@ -55,7 +62,8 @@ void add_group_switches(std::vector<Switch>& switches)
                 "still consuming them",
          .on = "the member keeps the partitions that no member claims in a later generation",
          .judge = "group-single-owner"}));
-    switches.push_back(row<&ProtocolSwitches::revoked_not_fetched>(
+    switches.push_back(row(
+        rule::revoked_not_fetched,
         {.name = "revoked-not-fetched",
          .doc = "Whether a member keeps fetching while it commits offsets before a rebalance.",
          .source = "KAFKA-14196",
@@ -64,15 +72,17 @@ void add_group_switches(std::vector<Switch>& switches)
          .on = "the member stops fetching from partitions that are pending revocation",
          .judge = "group.records.repeated: the next owner reprocesses records although no member "
                   "failed"}));
-    switches.push_back(row<&ProtocolSwitches::whole_log_loaded>(
-        {.name = "whole-log-loaded",
-         .doc = "How much of its __consumer_offsets partition a new coordinator loads.",
-         .source = "KAFKA-5600",
-         .read_in = "CoordinatorLoaderImpl.doLoad",
-         .off = "the coordinator loads only the first segment",
-         .on = "the coordinator loads the entire log",
-         .judge = "committed-offset-monotonic: committed offsets revert to old values"}));
-    switches.push_back(row<&ProtocolSwitches::rebalancing_groups_keep_offsets>(
+    switches.push_back(
+        row(rule::whole_log_loaded,
+            {.name = "whole-log-loaded",
+             .doc = "How much of its __consumer_offsets partition a new coordinator loads.",
+             .source = "KAFKA-5600",
+             .read_in = "CoordinatorLoaderImpl.doLoad",
+             .off = "the coordinator loads only the first segment",
+             .on = "the coordinator loads the entire log",
+             .judge = "committed-offset-monotonic: committed offsets revert to old values"}));
+    switches.push_back(row(
+        rule::rebalancing_groups_keep_offsets,
         {.name = "rebalancing-groups-keep-offsets",
          .doc = "Whether committed offsets can expire while their group is rebalancing.",
          .source = "KAFKA-13636",
@@ -81,24 +91,27 @@ void add_group_switches(std::vector<Switch>& switches)
                 "are unknown during a rebalance",
          .on = "offsets do not expire during a rebalance",
          .judge = "committed-offset-monotonic, offset-retention-kept"}));
-    switches.push_back(row<&ProtocolSwitches::loaded_offsets_keep_retention>(
-        {.name = "loaded-offsets-keep-retention",
-         .doc = "When a committed offset that the coordinator loaded from the log expires.",
-         .source = "KAFKA-8069",
-         .read_in = "OffsetMetadataManager.cleanupExpiredOffsets",
-         .off = "the offset expires at the next retention check, as if it had an expiration "
-                "timestamp in the past",
-         .on = "the offset has the normal retention period",
-         .judge = "offset-retention-kept"}));
-    switches.push_back(row<&ProtocolSwitches::failed_lookup_forgotten>(
-        {.name = "failed-lookup-forgotten",
-         .doc = "How a consumer handles a failed coordinator lookup.",
-         .source = "KAFKA-10793",
-         .read_in = "AbstractCoordinator.lookupCoordinator",
-         .off = "the consumer waits forever for the failed lookup",
-         .on = "the consumer retries the lookup",
-         .judge = "groups-stable is not reached: the consumer never joins its group"}));
-    switches.push_back(row<&ProtocolSwitches::position_validated>(
+    switches.push_back(
+        row(rule::loaded_offsets_keep_retention,
+            {.name = "loaded-offsets-keep-retention",
+             .doc = "When a committed offset that the coordinator loaded from the log expires.",
+             .source = "KAFKA-8069",
+             .read_in = "OffsetMetadataManager.cleanupExpiredOffsets",
+             .off = "the offset expires at the next retention check, as if it had an expiration "
+                    "timestamp in the past",
+             .on = "the offset has the normal retention period",
+             .judge = "offset-retention-kept"}));
+    switches.push_back(
+        row(rule::failed_lookup_forgotten,
+            {.name = "failed-lookup-forgotten",
+             .doc = "How a consumer handles a failed coordinator lookup.",
+             .source = "KAFKA-10793",
+             .read_in = "AbstractCoordinator.lookupCoordinator",
+             .off = "the consumer waits forever for the failed lookup",
+             .on = "the consumer retries the lookup",
+             .judge = "groups-stable is not reached: the consumer never joins its group"}));
+    switches.push_back(row(
+        rule::position_validated,
         {.name = "position-validated",
          .doc = "Whether a consumer checks for log truncation after a leader change.",
          .source = "KIP-320",
@@ -108,7 +121,8 @@ void add_group_switches(std::vector<Switch>& switches)
                "rewinds to that offset if the log was truncated",
          .judge =
              "poll-skip: the consumer never reads the records that replaced the truncated ones"}));
-    switches.push_back(row<&ProtocolSwitches::buffered_stay_in_session>(
+    switches.push_back(row(
+        rule::buffered_stay_in_session,
         {.name = "buffered-stay-in-session",
          .doc = "Whether a consumer fetches from a broker while records from other partitions on "
                 "that broker are still buffered.",
@@ -119,7 +133,8 @@ void add_group_switches(std::vector<Switch>& switches)
                 "session and added again later",
          .on = "the consumer waits until the buffer is drained, then fetches all partitions",
          .judge = "none: the only cost is extra requests"}));
-    switches.push_back(row<&ProtocolSwitches::dead_replicas_keep_racks>(
+    switches.push_back(row(
+        rule::dead_replicas_keep_racks,
         {.name = "dead-replicas-keep-racks",
          .doc = "Whether a rack-aware classic group rebalances when a broker goes offline or comes "
                 "back online.",
@@ -130,7 +145,8 @@ void add_group_switches(std::vector<Switch>& switches)
                 "partitions changes",
          .on = "the group does not rebalance, because an offline replica keeps its last known rack",
          .judge = "none: the only cost is extra rebalances, counted by group.rebalances"}));
-    switches.push_back(row<&ProtocolSwitches::offsets_of_active_groups_kept>(
+    switches.push_back(row(
+        rule::offsets_of_active_groups_kept,
         {.name = "offsets-of-active-groups-kept",
          .doc = "When the retention period of a committed offset starts.",
          .source = "KIP-211",
@@ -139,7 +155,8 @@ void add_group_switches(std::vector<Switch>& switches)
          .on = "retention starts when the group becomes empty or unsubscribes from the topic",
          .judge = "committed-offset-monotonic: the next owner of a long-idle partition finds no "
                   "committed offset and falls back to auto.offset.reset"}));
-    switches.push_back(row<&ProtocolSwitches::transactional_commit_fenced>(
+    switches.push_back(row(
+        rule::transactional_commit_fenced,
         {.name = "transactional-commit-is-fenced",
          .doc = "Whether the coordinator accepts a transactional offset commit from a member that "
                 "was removed from the group.",
@@ -150,7 +167,8 @@ void add_group_switches(std::vector<Switch>& switches)
          .on = "the coordinator accepts commits only from members of the current generation",
          .judge = "double-processing: a paused member resumes and commits records that another "
                   "member has already processed"}));
-    switches.push_back(row<&ProtocolSwitches::exact_offset_errors>(
+    switches.push_back(row(
+        rule::exact_offset_errors,
         {.name = "exact-offset-errors",
          .doc = "The error that a producer receives when the group coordinator rejects its "
                 "transactional offset commit.",
@@ -160,7 +178,8 @@ void add_group_switches(std::vector<Switch>& switches)
          .off = "the coordinator returns ILLEGAL_GENERATION regardless of the reason",
          .on = "the coordinator returns STALE_MEMBER_EPOCH or GROUP_ID_NOT_FOUND where they apply",
          .judge = "none: the producer aborts the transaction and continues in both cases"}));
-    switches.push_back(row<&ProtocolSwitches::fetch_waits_for_transactions>(
+    switches.push_back(row(
+        rule::fetch_waits_for_transactions,
         {.name = "fetch-waits-for-transactions",
          .doc = "Whether OffsetFetch returns an offset while a transactional offset commit for the "
                 "partition is pending.",
@@ -170,7 +189,8 @@ void add_group_switches(std::vector<Switch>& switches)
          .on = "the new owner of the partition must retry until the transaction completes",
          .judge = "double-processing: the new owner reprocesses records that the transaction has "
                   "committed"}));
-    switches.push_back(row<&ProtocolSwitches::later_commit_wins>(
+    switches.push_back(row(
+        rule::later_commit_wins,
         {.name = "later-commit-wins",
          .doc = "Which offset applies when a transactional and a non-transactional commit overlap.",
          .source = "KAFKA-5247",
@@ -179,7 +199,8 @@ void add_group_switches(std::vector<Switch>& switches)
          .on = "the commit that comes later in the log applies",
          .judge = "committed-offset-monotonic: the committed offset decreases, then increases "
                   "again after a coordinator failover"}));
-    switches.push_back(row<&ProtocolSwitches::commit_checked_when_written>(
+    switches.push_back(row(
+        rule::commit_checked_when_written,
         {.name = "commit-checked-when-written",
          .doc = "When the group coordinator validates the membership in a transactional offset "
                 "commit.",
@@ -191,7 +212,8 @@ void add_group_switches(std::vector<Switch>& switches)
                "written",
          .judge = "double-processing: the group rebalances during verification, and two members "
                   "process the same records"}));
-    switches.push_back(row<&ProtocolSwitches::marker_waits_for_offsets>(
+    switches.push_back(row(
+        rule::marker_waits_for_offsets,
         {.name = "marker-waits-for-offsets",
          .doc =
              "When a broker acknowledges a transaction marker for a __consumer_offsets partition.",

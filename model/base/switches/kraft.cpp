@@ -1,11 +1,14 @@
 // Switches of the metadata quorum: elections, what is durable when, what is committed.
+#include "model/base/switches/rules/kraft.h"
+
 #include "model/base/switches/table.h"
 
 namespace odradek::kafka {
 
 void add_kraft_switches(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::pre_vote>(
+    switches.push_back(row(
+        rule::pre_vote,
         {.name = "pre-vote",
          .doc = "Whether a voter requests pre-votes before it starts an election.",
          .source = "KIP-996, Kafka 4.0",
@@ -16,7 +19,8 @@ void add_kraft_switches(std::vector<Switch>& switches)
                "only if a majority grants them",
          .judge = "healthy-leader-not-deposed: a voter that cannot reach the leader, or that "
                   "rejoins the quorum, deposes a leader that a majority follows"}));
-    switches.push_back(row<&ProtocolSwitches::pre_vote_refused_by_followers>(
+    switches.push_back(row(
+        rule::pre_vote_refused_by_followers,
         {.name = "pre-vote-refused-by-followers",
          .doc = "Whether a follower that is in contact with the leader grants a pre-vote.",
          .source = "KAFKA-17642, Kafka 4.0",
@@ -27,7 +31,8 @@ void add_kraft_switches(std::vector<Switch>& switches)
          .on = "a follower rejects pre-votes once it has fetched from the leader of its epoch",
          .judge = "healthy-leader-not-deposed: a voter that can reach the followers but not the "
                   "leader wins their pre-votes, and leadership keeps changing"}));
-    switches.push_back(row<&ProtocolSwitches::check_quorum>(
+    switches.push_back(row(
+        rule::check_quorum,
         {.name = "check-quorum",
          .doc = "Whether the quorum leader resigns when it loses contact with a majority of the "
                 "voters.",
@@ -38,15 +43,17 @@ void add_kraft_switches(std::vector<Switch>& switches)
              "the leader resigns if a majority has not fetched within 1.5 times the fetch timeout",
          .judge = "deposed-leader-steps-down: an isolated leader stays active alongside the new "
                   "one, and the brokers connected to it receive no metadata updates"}));
-    switches.push_back(row<&ProtocolSwitches::check_quorum_not_alone>(
-        {.name = "check-quorum-not-alone",
-         .doc = "Whether the check-quorum timeout applies to a quorum with a single voter.",
-         .source = "KAFKA-16144, Kafka 3.7",
-         .read_in = "LeaderState.timeUntilCheckQuorumExpires",
-         .off = "the single voter resigns repeatedly, because no other voter fetches from it",
-         .on = "the timeout does not apply to a single voter",
-         .judge = "lone-voter-keeps-leading"}));
-    switches.push_back(row<&ProtocolSwitches::check_quorum_without_leader>(
+    switches.push_back(
+        row(rule::check_quorum_not_alone,
+            {.name = "check-quorum-not-alone",
+             .doc = "Whether the check-quorum timeout applies to a quorum with a single voter.",
+             .source = "KAFKA-16144, Kafka 3.7",
+             .read_in = "LeaderState.timeUntilCheckQuorumExpires",
+             .off = "the single voter resigns repeatedly, because no other voter fetches from it",
+             .on = "the timeout does not apply to a single voter",
+             .judge = "lone-voter-keeps-leading"}));
+    switches.push_back(row(
+        rule::check_quorum_without_leader,
         {.name = "check-quorum-without-leader",
          .doc = "How many voters must fetch from a quorum leader that has been removed from the "
                 "voter set.",
@@ -55,7 +62,8 @@ void add_kraft_switches(std::vector<Switch>& switches)
          .off = "the leader still counts itself, so it needs one voter fewer than a majority",
          .on = "the leader needs fetches from a majority of the voters",
          .judge = "deposed-leader-steps-down"}));
-    switches.push_back(row<&ProtocolSwitches::resigned_after_restart>(
+    switches.push_back(row(
+        rule::resigned_after_restart,
         {.name = "resigned-after-restart",
          .doc = "The state in which a former quorum leader restarts.",
          .source = "KAFKA-10527, KAFKA-10661, Kafka 2.7",
@@ -65,7 +73,8 @@ void add_kraft_switches(std::vector<Switch>& switches)
              "the voter restarts in the Resigned state, and neither leads nor votes in that epoch",
          .judge = "controller-unique-per-epoch, metadata-log-agree: the same epoch starts twice, "
                   "and two different batches get the same offset and epoch"}));
-    switches.push_back(row<&ProtocolSwitches::voter_may_fall_back>(
+    switches.push_back(row(
+        rule::voter_may_fall_back,
         {.name = "voter-may-fall-back",
          .doc =
              "How the quorum leader handles a voter whose fetch offset decreases within an epoch.",
@@ -75,7 +84,8 @@ void add_kraft_switches(std::vector<Switch>& switches)
          .on = "the leader resends the records that the voter has lost",
          .judge = "quorum-led-after-settle: a voter that lost the tail of its log cannot rejoin "
                   "the quorum"}));
-    switches.push_back(row<&ProtocolSwitches::flush_before_fetch>(
+    switches.push_back(row(
+        rule::flush_before_fetch,
         {.name = "flush-before-fetch",
          .doc = "Whether a voter flushes appended records before its next fetch acknowledges them.",
          .source = "KAFKA-10533, Kafka 2.7",
@@ -84,7 +94,8 @@ void add_kraft_switches(std::vector<Switch>& switches)
          .on = "the voter flushes the records before it sends its next fetch",
          .judge = "metadata-committed-kept: a power loss destroys records that a majority had "
                   "acknowledged"}));
-    switches.push_back(row<&ProtocolSwitches::commit_in_own_epoch>(
+    switches.push_back(row(
+        rule::commit_in_own_epoch,
         {.name = "commit-in-own-epoch",
          .doc = "When a new quorum leader can commit records from earlier epochs.",
          .source = "KAFKA-12619, Kafka 2.8",
@@ -94,7 +105,8 @@ void add_kraft_switches(std::vector<Switch>& switches)
                "leader's own epoch",
          .judge = "metadata-committed-kept: a leader commits records from an earlier epoch, and a "
                   "later leader that lacks them overwrites them"}));
-    switches.push_back(row<&ProtocolSwitches::leader_counts_if_voter>(
+    switches.push_back(row(
+        rule::leader_counts_if_voter,
         {.name = "leader-counts-if-voter",
          .doc = "Whether a quorum leader that was removed from the voter set counts its own log "
                 "toward a majority.",
@@ -104,7 +116,8 @@ void add_kraft_switches(std::vector<Switch>& switches)
          .on = "the leader's own log counts only while the leader is a voter",
          .judge = "majority-reached-hw: the leader commits records that a majority has not "
                   "replicated"}));
-    switches.push_back(row<&ProtocolSwitches::unknown_voters_accepted>(
+    switches.push_back(row(
+        rule::unknown_voters_accepted,
         {.name = "unknown-voters-accepted",
          .doc = "How a node responds to a candidate that is not in the node's voter set.",
          .source = "KIP-853, Kafka 3.9",
@@ -115,25 +128,27 @@ void add_kraft_switches(std::vector<Switch>& switches)
                "of date",
          .judge = "quorum-led-after-settle: voters that have not yet replicated a voter set change "
                   "cannot elect a leader"}));
-    switches.push_back(row<&ProtocolSwitches::voter_directory>(
-        {.name = "voter-directory",
-         .doc = "How the metadata quorum identifies a voter.",
-         .source = "KIP-853, Kafka 3.9",
-         .read_in = "UnattachedState.canGrantVote",
-         .off = "a voter is identified by its node id, so it still votes and counts toward a "
-                "majority after losing its disk",
-         .on = "a voter is identified by its node id and directory id (kraft.version 1 only)",
-         .judge = "controller-unique-per-epoch, metadata-committed-kept: a voter with an empty "
-                  "disk helps to form a second majority"}));
-    switches.push_back(row<&ProtocolSwitches::durable_vote>(
-        {.name = "durable-vote",
-         .doc = "Whether a voter persists its vote.",
-         .source = "KIP-595, Kafka 2.7",
-         .read_in = "QuorumState.durableTransitionTo",
-         .off = "the vote is lost when the voter restarts",
-         .on = "the voter persists its vote before it responds to the candidate",
-         .judge = "vote-once-per-epoch, controller-unique-per-epoch"}));
-    switches.push_back(row<&ProtocolSwitches::snapshot_fsync>(
+    switches.push_back(
+        row(rule::voter_directory,
+            {.name = "voter-directory",
+             .doc = "How the metadata quorum identifies a voter.",
+             .source = "KIP-853, Kafka 3.9",
+             .read_in = "UnattachedState.canGrantVote",
+             .off = "a voter is identified by its node id, so it still votes and counts toward a "
+                    "majority after losing its disk",
+             .on = "a voter is identified by its node id and directory id (kraft.version 1 only)",
+             .judge = "controller-unique-per-epoch, metadata-committed-kept: a voter with an empty "
+                      "disk helps to form a second majority"}));
+    switches.push_back(row(rule::durable_vote,
+                           {.name = "durable-vote",
+                            .doc = "Whether a voter persists its vote.",
+                            .source = "KIP-595, Kafka 2.7",
+                            .read_in = "QuorumState.durableTransitionTo",
+                            .off = "the vote is lost when the voter restarts",
+                            .on = "the voter persists its vote before it responds to the candidate",
+                            .judge = "vote-once-per-epoch, controller-unique-per-epoch"}));
+    switches.push_back(row(
+        rule::snapshot_fsync,
         {.name = "snapshot-fsync",
          .doc = "Whether a metadata snapshot is flushed before it is renamed to its final name.",
          .source = "KAFKA-15312, Kafka 3.6",
@@ -142,7 +157,8 @@ void add_kraft_switches(std::vector<Switch>& switches)
          .on = "the snapshot is flushed before it is renamed",
          .judge = "snapshot-at-log-start: after a power loss, the snapshot that should precede the "
                   "log start offset is missing"}));
-    switches.push_back(row<&ProtocolSwitches::flush_before_commit>(
+    switches.push_back(row(
+        rule::flush_before_commit,
         {.name = "flush-before-commit",
          .doc = "When the quorum leader counts its own appends toward the high watermark.",
          .source = "KIP-595",

@@ -1,5 +1,7 @@
 // Switches for the migration from ZooKeeper to KRaft (KIP-866): the controller takeover, the
 // metadata copy, dual writes, and the requests to brokers in ZooKeeper mode.
+#include "model/base/switches/rules/migration.h"
+
 #include "model/base/switches/table.h"
 
 namespace odradek::kafka {
@@ -8,7 +10,8 @@ namespace {
 
 void add_copy_switches(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::next_producer_ids_copied>(
+    switches.push_back(row(
+        rule::next_producer_ids_copied,
         {.name = "next-producer-ids-copied",
          .doc = "The next producer id that a migration copies from ZooKeeper to the metadata log.",
          .source = "KAFKA-15552",
@@ -18,7 +21,8 @@ void add_copy_switches(std::vector<Switch>& switches)
          .on = "allocation resumes after the last allocated block",
          .judge = "lost-write: two producers get the same id, and batches from the second are "
                   "discarded as retries from the first"}));
-    switches.push_back(row<&ProtocolSwitches::deleted_topics_not_copied>(
+    switches.push_back(row(
+        rule::deleted_topics_not_copied,
         {.name = "deleted-topics-not-copied",
          .doc = "Whether a migration copies topics that are pending deletion to the metadata log.",
          .source = "KAFKA-15605",
@@ -26,21 +30,23 @@ void add_copy_switches(std::vector<Switch>& switches)
          .off = "the topics are copied and never deleted",
          .on = "the topics are skipped and their deletion is completed",
          .judge = "deleted-topic-gone: the deletion never completes"}));
-    switches.push_back(row<&ProtocolSwitches::changes_refused_in_takeover>(
-        {.name = "changes-refused-in-takeover",
-         .doc = "Whether a broker writes configuration changes to ZooKeeper after a KRaft "
-                "controller has taken over but before it has contacted the broker.",
-         .source = "KAFKA-16539",
-         .read_in = "KafkaZkClient.setOrCreateEntityConfigs",
-         .off = "the broker writes the change after the metadata was copied, so the change is "
-                "missing from the metadata log and is later reverted in ZooKeeper",
-         .on = "the broker rejects the change, and the client retries",
-         .judge = "produce.records.failed: a limit that was raised reverts to its old value"}));
+    switches.push_back(
+        row(rule::changes_refused_in_takeover,
+            {.name = "changes-refused-in-takeover",
+             .doc = "Whether a broker writes configuration changes to ZooKeeper after a KRaft "
+                    "controller has taken over but before it has contacted the broker.",
+             .source = "KAFKA-16539",
+             .read_in = "KafkaZkClient.setOrCreateEntityConfigs",
+             .off = "the broker writes the change after the metadata was copied, so the change is "
+                    "missing from the metadata log and is later reverted in ZooKeeper",
+             .on = "the broker rejects the change, and the client retries",
+             .judge = "produce.records.failed: a limit that was raised reverts to its old value"}));
 }
 
 void add_driver_switches(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::new_driver_compares_zookeeper>(
+    switches.push_back(row(
+        rule::new_driver_compares_zookeeper,
         {.name = "new-driver-compares-zookeeper",
          .doc = "How a new KRaft controller handles changes that its predecessor had not yet "
                 "written to ZooKeeper.",
@@ -51,7 +57,8 @@ void add_driver_switches(std::vector<Switch>& switches)
                "changes",
          .judge = "unseen: after a rollback to ZooKeeper, a topic and its acknowledged records are "
                   "missing"}));
-    switches.push_back(row<&ProtocolSwitches::new_driver_writes_first>(
+    switches.push_back(row(
+        rule::new_driver_writes_first,
         {.name = "new-driver-writes-first",
          .doc = "How a new KRaft controller obtains the version of the /migration znode, on which "
                 "all its writes are conditional.",
@@ -62,7 +69,8 @@ void add_driver_switches(std::vector<Switch>& switches)
          .on = "the controller fences its predecessor, then writes /migration unconditionally",
          .judge =
              "metadata-cache-agrees: brokers in ZooKeeper mode do not learn of leader elections"}));
-    switches.push_back(row<&ProtocolSwitches::driver_survives_errors>(
+    switches.push_back(row(
+        rule::driver_survives_errors,
         {.name = "driver-survives-errors",
          .doc =
              "How the migration driver handles an expired ZooKeeper session or a rejected write.",
@@ -71,7 +79,8 @@ void add_driver_switches(std::vector<Switch>& switches)
          .off = "the driver abandons the operation and stops polling",
          .on = "the driver retries",
          .judge = "controller-present is not reached: an inactive controller owns /controller"}));
-    switches.push_back(row<&ProtocolSwitches::early_leadership_counts>(
+    switches.push_back(row(
+        rule::early_leadership_counts,
         {.name = "early-leadership-counts",
          .doc = "How the migration driver handles a controller election that occurs before it has "
                 "read /migration.",
@@ -85,7 +94,8 @@ void add_driver_switches(std::vector<Switch>& switches)
 
 void add_propagation_switches(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::quorum_tells_brokers_first>(
+    switches.push_back(row(
+        rule::quorum_tells_brokers_first,
         {.name = "quorum-tells-brokers-first",
          .doc = "Which request a KRaft controller sends first to a broker in ZooKeeper mode.",
          .source = "KAFKA-14656",
@@ -94,7 +104,8 @@ void add_propagation_switches(std::vector<Switch>& switches)
                 "does not fetch",
          .on = "UpdateMetadata with the live brokers comes first",
          .judge = "isr-full is not reached: the broker never joins an ISR"}));
-    switches.push_back(row<&ProtocolSwitches::added_partitions_told>(
+    switches.push_back(row(
+        rule::added_partitions_told,
         {.name = "added-partitions-told",
          .doc = "Whether a KRaft controller notifies brokers in ZooKeeper mode of partitions added "
                 "to a topic.",
@@ -104,7 +115,8 @@ void add_propagation_switches(std::vector<Switch>& switches)
          .on = "the new partitions are sent to the brokers like any other change",
          .judge = "metadata-cache-agrees: the leader of a new partition does not know that the "
                   "partition exists"}));
-    switches.push_back(row<&ProtocolSwitches::replaced_replicas_deleted>(
+    switches.push_back(row(
+        rule::replaced_replicas_deleted,
         {.name = "replaced-replicas-deleted",
          .doc = "Whether a broker in ZooKeeper mode deletes a replica that was reassigned to "
                 "another broker.",
@@ -114,7 +126,8 @@ void add_propagation_switches(std::vector<Switch>& switches)
          .on = "the broker deletes the replica",
          .judge = "isr-full is not reached: the leftover log conflicts with a later topic of the "
                   "same name"}));
-    switches.push_back(row<&ProtocolSwitches::shrink_raises_epoch_in_migration>(
+    switches.push_back(row(
+        rule::shrink_raises_epoch_in_migration,
         {.name = "shrink-raises-epoch-in-migration",
          .doc = "Whether an ISR shrink bumps the leader epoch while brokers are in ZooKeeper mode. "
                 "Outside a migration, it does not since metadata.version 3.6.",
@@ -124,7 +137,8 @@ void add_propagation_switches(std::vector<Switch>& switches)
          .on = "the leader epoch is bumped",
          .judge = "isr-full is not reached: the leader's ISR still contains a follower that the "
                   "controller has removed"}));
-    switches.push_back(row<&ProtocolSwitches::quorum_obeyed_in_same_epoch>(
+    switches.push_back(row(
+        rule::quorum_obeyed_in_same_epoch,
         {.name = "quorum-obeyed-in-same-epoch",
          .doc = "Whether a broker in ZooKeeper mode applies a LeaderAndIsr request from a KRaft "
                 "controller if the leader epoch is unchanged. KRaft does not bump the epoch for "
@@ -135,7 +149,8 @@ void add_propagation_switches(std::vector<Switch>& switches)
          .on = "the broker also applies the request if the leader epoch is equal",
          .judge = "reassignments-complete is not reached: the leader does not learn of the new "
                   "replica"}));
-    switches.push_back(row<&ProtocolSwitches::full_requests_remove>(
+    switches.push_back(row(
+        rule::full_requests_remove,
         {.name = "full-requests-remove",
          .doc = "How a broker in ZooKeeper mode handles topics that are missing from a KRaft "
                 "controller's full metadata update.",

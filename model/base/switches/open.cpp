@@ -1,13 +1,15 @@
 // Mends of holes that are open in Kafka's newest sources: off in every version. A run with them
 // shows that nothing else is wrong; each has an exhibit.
+#include "model/base/switches/rules/open.h"
+
 #include "model/base/switches/table.h"
 
 namespace odradek::kafka {
 
 void add_open_switches(std::vector<Switch>& switches)
 {
-    using S = ProtocolSwitches;
-    switches.push_back(row<&S::proposal_outlives_equal_epoch>(
+    switches.push_back(row(
+        rule::proposal_outlives_equal_epoch,
         {.name = "proposal-outlives-equal-epoch",
          .doc = "Whether a pending ISR change survives a metadata update with an unchanged "
                 "partition epoch.",
@@ -19,7 +21,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the leader keeps its pending ISR change",
          .judge = "isr-within-maximal, isr-has-committed, lost-write: the high watermark advances "
                   "without a replica that the controller has added to the ISR"}));
-    switches.push_back(row<&S::reelected_leader_forgets_followers>(
+    switches.push_back(row(
+        rule::reelected_leader_forgets_followers,
         {.name = "reelected-leader-forgets-followers",
          .doc = "Whether a re-elected leader resets its follower state if it missed the epoch of "
                 "an intermediate leader.",
@@ -31,7 +34,8 @@ void add_open_switches(std::vector<Switch>& switches)
                "truncated in the missed epoch",
          .judge = "isr-has-committed, lost-write: the leader commits records that a follower "
                   "truncated under the intermediate leader"}));
-    switches.push_back(row<&S::recovery_stops_at_a_gap>(
+    switches.push_back(row(
+        rule::recovery_stops_at_a_gap,
         {.name = "recovery-stops-at-a-gap",
          .doc =
              "Whether log recovery verifies that each segment starts where the previous one ends.",
@@ -43,7 +47,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "recovery deletes the segments after a gap, unless the topic is compacted",
          .judge =
              "lost-write, isr-has-committed: a replica with a gap in its log counts as in sync"}));
-    switches.push_back(row<&S::stale_epoch_registers_again>(
+    switches.push_back(row(
+        rule::stale_epoch_registers_again,
         {.name = "stale-epoch-registers-again",
          .doc = "Whether a broker registers again after STALE_BROKER_EPOCH. This error occurs when "
                 "a delayed registration from its previous incarnation replaces the current one "
@@ -55,7 +60,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the broker registers again",
          .judge = "replicas-identical-after-settle, isr-full: a running broker never rejoins the "
                   "cluster"}));
-    switches.push_back(row<&S::log_start_written_at_once>(
+    switches.push_back(row(
+        rule::log_start_written_at_once,
         {.name = "log-start-written-at-once",
          .doc = "When the new log start offset is checkpointed after DeleteRecords.",
          .source = "proposed fix to UnifiedLog.maybeIncrementLogStartOffset, not in Kafka",
@@ -66,7 +72,8 @@ void add_open_switches(std::vector<Switch>& switches)
                "durable",
          .judge =
              "deleted-stays-deleted: deleted records reappear after all in-sync replicas crash"}));
-    switches.push_back(row<&S::coordinator_loads_committed>(
+    switches.push_back(row(
+        rule::coordinator_loads_committed,
         {.name = "coordinator-loads-what-is-committed",
          .doc = "Whether a new transaction coordinator waits for its log to be committed before it "
                 "acts on the contents.",
@@ -79,18 +86,20 @@ void add_open_switches(std::vector<Switch>& switches)
                "leader epoch",
          .judge = "txn-atomic: markers are written for a decision that is lost in a failover, and "
                   "the next coordinator makes the opposite decision"}));
-    switches.push_back(row<&S::late_commit_fenced>(
-        {.name = "late-commit-is-fenced",
-         .doc = "The error for a commit that arrives after its transaction timed out and was "
-                "aborted (transaction.version 2).",
-         .source = "KAFKA-20785, unresolved",
-         .read_in = "TransactionCoordinator.endTransaction",
-         .since = no_release,
-         .off = "the coordinator returns INVALID_TXN_STATE",
-         .on = "the coordinator returns PRODUCER_FENCED",
-         .judge = "fenced-is-told: a fenced producer receives an error that indicates an "
-                  "application bug"}));
-    switches.push_back(row<&S::unclean_leader_cuts_to_stable>(
+    switches.push_back(
+        row(rule::late_commit_fenced,
+            {.name = "late-commit-is-fenced",
+             .doc = "The error for a commit that arrives after its transaction timed out and was "
+                    "aborted (transaction.version 2).",
+             .source = "KAFKA-20785, unresolved",
+             .read_in = "TransactionCoordinator.endTransaction",
+             .since = no_release,
+             .off = "the coordinator returns INVALID_TXN_STATE",
+             .on = "the coordinator returns PRODUCER_FENCED",
+             .judge = "fenced-is-told: a fenced producer receives an error that indicates an "
+                      "application bug"}));
+    switches.push_back(row(
+        rule::unclean_leader_cuts_to_stable,
         {.name = "unclean-leader-cuts-to-stable",
          .doc = "How a leader handles the open transactions in its log after an unclean election.",
          .source = "KAFKA-7408, proposed fix",
@@ -101,7 +110,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the leader truncates its log to the last stable offset and rewrites the truncated "
                "markers",
          .judge = "hanging-transaction: the last stable offset never advances"}));
-    switches.push_back(row<&S::commits_in_order>(
+    switches.push_back(row(
+        rule::commits_in_order,
         {.name = "commits-in-order",
          .doc = "Whether the group coordinator detects a member's offset commits arriving out of "
                 "order.",
@@ -113,7 +123,8 @@ void add_open_switches(std::vector<Switch>& switches)
                "applied",
          .judge = "committed-offset-monotonic: a commit from an abandoned connection is applied "
                   "after a newer commit"}));
-    switches.push_back(row<&S::revoked_is_committed>(
+    switches.push_back(row(
+        rule::revoked_is_committed,
         {.name = "revoked-is-committed",
          .doc = "Whether a cooperative consumer with auto-commit commits its offsets just before "
                 "it revokes partitions.",
@@ -125,7 +136,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the consumer stops fetching the partitions and commits their offsets before it "
                "revokes them",
          .judge = "group.records.repeated: the next owner reprocesses records"}));
-    switches.push_back(row<&S::coordinator_awaits_its_record>(
+    switches.push_back(row(
+        rule::coordinator_awaits_its_record,
         {.name = "coordinator-awaits-its-record",
          .doc = "How long a transaction coordinator waits for a state change to be replicated.",
          .source = "proposed fix to TransactionStateManager.appendTransactionToLog, not in Kafka",
@@ -136,7 +148,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the coordinator waits until the outcome of the write is known",
          .judge = "coordinator-agrees-with-log, txn-atomic: the change is replicated later, and "
                   "the next coordinator loads it"}));
-    switches.push_back(row<&S::deposed_coordinator_silent>(
+    switches.push_back(row(
+        rule::deposed_coordinator_silent,
         {.name = "deposed-coordinator-is-silent",
          .doc = "Whether a group coordinator confirms its leadership before it responds to "
                 "OffsetFetch.",
@@ -147,7 +160,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the coordinator writes a no-op record and responds after the record is replicated",
          .judge = "double-processing, committed-offset-monotonic: after an abort, the application "
                   "rewinds to a stale offset and commits to the new coordinator"}));
-    switches.push_back(row<&S::every_member_has_a_session>(
+    switches.push_back(row(
+        rule::every_member_has_a_session,
         {.name = "every-member-has-a-session",
          .doc = "Whether a member of a KIP-848 group has a session timer after the write for its "
                 "join or leave times out.",
@@ -158,7 +172,8 @@ void add_open_switches(std::vector<Switch>& switches)
                 "replicated in time, and a timer is cancelled before the leave is written",
          .on = "every member has a session timer",
          .judge = "group-rebalance-ends: the member never acknowledges its target assignment"}));
-    switches.push_back(row<&S::forgotten_member_owns_nothing>(
+    switches.push_back(row(
+        rule::forgotten_member_owns_nothing,
         {.name = "forgotten-member-owns-nothing",
          .doc = "How a KIP-848 group handles a cooperative classic member that rejoins without "
                 "knowing that it was removed.",
@@ -171,7 +186,8 @@ void add_open_switches(std::vector<Switch>& switches)
                "partitions first",
          .judge = "committed-offset-monotonic: the member commits offsets for partitions that "
                   "other members now own"}));
-    switches.push_back(row<&S::answers_before_leaving_ignored>(
+    switches.push_back(row(
+        rule::answers_before_leaving_ignored,
         {.name = "answers-before-leaving-ignored",
          .doc = "How a KIP-848 member that has left and rejoined its group handles the response to "
                 "a heartbeat that it sent before leaving.",
@@ -182,19 +198,21 @@ void add_open_switches(std::vector<Switch>& switches)
                 "partitions",
          .on = "the member ignores the response",
          .judge = "group-single-owner: two members own the same partitions"}));
-    switches.push_back(row<&S::target_counts_as_owned>(
-        {.name = "target-counts-as-owned",
-         .doc = "Which partitions a KIP-848 member reports as owned while it reconciles its "
-                "assignment.",
-         .source = "proposed fix to ConsumerHeartbeatRequestManager, not in Kafka",
-         .read_in = "ConsumerHeartbeatRequestManager.buildHeartbeatRequest",
-         .since = no_release,
-         .off = "the member reports only its current partitions, so the coordinator can "
-                "immediately reassign a partition that the member is about to acquire",
-         .on = "the member also reports the partitions that it is about to acquire",
-         .judge = "group-single-owner: the response that withdraws a partition is lost, so the "
-                  "member still acquires it"}));
-    switches.push_back(row<&S::removed_replica_not_eligible>(
+    switches.push_back(
+        row(rule::target_counts_as_owned,
+            {.name = "target-counts-as-owned",
+             .doc = "Which partitions a KIP-848 member reports as owned while it reconciles its "
+                    "assignment.",
+             .source = "proposed fix to ConsumerHeartbeatRequestManager, not in Kafka",
+             .read_in = "ConsumerHeartbeatRequestManager.buildHeartbeatRequest",
+             .since = no_release,
+             .off = "the member reports only its current partitions, so the coordinator can "
+                    "immediately reassign a partition that the member is about to acquire",
+             .on = "the member also reports the partitions that it is about to acquire",
+             .judge = "group-single-owner: the response that withdraws a partition is lost, so the "
+                      "member still acquires it"}));
+    switches.push_back(row(
+        rule::removed_replica_not_eligible,
         {.name = "removed-replica-not-eligible",
          .doc = "Whether a replica that a reassignment removes stays in the eligible leader "
                 "replicas (ELR).",
@@ -206,7 +224,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the replica is removed from the ELR",
          .judge = "elr-holds-committed, lost-write: the empty replica is elected when no other "
                   "replica is available"}));
-    switches.push_back(row<&S::leadership_awaits_registration>(
+    switches.push_back(row(
+        rule::leadership_awaits_registration,
         {.name = "leadership-awaits-registration",
          .doc = "Whether a KRaft broker that restarts within its session resumes that session's "
                 "leaderships before it is registered.",
@@ -218,7 +237,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the broker only follows other leaders until it is registered",
          .judge = "offset-epoch-unique, double-processing: after a power loss, a coordinator "
                   "writes another record at the offset of a commit"}));
-    switches.push_back(row<&S::static_rejoin_heeds_subscription>(
+    switches.push_back(row(
+        rule::static_rejoin_heeds_subscription,
         {.name = "static-rejoin-heeds-subscription",
          .doc = "Whether a classic group rebalances when a static member rejoins with a different "
                 "subscription.",
@@ -228,7 +248,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .off = "the member keeps its previous assignment",
          .on = "the group rebalances",
          .judge = "group-owns-all: no member consumes the newly subscribed topics"}));
-    switches.push_back(row<&S::retried_commit_is_worked_on>(
+    switches.push_back(row(
+        rule::retried_commit_is_worked_on,
         {.name = "retried-commit-is-worked-on",
          .doc = "Which offsets a KIP-848 consumer commits when it retries a failed auto-commit "
                 "before a rebalance.",
@@ -241,7 +262,8 @@ void add_open_switches(std::vector<Switch>& switches)
                "last poll()",
          .judge = "lost-processing: the application stops, and records below the committed offset "
                   "are never processed"}));
-    switches.push_back(row<&S::auto_commit_omits_current_poll>(
+    switches.push_back(row(
+        rule::auto_commit_omits_current_poll,
         {.name = "auto-commit-omits-current-poll",
          .doc = "Which offsets the periodic auto-commit of a KIP-848 consumer includes, since 4.2.",
          .source = "proposed fix to AsyncKafkaConsumer, not in Kafka",
@@ -252,7 +274,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the commit includes only the records of earlier poll() calls",
          .judge = "lost-processing: the application stops, and records below the committed offset "
                   "are never processed"}));
-    switches.push_back(row<&S::written_isr_recognized>(
+    switches.push_back(row(
+        rule::written_isr_recognized,
         {.name = "written-isr-recognized",
          .doc = "How a ZooKeeper-mode controller handles an ISR write that succeeded, but whose "
                 "response was lost and whose retry fails with a version conflict or, for a new "
@@ -264,7 +287,8 @@ void add_open_switches(std::vector<Switch>& switches)
                 "leader waits for an update that never arrives; a new partition gets no leader",
          .on = "the controller reads the znode and recognizes its own write",
          .judge = "isr-full is not reached: the ISR cannot change until the next election"}));
-    switches.push_back(row<&S::states_in_zookeepers_epoch>(
+    switches.push_back(row(
+        rule::states_in_zookeepers_epoch,
         {.name = "states-in-zookeepers-epoch",
          .doc = "The controller epoch that a KRaft controller writes to partition states in "
                 "ZooKeeper while a migration can still be rolled back.",
@@ -278,7 +302,8 @@ void add_open_switches(std::vector<Switch>& switches)
                "increments",
          .judge = "produce.ack.latency: after a rollback, a partition whose leader fails is "
                   "unavailable until that leader returns"}));
-    switches.push_back(row<&S::last_in_sync_not_called_off>(
+    switches.push_back(row(
+        rule::last_in_sync_not_called_off,
         {.name = "last-in-sync-not-called-off",
          .doc = "How a ZooKeeper-mode controller handles the cancellation of a reassignment when "
                 "only the added replicas are in sync.",
@@ -290,7 +315,8 @@ void add_open_switches(std::vector<Switch>& switches)
                "election",
          .judge = "lost-write: records that only the added replicas had are lost, and no replica "
                   "is eligible to lead"}));
-    switches.push_back(row<&S::bump_waits_for_earlier>(
+    switches.push_back(row(
+        rule::bump_waits_for_earlier,
         {.name = "bump-waits-for-earlier",
          .doc = "Whether an idempotent producer bumps its epoch after OUT_OF_ORDER_SEQUENCE_NUMBER "
                 "while an earlier batch is still in flight.",
@@ -302,7 +328,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the producer keeps its epoch and retries the batch in order",
          .judge = "duplicate: a batch that was written in the old epoch is written again in the "
                   "new epoch"}));
-    switches.push_back(row<&S::copy_found_in_log>(
+    switches.push_back(row(
+        rule::copy_found_in_log,
         {.name = "copy-found-in-log",
          .doc = "How a KRaft controller resumes a migration if its predecessor copied the metadata "
                 "but failed before recording that in /migration.",
@@ -314,7 +341,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the controller finds the copy in its metadata log and takes over normally",
          .judge =
              "led-when-possible: brokers in ZooKeeper mode do not learn of leader elections"}));
-    switches.push_back(row<&S::driver_begins_anew>(
+    switches.push_back(row(
+        rule::driver_begins_anew,
         {.name = "driver-begins-anew",
          .doc = "How a KRaft controller recovers when its ZooKeeper session expires or a response "
                 "is lost while it is writing a change.",
@@ -328,7 +356,8 @@ void add_open_switches(std::vector<Switch>& switches)
                "metadata log, and sends full metadata to the brokers",
          .judge = "led-when-possible, zookeeper-agrees-with-log: brokers in ZooKeeper mode do not "
                   "learn of leader elections"}));
-    switches.push_back(row<&S::producer_begins_at_zero>(
+    switches.push_back(row(
+        rule::producer_begins_at_zero,
         {.name = "producer-begins-at-zero",
          .doc = "The first sequence number that a leader accepts from a producer for which it has "
                 "no state.",
@@ -340,7 +369,8 @@ void add_open_switches(std::vector<Switch>& switches)
          .on = "the leader accepts only sequence number 0",
          .judge = "nonmonotonic-send: a new leader without producer state appends a producer's "
                   "second batch before its first"}));
-    switches.push_back(row<&S::shared_quota_is_owed>(
+    switches.push_back(row(
+        rule::shared_quota_is_owed,
         {.name = "shared-quota-is-owed",
          .doc = "How long a producer is throttled when it exceeds a quota that it shares with "
                 "other clients.",

@@ -1,20 +1,24 @@
 // Rules of replica moves between log directories.
+#include "model/base/switches/rules/replica_moves.h"
+
 #include "model/base/switches/table.h"
 
 namespace odradek::kafka {
 
 void add_replica_move_switches(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::future_log_truncation>(
-        {.name = "future-log-truncation",
-         .doc = "Whether a future log is truncated together with the log that it copies.",
-         .source = "KIP-113",
-         .read_in = "ReplicaFetcherThread.truncate",
-         .off = "the future log is truncated only if it is longer than the current log",
-         .on = "the future log is truncated by leader epoch, like a follower",
-         .judge = "move-preserves-log, replicas-identical-after-settle: the promoted log has "
-                  "records that were truncated"}));
-    switches.push_back(row<&ProtocolSwitches::move_survives_leader_change>(
+    switches.push_back(
+        row(rule::future_log_truncation,
+            {.name = "future-log-truncation",
+             .doc = "Whether a future log is truncated together with the log that it copies.",
+             .source = "KIP-113",
+             .read_in = "ReplicaFetcherThread.truncate",
+             .off = "the future log is truncated only if it is longer than the current log",
+             .on = "the future log is truncated by leader epoch, like a follower",
+             .judge = "move-preserves-log, replicas-identical-after-settle: the promoted log has "
+                      "records that were truncated"}));
+    switches.push_back(row(
+        rule::move_survives_leader_change,
         {.name = "move-survives-leader-change",
          .doc = "Whether a move between log directories continues in a new leader epoch.",
          .source = "KAFKA-9654",
@@ -22,7 +26,8 @@ void add_replica_move_switches(std::vector<Switch>& switches)
          .off = "the copying thread gets FENCED_LEADER_EPOCH and never fetches the partition again",
          .on = "the partition is added to the thread again with the new epoch",
          .judge = "move-completes: the move stops until the broker restarts"}));
-    switches.push_back(row<&ProtocolSwitches::startup_keeps_current_log>(
+    switches.push_back(row(
+        rule::startup_keeps_current_log,
         {.name = "startup-keeps-current-log",
          .doc = "What a starting broker does with a future log in the directory that the metadata "
                 "assigns to the replica, if the current log also exists.",
@@ -32,7 +37,8 @@ void add_replica_move_switches(std::vector<Switch>& switches)
          .off = "the future log replaces the current log, even if it is shorter",
          .on = "the broker keeps the current log and resumes the move",
          .judge = "lost-write: records that were not yet copied are deleted"}));
-    switches.push_back(row<&ProtocolSwitches::promotion_keeps_leader_epoch>(
+    switches.push_back(row(
+        rule::promotion_keeps_leader_epoch,
         {.name = "promotion-keeps-leader-epoch",
          .doc = "Whether a leader's epoch cache still has the current epoch after a move between "
                 "log directories.",

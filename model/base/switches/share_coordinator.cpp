@@ -1,12 +1,14 @@
 // Protocol switches of share group membership and of the share coordinator.
+#include "model/base/switches/rules/share_coordinator.h"
+
 #include "model/base/switches/table.h"
 
 namespace odradek::kafka {
 
 void add_share_coordinator_switches(std::vector<Switch>& switches)
 {
-    using S = ProtocolSwitches;
-    switches.push_back(row<&S::share_initialization_retried>(
+    switches.push_back(row(
+        rule::share_initialization_retried,
         {.name = "share-initialization-retried",
          .doc = "Whether a heartbeat repeats an unfinished initialization of share state.",
          .source = "KAFKA-19204",
@@ -14,7 +16,8 @@ void add_share_coordinator_switches(std::vector<Switch>& switches)
          .off = "after a heartbeat's write times out, its partitions remain initializing forever",
          .on = "a heartbeat repeats the initialization after the retry interval",
          .judge = "share-group-drains: the partitions are never assigned"}));
-    switches.push_back(row<&S::share_write_keeps_epochs>(
+    switches.push_back(row(
+        rule::share_write_keeps_epochs,
         {.name = "share-write-keeps-epochs",
          .doc = "Whether WriteShareGroupState leaves the stored leader and state epochs unchanged.",
          .source = "KAFKA-19456",
@@ -23,7 +26,8 @@ void add_share_coordinator_switches(std::vector<Switch>& switches)
          .off = "a write with a higher epoch raises the stored epoch",
          .on = "only an initialization sets the state epoch, and only a read sets the leader epoch",
          .judge = "none: only the stored epochs differ"}));
-    switches.push_back(row<&S::share_added_partitions_start_at_zero>(
+    switches.push_back(row(
+        rule::share_added_partitions_start_at_zero,
         {.name = "share-added-partitions-start-at-zero",
          .doc = "Where a share group starts in a partition that is added to a subscribed topic.",
          .source = "KAFKA-20742",
@@ -32,7 +36,8 @@ void add_share_coordinator_switches(std::vector<Switch>& switches)
          .off = "the first fetch applies share.auto.offset.reset",
          .on = "the group starts at offset 0",
          .judge = "share-record-skipped: the partition's first records are never delivered"}));
-    switches.push_back(row<&S::share_stored_start_never_falls>(
+    switches.push_back(row(
+        rule::share_stored_start_never_falls,
         {.name = "share-stored-start-never-falls",
          .doc = "Whether the share coordinator ignores a start offset below the stored one.",
          .source = "Kafka pull request 23074",
@@ -42,7 +47,8 @@ void add_share_coordinator_switches(std::vector<Switch>& switches)
          .on = "the higher start offset is kept",
          .judge = "share-start-offset, share-acknowledged-final: accepted records are delivered "
                   "again after a failover"}));
-    switches.push_back(row<&S::share_reset_bumps_epoch>(
+    switches.push_back(row(
+        rule::share_reset_bumps_epoch,
         {.name = "share-reset-bumps-epoch",
          .doc = "Whether AlterShareGroupOffsets increments the group epoch, which becomes the "
                 "state epoch.",
@@ -52,7 +58,8 @@ void add_share_coordinator_switches(std::vector<Switch>& switches)
          .off = "consecutive resets have the same state epoch, so a delayed request is not fenced",
          .on = "each reset fences all earlier requests",
          .judge = "share-state-epoch: a request from before a reset overwrites the reset"}));
-    switches.push_back(row<&S::share_initialization_idempotent>(
+    switches.push_back(row(
+        rule::share_initialization_idempotent,
         {.name = "share-initialization-idempotent",
          .doc = "Whether the share coordinator ignores a repeated initialization with the stored "
                 "state epoch.",

@@ -1,20 +1,24 @@
 // Switches of how a log is kept on its disk: recovery, retention, compaction.
+#include "model/base/switches/rules/storage.h"
+
 #include "model/base/switches/table.h"
 
 namespace odradek::kafka {
 
 void add_storage_switches(std::vector<Switch>& switches)
 {
-    switches.push_back(row<&ProtocolSwitches::retention_below_high_watermark>(
-        {.name = "retention-below-high-watermark",
-         .doc = "Whether retention can delete uncommitted records.",
-         .source = "KAFKA-5634",
-         .read_in = "UnifiedLog.deletableSegments",
-         .off = "an expired segment is deleted regardless of the high watermark",
-         .on = "only segments entirely below the high watermark are deleted",
-         .judge = "retention-below-hw: the log start offset passes the high watermark, and "
-                  "followers skip records that they never replicated"}));
-    switches.push_back(row<&ProtocolSwitches::recovery_point_after_flush>(
+    switches.push_back(
+        row(rule::retention_below_high_watermark,
+            {.name = "retention-below-high-watermark",
+             .doc = "Whether retention can delete uncommitted records.",
+             .source = "KAFKA-5634",
+             .read_in = "UnifiedLog.deletableSegments",
+             .off = "an expired segment is deleted regardless of the high watermark",
+             .on = "only segments entirely below the high watermark are deleted",
+             .judge = "retention-below-hw: the log start offset passes the high watermark, and "
+                      "followers skip records that they never replicated"}));
+    switches.push_back(row(
+        rule::recovery_point_after_flush,
         {.name = "recovery-point-after-flush",
          .doc = "Whether log recovery advances the recovery point without a flush.",
          .source = "KAFKA-10101",
@@ -23,7 +27,8 @@ void add_storage_switches(std::vector<Switch>& switches)
          .on = "only a flush or a clean shutdown advances the recovery point",
          .judge = "recovery-point-durable: after a second power loss, recovery misses a partially "
                   "written batch below the recovery point"}));
-    switches.push_back(row<&ProtocolSwitches::compaction_below_high_watermark>(
+    switches.push_back(row(
+        rule::compaction_below_high_watermark,
         {.name = "compaction-below-high-watermark",
          .doc = "Whether compaction is limited to committed records.",
          .source = "KAFKA-13194",
@@ -33,7 +38,8 @@ void add_storage_switches(std::vector<Switch>& switches)
          .on = "only segments entirely below the last stable offset are compacted",
          .judge = "compaction-below-high-watermark, compaction-keeps-latest: an uncommitted record "
                   "replaces a committed one and may later be truncated"}));
-    switches.push_back(row<&ProtocolSwitches::leader_epochs_fsynced>(
+    switches.push_back(row(
+        rule::leader_epochs_fsynced,
         {.name = "leader-epochs-fsynced",
          .doc =
              "Whether leader-epoch-checkpoint is flushed when truncation or retention rewrites it.",
@@ -43,7 +49,8 @@ void add_storage_switches(std::vector<Switch>& switches)
          .on = "the new file is flushed before it replaces the old one",
          .judge = "leader-epochs-recovered: the file is empty after a power loss, so the epochs "
                   "below the recovery point are lost"}));
-    switches.push_back(row<&ProtocolSwitches::appends_fenced_after_error>(
+    switches.push_back(row(
+        rule::appends_fenced_after_error,
         {.name = "appends-fenced-after-error",
          .doc = "Whether a log accepts appends after a disk write has failed.",
          .source = "KAFKA-10778",
@@ -52,7 +59,8 @@ void add_storage_switches(std::vector<Switch>& switches)
          .on = "the log rejects all appends as soon as a write fails",
          .judge = "nothing-behind-failed-append, lost-write: records appended after a partially "
                   "written batch are acknowledged, then discarded by the next recovery"}));
-    switches.push_back(row<&ProtocolSwitches::producers_outlive_records>(
+    switches.push_back(row(
+        rule::producers_outlive_records,
         {.name = "producers-outlive-records",
          .doc = "Whether a partition keeps a producer's state after retention deletes all of the "
                 "producer's records.",
@@ -62,7 +70,8 @@ void add_storage_switches(std::vector<Switch>& switches)
          .on = "the producer state is kept for producer.id.expiration.ms",
          .judge = "duplicate: a retry that arrives after the original batch was deleted is "
                   "appended again"}));
-    switches.push_back(row<&ProtocolSwitches::high_watermark_follows_roll>(
+    switches.push_back(row(
+        rule::high_watermark_follows_roll,
         {.name = "high-watermark-follows-roll",
          .doc = "Whether the file position of the high watermark is updated when the log rolls a "
                 "new segment at that offset.",
@@ -73,17 +82,19 @@ void add_storage_switches(std::vector<Switch>& switches)
          .on = "the position moves to the start of the new segment",
          .judge = "uncommitted-read: a consumer reads records above the high watermark that the "
                   "next leader does not have"}));
-    switches.push_back(row<&ProtocolSwitches::high_watermark_follows_full_cut>(
-        {.name = "high-watermark-follows-full-cut",
-         .doc = "Whether the high watermark is updated when a follower discards its log and "
-                "restarts at a new offset.",
-         .source = "KAFKA-9491",
-         .read_in = "UnifiedLog.truncateFullyAndStartAt",
-         .off = "the high watermark stays below the new log start offset",
-         .on = "the high watermark is set to the new log start offset",
-         .judge = "log-offsets-ordered: a follower that becomes leader before its next fetch "
-                  "response has a high watermark below its log start offset"}));
-    switches.push_back(row<&ProtocolSwitches::load_error_is_of_directory>(
+    switches.push_back(
+        row(rule::high_watermark_follows_full_cut,
+            {.name = "high-watermark-follows-full-cut",
+             .doc = "Whether the high watermark is updated when a follower discards its log and "
+                    "restarts at a new offset.",
+             .source = "KAFKA-9491",
+             .read_in = "UnifiedLog.truncateFullyAndStartAt",
+             .off = "the high watermark stays below the new log start offset",
+             .on = "the high watermark is set to the new log start offset",
+             .judge = "log-offsets-ordered: a follower that becomes leader before its next fetch "
+                      "response has a high watermark below its log start offset"}));
+    switches.push_back(row(
+        rule::load_error_is_of_directory,
         {.name = "load-error-is-of-directory",
          .doc = "How a broker handles a disk error while it loads its logs.",
          .source = "KAFKA-13773",
@@ -93,7 +104,8 @@ void add_storage_switches(std::vector<Switch>& switches)
              "the broker marks the log directory offline and continues with the other directories",
          .judge = "produce.ack.latency: replicas in the healthy log directories are unavailable "
                   "until the broker restarts"}));
-    switches.push_back(row<&ProtocolSwitches::first_batch_spans_log_start>(
+    switches.push_back(row(
+        rule::first_batch_spans_log_start,
         {.name = "first-batch-spans-log-start",
          .doc = "Whether a follower with an empty log accepts a batch that starts below its log "
                 "start offset.",
@@ -104,7 +116,8 @@ void add_storage_switches(std::vector<Switch>& switches)
          .on = "the follower restarts its log at the base offset of the batch",
          .judge = "replicas-identical-after-settle: a replica that resets its log after "
                   "DeleteRecords stays empty forever"}));
-    switches.push_back(row<&ProtocolSwitches::markers_have_no_key>(
+    switches.push_back(row(
+        rule::markers_have_no_key,
         {.name = "markers-have-no-key",
          .doc =
              "Whether the log cleaner compares the keys of transaction markers with record keys.",
@@ -115,7 +128,8 @@ void add_storage_switches(std::vector<Switch>& switches)
          .on = "markers are excluded from key comparison",
          .judge =
              "compaction-keeps-markers: a transaction's records remain without their marker"}));
-    switches.push_back(row<&ProtocolSwitches::aborted_to_segment_end>(
+    switches.push_back(row(
+        rule::aborted_to_segment_end,
         {.name = "aborted-to-segment-end",
          .doc = "How much of a segment's transaction index the log cleaner rebuilds when its "
                 "offset map fills up partway through the segment.",
@@ -125,7 +139,8 @@ void add_storage_switches(std::vector<Switch>& switches)
                 "the segment are omitted",
          .on = "the index covers the whole segment",
          .judge = "indexes-agree, G1a: read_committed consumers receive aborted records"}));
-    switches.push_back(row<&ProtocolSwitches::transactions_across_groups>(
+    switches.push_back(row(
+        rule::transactions_across_groups,
         {.name = "transactions-across-groups",
          .doc = "Whether the log cleaner tracks open transactions across segment groups.",
          .source = "KAFKA-8351",
@@ -134,16 +149,18 @@ void add_storage_switches(std::vector<Switch>& switches)
          .on = "the cleaner tracks each transaction until it reaches the marker",
          .judge = "compaction-keeps-markers: the marker of a transaction that spans two segments "
                   "is removed before its records"}));
-    switches.push_back(row<&ProtocolSwitches::last_of_producer_by_offset>(
-        {.name = "last-of-producer-by-offset",
-         .doc = "How the log cleaner identifies a producer's last batch, which it must retain.",
-         .source = "KAFKA-8335",
-         .read_in = "Cleaner.cleanInto",
-         .off = "the cleaner compares sequence numbers, which restart in each epoch and which "
-                "markers do not have",
-         .on = "the cleaner compares last offsets",
-         .judge = "compaction-drops-empty: empty batches accumulate"}));
-    switches.push_back(row<&ProtocolSwitches::log_end_before_index>(
+    switches.push_back(
+        row(rule::last_of_producer_by_offset,
+            {.name = "last-of-producer-by-offset",
+             .doc = "How the log cleaner identifies a producer's last batch, which it must retain.",
+             .source = "KAFKA-8335",
+             .read_in = "Cleaner.cleanInto",
+             .off = "the cleaner compares sequence numbers, which restart in each epoch and which "
+                    "markers do not have",
+             .on = "the cleaner compares last offsets",
+             .judge = "compaction-drops-empty: empty batches accumulate"}));
+    switches.push_back(row(
+        rule::log_end_before_index,
         {.name = "log-end-before-index",
          .doc = "When the log end offset advances past an abort marker.",
          .source = "KAFKA-7866",
@@ -152,7 +169,8 @@ void add_storage_switches(std::vector<Switch>& switches)
                 "the next batch reuses the marker's offset",
          .on = "the offset advances as soon as the marker is written",
          .judge = "offset-epoch-unique: two batches have the same offset"}));
-    switches.push_back(row<&ProtocolSwitches::high_watermark_without_leader>(
+    switches.push_back(row(
+        rule::high_watermark_without_leader,
         {.name = "high-watermark-without-leader",
          .doc = "Whether a broker checkpoints the high watermark of a partition that has no leader "
                 "when the broker starts.",
@@ -162,7 +180,8 @@ void add_storage_switches(std::vector<Switch>& switches)
          .on = "the checkpoint includes every partition on the broker",
          .judge = "lost-write, unseen: with truncation=high-watermark, followers truncate to "
                   "offset 0, leaving the leader with the only copy"}));
-    switches.push_back(row<&ProtocolSwitches::retention_ends_before_logs>(
+    switches.push_back(row(
+        rule::retention_ends_before_logs,
         {.name = "retention-ends-before-logs",
          .doc = "Whether a broker stops the retention task before it closes its logs during a "
                 "shutdown.",

@@ -27,20 +27,7 @@ struct Fix {
     std::string_view judge;
 };
 
-template <bool ProtocolSwitches::*Field>
-Switch row(Fix const& fix)
-{
-    return {.name = fix.name,
-            .doc = fix.doc,
-            .values = {{.name = "off",
-                        .source = fix.since == no_release ? "Kafka" : "before the change",
-                        .rule = fix.off},
-                       {.name = "on", .source = fix.source, .rule = fix.on, .since = fix.since}},
-            .read_in = fix.read_in,
-            .judge = fix.judge,
-            .get = [](ProtocolSwitches const& s) { return std::size_t{s.*Field ? 1U : 0U}; },
-            .set = [](ProtocolSwitches& s, std::size_t value) { s.*Field = value == 1; }};
-}
+Switch row(SwitchId id, Fix const& fix);
 
 // The tables, one a room.
 void add_replication_switches(std::vector<Switch>& switches);

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/switches/rules/share_coordinator.h"
+
 namespace odradek::kafka::explain {
 
 void ShareDetector::see(check::Fact const& fact)
@@ -170,7 +172,7 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
     auto const last = std::exchange(partition.stored, stored);
     if (last && stored.kind == ShareStateStored::Kind::written &&
         stored.state.start < last->state.start &&
-        !scenario_.protocol.share_stored_start_never_falls)
+        !scenario_.protocol[rule::share_stored_start_never_falls])
         add({stored.group, stored.partition}, "share-stored-start-never-falls",
             "share-start-offset",
             fmt::format("broker-{} applied a write with the old start offset {}",

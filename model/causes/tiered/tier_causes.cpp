@@ -8,6 +8,8 @@
 
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/protocol/remote_log_metadata.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/tiered.h"
 
 namespace odradek::kafka::explain {
 
@@ -16,27 +18,22 @@ namespace {
 struct TieredPattern {
     std::string_view name;
     std::string_view invariants;
-    bool ProtocolSwitches::*fix{nullptr};  // With the fix, the pattern explains nothing.
+    std::optional<SwitchId> fix{};  // With the fix, the pattern explains nothing.
 };
 
 constexpr TieredPattern tiered_patterns[] = {
-    {"half-built-replica-leads", broken_in_tiers, &ProtocolSwitches::rebuild_downloads_first},
-    {"reenabled-tiering-leaves-gap", broken_in_tiers,
-     &ProtocolSwitches::deletion_lowers_remote_offset},
-    {"remote-offset-survives-truncation", broken_in_tiers,
-     &ProtocolSwitches::truncation_lowers_remote_offset},
-    {"truncation-forgets-remote-log", broken_in_tiers, &ProtocolSwitches::deep_truncation_rebuilds},
-    {"remote-read-stops-at-epoch-end", "remote-read-correct",
-     &ProtocolSwitches::remote_read_stops_at_epoch_end},
+    {"half-built-replica-leads", broken_in_tiers, rule::rebuild_downloads_first},
+    {"reenabled-tiering-leaves-gap", broken_in_tiers, rule::deletion_lowers_remote_offset},
+    {"remote-offset-survives-truncation", broken_in_tiers, rule::truncation_lowers_remote_offset},
+    {"truncation-forgets-remote-log", broken_in_tiers, rule::deep_truncation_rebuilds},
+    {"remote-read-stops-at-epoch-end", "remote-read-correct", rule::remote_read_stops_at_epoch_end},
     {"size-retention-finds-remote-offset", "tiered-log-start",
-     &ProtocolSwitches::size_retention_finds_remote_offset},
-    {"remote-overlaps-count-once", "tiered-log-start",
-     &ProtocolSwitches::remote_overlaps_count_once},
+     rule::size_retention_finds_remote_offset},
+    {"remote-overlaps-count-once", "tiered-log-start", rule::remote_overlaps_count_once},
     {"deleted-topic-leaks-segments", "remote-garbage"},
     {"remote-metadata-lost", broken_in_tiers},
     {"deletion-retry-waits-for-retention", "remote-garbage"},
-    {"log-start-written-at-once", "tiered-offset-lookup",
-     &ProtocolSwitches::log_start_written_at_once},
+    {"log-start-written-at-once", "tiered-offset-lookup", rule::log_start_written_at_once},
     {"lookup-stops-at-deleted-segment", "tiered-offset-lookup"},
     {"unclean-election", broken_in_tiers},
     {"remote-segment-shadowed", "remote-garbage remote-read-correct lost-write unseen"},
@@ -107,7 +104,7 @@ void TierDetector::attribute(check::Violation const& violation)
     for (PatternMatch const& match : pattern_matches)
         for (TieredPattern const& known : tiered_patterns)
             if (known.name == match.cause && (is_loss || match.time <= violation.time) &&
-                (known.fix == nullptr || !(switches_.*known.fix)) &&
+                (!known.fix || !switches_[*known.fix]) &&
                 lists_name(known.invariants, violation.name) && match.symptom.matches(violation) &&
                 (best == nullptr || rank(match, known) >= rank(*best, *pattern))) {
                 best = &match;

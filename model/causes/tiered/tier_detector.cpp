@@ -7,6 +7,7 @@
 
 #include "model/base/protocol/remote_log_metadata.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/tiered.h"
 #include "model/check/verdicts.h"
 
 namespace odradek::kafka::explain {
@@ -170,7 +171,7 @@ void TierDetector::on_truncation(LogTruncated const& truncation)
         return;
     // A restart truncates a half-built replica, which has no leader epochs.
     if (auto const emptied = partitions_[truncation.partition].replicas[truncation.broker].emptied;
-        emptied && *emptied < now_ && !proposed_fix(switches_.rebuild_downloads_first))
+        emptied && *emptied < now_ && !proposed_fix(switches_[rule::rebuild_downloads_first]))
         return add(truncation.partition, "half-built-replica-leads",
                    fmt::format("broker-{} emptied its log at {} for a rebuild that did not finish, "
                                "and truncated it to offset {} at {}",
@@ -309,7 +310,7 @@ void TierDetector::on_size_retention(RemoteSegmentChanged const& change)
     };
     if (change.leader_epoch < partition.epoch)
         blame("former-leader-expires-segments", "a later leader had already replaced it");
-    if (change.highest_remote == no_offset && !switches_.size_retention_finds_remote_offset)
+    if (change.highest_remote == no_offset && !switches_[rule::size_retention_finds_remote_offset])
         return blame("size-retention-finds-remote-offset", "its highest remote offset was unknown");
     if (change.highest_remote + 1 < partition.log_start)
         return blame("remote-overlaps-count-once",

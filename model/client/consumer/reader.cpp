@@ -5,6 +5,7 @@
 #include "model/base/messages/metadata.h"
 #include "model/base/observations/clients.h"
 #include "model/base/process/owners.h"
+#include "model/base/switches/rules/groups.h"
 #include "model/client/consumer/reader_group.h"
 
 namespace odradek::kafka {
@@ -40,8 +41,8 @@ Reader::Reader(std::uint32_t client, std::string name, ConsumerConfig config,
       metadata_config_(metadata_config(client, config_, workload_)),
       network_(network_of(config_, Channel::client)),
       metadata_(metadata_config_, workload_.topics, bootstrap_),
-      positions_(switches.position_validated),
-      fetcher_(switches.buffered_stay_in_session),
+      positions_(switches[rule::position_validated]),
+      fetcher_(switches[rule::buffered_stay_in_session]),
       work_(client, workload_)
 {
     workload_.config.clear();  // Resolved already.

@@ -7,6 +7,8 @@
 #include "model/base/observations/groups.h"
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/groups.h"
+#include "model/base/switches/rules/open.h"
 #include "model/client/consumer/partition_sets.h"
 #include "model/client/membership/abstract_coordinator.h"
 #include "model/client/membership/commit_request_manager.h"
@@ -64,7 +66,7 @@ bool AbstractCoordinator::prepare_join(GroupTurn const& context)
 {
     bool const cooperative = all_cooperative(context.config);
     if (context.config.enable_auto_commit && in_group()) {
-        if (!cooperative && context.plan.switches.revoked_not_fetched)
+        if (!cooperative && context.plan.switches[rule::revoked_not_fetched])
             context.consumer.stop_fetching(assigned_);
         if (!context.commits.commit_before_join(context))
             return false;
@@ -258,7 +260,7 @@ void AbstractCoordinator::complete_join(GroupTurn const& context)
     // commit before the join.
     std::vector<TopicPartition> const revoked = without(assigned_, *pending_assignment_);
     if (context.config.enable_auto_commit && !revoked.empty() &&
-        fixed_or_hit(proposed_fix(context.plan.switches.revoked_is_committed),
+        fixed_or_hit(proposed_fix(context.plan.switches[rule::revoked_is_committed]),
                      "revoked-is-committed", {.group = context.plan.group})) {
         context.consumer.stop_fetching(revoked);
         if (!context.commits.commit_before_join(context))

@@ -7,6 +7,8 @@
 #include "model/base/observations/groups.h"
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/consumer_groups.h"
+#include "model/base/switches/rules/open.h"
 #include "model/client/membership/coordinator_request_manager.h"
 #include "model/client/membership/group_membership.h"
 
@@ -153,7 +155,7 @@ bool CommitRequestManager::commit_before_reconciliation(GroupTurn const& context
         before_join_.deadline = context.env.now + context.config.max_poll_interval;
     if (!before_join_.done && !before_join_.in_flight) {
         if (is_first ||
-            !fixed_or_hit(proposed_fix(context.plan.switches.retried_commit_is_worked_on),
+            !fixed_or_hit(proposed_fix(context.plan.switches[rule::retried_commit_is_worked_on]),
                           "retried-commit-is-worked-on", {.group = context.plan.group}))
             capture_consumed_offsets(context);
         before_join_.done = before_join_.offsets.empty();
@@ -183,7 +185,7 @@ bool CommitRequestManager::send(GroupTurn const& context, Commit commit)
     message.member_id = context.member.identity().member;
     message.instance_id = context.config.group_instance_id;
     message.partitions = commit.offsets;
-    if (proposed_fix(context.plan.switches.commits_in_order))
+    if (proposed_fix(context.plan.switches[rule::commits_in_order]))
         message.number.value = ++last_number_;
     commit.sent = context.member.identity();
     context.coordinator.send(context, std::move(message), std::move(commit));
@@ -317,7 +319,7 @@ void CommitRequestManager::on_fetched(GroupTurn const& context, asked::OffsetFet
             context.consumer.on_committed(entry);
     };
     if (response.error == Error::stale_member_epoch &&
-        !context.plan.switches.refused_offsets_asked_again) {
+        !context.plan.switches[rule::refused_offsets_asked_again]) {
         // The client mistakes the error for an absence of committed offsets.
         for (TopicPartition const partition : pending.partitions)
             apply_offset({partition});

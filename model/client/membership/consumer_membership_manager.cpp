@@ -7,6 +7,9 @@
 #include "model/base/process/draw_uuid.h"
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/changes.h"
+#include "model/base/switches/rules/consumer_groups.h"
+#include "model/base/switches/rules/open.h"
 #include "model/client/consumer/partition_sets.h"
 #include "model/client/membership/commit_request_manager.h"
 #include "model/client/membership/coordinator_request_manager.h"
@@ -66,11 +69,11 @@ void ConsumerMembershipManager::on_poll(GroupTurn const& context)
 {
     // AsyncPollEvent: poll() takes buffered records without waiting for the background thread.
     if (context.config.polls_asynchronously &&
-        !proposed_fix(context.plan.switches.auto_commit_omits_current_poll))
+        !proposed_fix(context.plan.switches[rule::auto_commit_omits_current_poll]))
         has_poll_event_ = true;
     else
         context.commits.maybe_auto_commit(context);
-    if (proposed_fix(context.plan.switches.retried_commit_is_worked_on) &&
+    if (proposed_fix(context.plan.switches[rule::retried_commit_is_worked_on]) &&
         context.config.enable_auto_commit && reconciliation_.step == ReconciliationStep::committing)
         context.commits.capture_consumed_offsets(context);
     if (context.env.now < round_at_)
@@ -202,13 +205,13 @@ void ConsumerMembershipManager::begin_reconciliation(GroupTurn const& context, b
         return membership_.acknowledge(std::move(target));
     // KAFKA-18641: the commit must cover only processed records, not merely fetched ones.
     if (context.config.enable_auto_commit && !in_poll &&
-        fixed_or_hit(context.plan.switches.committed_before_fetched, "committed-before-fetched",
-                     {.group = context.plan.group}))
+        fixed_or_hit(context.plan.switches[rule::committed_before_fetched],
+                     "committed-before-fetched", {.group = context.plan.group}))
         return;
     std::vector<TopicPartition> const revoked = without(assigned_, target);
     // With this switch, a revocation waits for poll() even without auto-commit.
     if (!in_poll && !revoked.empty() && !context.config.enable_auto_commit &&
-        context.plan.switches.revocation_starts_in_poll)
+        context.plan.switches[rule::revocation_starts_in_poll])
         return;
     reconciliation_ = {ReconciliationStep::committing, std::move(target), false};
     context.consumer.stop_fetching(revoked);
@@ -252,7 +255,7 @@ void ConsumerMembershipManager::on_heartbeat_step(GroupTurn const& context, Next
     if (!membership_.is(MembershipState::fatal))
         context.coordinator.look_up(context);
     bool const follows_poll = std::exchange(has_poll_event_, false);
-    if ((follows_poll || !context.plan.switches.committed_before_fetched) &&
+    if ((follows_poll || !context.plan.switches[rule::committed_before_fetched]) &&
         context.commits.maybe_auto_commit(context))
         record_hit(follows_poll ? "auto-commit-omits-current-poll" : "committed-before-fetched",
                    {.group = context.plan.group});
@@ -294,7 +297,7 @@ ConsumerMembership::Wish ConsumerMembershipManager::heartbeat_fields(GroupTurn c
     fields.rack = context.config.client_rack;
     fields.rebalance_timeout = context.config.max_poll_interval;
     fields.assignor = context.config.remote_assignor;
-    if (proposed_fix(context.plan.switches.target_counts_as_owned)) {
+    if (proposed_fix(context.plan.switches[rule::target_counts_as_owned])) {
         fields.takes = membership_.target().partitions;
         if (reconciliation_.step != ReconciliationStep::none)
             fields.takes = united(fields.takes, reconciliation_.to);
@@ -333,7 +336,7 @@ bool ConsumerMembershipManager::is_current_response(
     GroupTurn const& context, asked::ConsumerGroupHeartbeat const& pending) const
 {
     return pending.leave_count == leave_count_ ||
-           !fixed_or_hit(proposed_fix(context.plan.switches.answers_before_leaving_ignored),
+           !fixed_or_hit(proposed_fix(context.plan.switches[rule::answers_before_leaving_ignored]),
                          "answers-before-leaving-ignored", {.group = context.plan.group});
 }
 
@@ -394,7 +397,8 @@ void ConsumerMembershipManager::fail_heartbeat(GroupTurn const& context, Error e
 Duration ConsumerMembershipManager::heartbeat_backoff(GroupTurn const& context)
 {
     Duration const longest = context.config.retry_backoff_max;
-    if (context.plan.switches.failed_heartbeat_backs_off || longest <= context.config.retry_backoff)
+    if (context.plan.switches[rule::failed_heartbeat_backs_off] ||
+        longest <= context.config.retry_backoff)
         return exponential_backoff(context.env, group_heartbeat_site, context.config.retry_backoff,
                                    longest, heartbeat_failures_++);
     // Before KAFKA-19813, the jitter was max.poll.interval.ms, so the backoff was either negative

@@ -1,5 +1,6 @@
 #include "model/client/membership/coordinator_request_manager.h"
 
+#include "model/base/switches/rules/groups.h"
 #include "model/client/membership/commit_request_manager.h"
 #include "model/client/membership/group_membership.h"
 
@@ -33,7 +34,7 @@ void CoordinatorRequestManager::look_up(GroupTurn const& context)
 void CoordinatorRequestManager::on_lookup_lost(GroupTurn const& context)
 {
     // KAFKA-10793: clear the failed lookup, so that another can start.
-    if (!context.plan.switches.failed_lookup_forgotten)
+    if (!context.plan.switches[rule::failed_lookup_forgotten])
         return;
     lookup_in_flight_ = false;
     fail_lookup(context);

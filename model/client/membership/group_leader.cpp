@@ -4,6 +4,7 @@
 #include <set>
 
 #include "model/base/assignors/assignor.h"
+#include "model/base/switches/rules/groups.h"
 #include "model/base/words/consumer.h"
 
 namespace odradek::kafka {
@@ -92,7 +93,7 @@ bool GroupLeader::partitions_have_changed(GroupTurn const& context)
     compared_at_update_ = context.metadata.updates();
     TopicSnapshot const snapshot = inspect_topic_partitions(context);
     auto const same_racks = [&context](auto const& a, auto const& b) {
-        return context.plan.switches.dead_replicas_keep_racks
+        return context.plan.switches[rule::dead_replicas_keep_racks]
                    ? are_accounted_for(a, b) && are_accounted_for(b, a)
                    : racks_in(a) == racks_in(b);
     };
@@ -114,7 +115,7 @@ std::vector<MemberAssignment> GroupLeader::assign(GroupTurn const& context,
     if (response.skip_assignment || !assignor)
         return assignments;
     AssignorInput input;
-    input.former_claims_count = context.plan.switches.former_claims_count;
+    input.former_claims_count = context.plan.switches[rule::former_claims_count];
     // KIP-881: the assignment is rack-aware if any member has a rack.
     bool const is_rack_aware =
         std::any_of(response.members.begin(), response.members.end(),

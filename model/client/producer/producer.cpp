@@ -4,6 +4,7 @@
 
 #include "model/base/observations/clients.h"
 #include "model/base/record/record_size.h"
+#include "model/base/switches/rules/transactions.h"
 
 namespace odradek::kafka {
 
@@ -19,7 +20,7 @@ Producer::Producer(std::uint32_t client, std::string name, ProducerConfig config
       topics_(workload.topics),
       active_{start, stop},
       bootstrap_(std::move(bootstrap)),
-      chooses_(config_, workload.partitioner, switches.partitioner_asked_once),
+      chooses_(config_, workload.partitioner, switches[rule::partitioner_asked_once]),
       switches_(switches),
       behind_(workload.behind),
       arrivals_(workload, stop, name_, config_.send_call),

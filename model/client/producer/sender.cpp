@@ -6,6 +6,9 @@
 #include "model/base/observations/clients.h"
 #include "model/base/observations/transactions.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/groups.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/transactions.h"
 
 namespace odradek::kafka {
 
@@ -44,20 +47,20 @@ Sender::Sender(std::uint32_t client, ProducerConfig const& config,
                std::vector<std::string> const& topics, std::vector<NodeId> const& bootstrap,
                ChosenPartitioner const& chooses, ProtocolSwitches const& switches, Channel channel)
     : idempotent_(config.enable_idempotence),
-      split_again_in_halves_(switches.split_again_in_halves),
+      split_again_in_halves_(switches[rule::split_again_in_halves]),
       has_availability_timeout_(config.partitioner_availability_timeout > Duration{}),
       network_(network_config(config, channel)),
       metadata_(metadata_config(client, config), topics, bootstrap),
       accumulator_(config, topics.size(), chooses)
 {
-    sequences_.set_bump_only_when_next(switches.bump_only_when_next);
-    sequences_.set_bump_waits_for_earlier(proposed_fix(switches.bump_waits_for_earlier));
+    sequences_.set_bump_only_when_next(switches[rule::bump_only_when_next]);
+    sequences_.set_bump_waits_for_earlier(proposed_fix(switches[rule::bump_waits_for_earlier]));
     if (config.transactional_id.empty())
         return;
     transactions_.emplace(TransactionManager::Config{
         config.transactional_id, config.transaction_timeout, config.retry_backoff,
-        switches.expired_batch_aborts, switches.failed_batch_bumps_epoch,
-        switches.unmapped_id_is_fatal, switches.exact_offset_errors});
+        switches[rule::expired_batch_aborts], switches[rule::failed_batch_bumps_epoch],
+        switches[rule::unmapped_id_is_fatal], switches[rule::exact_offset_errors]});
     sequences_.set_transactional(true);
 }
 

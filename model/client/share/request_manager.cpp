@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/share_leader.h"
 #include "model/client/membership/coordinator_request_manager.h"
 
 namespace odradek::kafka::share_client {
@@ -97,8 +98,9 @@ bool RequestManager::can_commit(Context const& context, CommitKind kind, RecordR
     bool const has_session = is_known_broker(context, range.node) &&
                              (kind == CommitKind::close ||
                               has_partition(sessions_[range.node].partitions, range.partition));
-    if (!has_session && !fixed_or_hit(context.setup.switches.share_unsent_acknowledgements_fail,
-                                      "share-unsent-acknowledgements-fail", {range.partition})) {
+    if (!has_session &&
+        !fixed_or_hit(context.setup.switches[rule::share_unsent_acknowledgements_fail],
+                      "share-unsent-acknowledgements-fail", {range.partition})) {
         context.trace("discards an acknowledgement that it cannot send, without a callback");
         return false;
     }
@@ -300,7 +302,8 @@ bool RequestManager::leader_changed(Context const& context, RecordRange const& r
 void RequestManager::fail_unsent(Context const& context, RecordRanges const& ranges,
                                  Error before_fix)
 {
-    Error const error = !context.setup.switches.share_unsent_acknowledgements_fail ? before_fix
+    Error const error = !context.setup.switches[rule::share_unsent_acknowledgements_fail]
+                            ? before_fix
                         : caches_leaders_ ? Error::network_exception
                                           : Error::not_leader_or_follower;
     for (RecordRange const& range : ranges)

@@ -7,6 +7,7 @@
 #include <type_traits>
 
 #include "model/base/protocol/internal_topics.h"
+#include "model/base/switches/rules/transactions.h"
 #include "model/base/words/listed.h"
 #include "model/base/words/name.h"
 #include "model/cluster/delays/reasons/inspector.h"
@@ -67,7 +68,7 @@ std::string partitioning_reason(std::string const& topic, Scenario const& scenar
         return "";
     ProducerConfig const config = resolve_producer_config(scenario.run.kafka, producer->config);
     if (config.partitioner == PartitionerClass::round_robin &&
-        !scenario.protocol.partitioner_asked_once)
+        !scenario.protocol[rule::partitioner_asked_once])
         return "; RoundRobinPartitioner skips a partition with each new batch (KAFKA-9965)";
     auto const& record = producer->record_template;
     bool const has_text_key = record && record->key;

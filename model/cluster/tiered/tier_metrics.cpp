@@ -4,6 +4,7 @@
 
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/tiered.h"
 #include "model/cluster/process.h"
 #include "model/cluster/tiered/tier_results.h"
 #include "model/kafka/replica/partition.h"
@@ -25,7 +26,7 @@ Offset max_timestamp_offset(ReplicaView const& replica, PartitionTiers const& ti
     TimestampAndOffset best =
         replica.log.offset_of_latest_time().value_or(TimestampAndOffset{-1, no_offset, no_epoch});
     if (replica.log.start() < replica.log.local_start() &&
-        fixed_or_hit(proposed_fix(switches.max_timestamp_searches_remote),
+        fixed_or_hit(proposed_fix(switches[rule::max_timestamp_searches_remote]),
                      "max-timestamp-searches-remote"))
         tiers.scan_remote(replica.broker, {replica.log.start(), replica.log.local_start()},
                           [&](BatchRef const& batch) {

@@ -3,6 +3,9 @@
 #include <utility>
 
 #include "model/base/process/owners.h"
+#include "model/base/switches/rules/broker.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/storage.h"
 #include "model/base/words/broker.h"
 #include "sim/ensure.h"
 
@@ -45,6 +48,11 @@ bool Broker::start(Env const& env, std::optional<DirectoryId> metadata_directory
                                           : words::BrokerStep::no_directory_readable);
     out.exit();
     return false;
+}
+
+bool Broker::may_lead() const
+{
+    return serves() || !config_.switches[rule::leadership_awaits_registration];
 }
 
 void Broker::set_epoch(BrokerEpoch epoch)
@@ -161,7 +169,7 @@ void Broker::on_timer(Env const& env, Timer which, Out& out)
 {
     Owner const owner = owner_of(which);
     if (stopping()) {
-        if (!config_.switches.retention_ends_before_logs && owner == Owner::replicas) {
+        if (!config_.switches[rule::retention_ends_before_logs] && owner == Owner::replicas) {
             replicas_.on_timer(env, which, out);
             look_at_directories(out);
         }
@@ -220,7 +228,7 @@ void Broker::on_disk_error(Env const& env, sim::FileId file, sim::DiskError erro
     std::string const& path = env.disk->path(file);
     out.note(words::DiskFailed{path, sim::to_string(error)});
     // KAFKA-13773: an exception that nobody has caught ends in the orderly shutdown.
-    if (!is_starting() && !stopping() && !config_.switches.load_error_is_of_directory &&
+    if (!is_starting() && !stopping() && !config_.switches[rule::load_error_is_of_directory] &&
         replicas_.loading(env)) {
         out.note(words::BrokerStep::error_while_loading);
         stop(env, out);
@@ -261,7 +269,7 @@ void Broker::stop(Env const& env, Out& out)
     life_ = Life::stopping;
     replicas_.on_shutdown(env, out);
     // Before KAFKA-10723 nobody waited for what was still being closed.
-    if (!config_.switches.clean_marker_needs_flushed_logs) {
+    if (!config_.switches[rule::clean_marker_needs_flushed_logs]) {
         replicas_.write_clean_shutdown(env, out);
         life_ = Life::stopped;
         return;

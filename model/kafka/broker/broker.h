@@ -180,7 +180,7 @@ private:
 
     // The first metadata image has been applied, with or without a registration.
     bool has_roles() const { return life_ == Life::unregistered || serves(); }
-    bool may_lead() const { return serves() || !config_.switches.leadership_awaits_registration; }
+    bool may_lead() const;
     void apply_broker_config(Env const& env, Out& out);
     void apply_startup_throttles(Env const& env, Out& out);
     void maybe_publish_first(Env const& env, Out& out);

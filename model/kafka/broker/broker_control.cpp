@@ -10,6 +10,8 @@
 
 #include "model/base/protocol/client_quota_entity.h"
 #include "model/base/protocol/list_of_brokers.h"
+#include "model/base/switches/rules/migration.h"
+#include "model/base/switches/rules/zookeeper_brokers.h"
 #include "model/base/words/kafka_server.h"
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/broker/coordinator_room.h"
@@ -101,11 +103,11 @@ Error Broker::refuses(ControllerHeader const& from) const
 {
     ProtocolSwitches const& switches = config_.switches;
     BrokerEpoch const own_epoch = from.is_kraft ? kraft_epoch_ : epoch_;
-    if (from.broker_epoch != no_broker_epoch && switches.control_names_broker_epoch &&
+    if (from.broker_epoch != no_broker_epoch && switches[rule::control_names_broker_epoch] &&
         (from.broker_epoch < own_epoch ||
-         (from.broker_epoch > own_epoch && !switches.later_broker_epoch_accepted)))
+         (from.broker_epoch > own_epoch && !switches[rule::later_broker_epoch_accepted])))
         return Error::stale_broker_epoch;
-    if (from.controller_epoch < controller_epoch_ && switches.controller_epochs_compared)
+    if (from.controller_epoch < controller_epoch_ && switches[rule::controller_epochs_compared])
         return Error::stale_controller_epoch;
     return Error::none;
 }
@@ -184,7 +186,7 @@ Error Broker::refuses(LeaderAndIsrPartition const& told, bool is_kraft) const
     Epoch const epoch = known != nullptr                    ? known->leader_epoch()
                         : without_log != without_log_.end() ? without_log->second
                                                             : no_epoch;
-    bool const may_repeat = is_kraft && config_.switches.quorum_obeyed_in_same_epoch;
+    bool const may_repeat = is_kraft && config_.switches[rule::quorum_obeyed_in_same_epoch];
     if (told.leader_epoch < epoch || (told.leader_epoch == epoch && !may_repeat))
         return Error::stale_controller_epoch;
     return contains(told.replicas, config_.id) ? Error::none : Error::unknown_topic_or_partition;
@@ -223,7 +225,7 @@ LeaderAndIsrResponse Broker::become_leader_or_follower(Env const& env,
         if (error != Error::none)
             continue;
         if (is_new && std::find(unread.begin(), unread.end(), topic) != unread.end()) {
-            if (!config_.switches.epoch_taken_with_log)
+            if (!config_.switches[rule::epoch_taken_with_log])
                 without_log_[requested.partition] = requested.leader_epoch;
             continue;
         }
@@ -261,7 +263,7 @@ LeaderAndIsrResponse Broker::become_leader_or_follower(Env const& env,
 std::vector<TopicPartition> Broker::not_named_in(LeaderAndIsrRequest const& message) const
 {
     std::vector<TopicPartition> strays;
-    if (!message.full || !config_.switches.full_requests_remove)
+    if (!message.full || !config_.switches[rule::full_requests_remove])
         return strays;
     std::set<TopicPartition> named;
     for (LeaderAndIsrPartition const& requested : message.partitions)
@@ -310,10 +312,10 @@ StopReplicaResponse Broker::stop_replicas(Env const& env, StopReplicaRequest con
         if (replicas_.partitions().is_offline(requested.partition))
             error = Error::kafka_storage_error;
         else if (known != nullptr && requested.leader_epoch >= Epoch{0} &&
-                 switches.stop_replica_names_leader_epoch &&
+                 switches[rule::stop_replica_names_leader_epoch] &&
                  (requested.leader_epoch < known->leader_epoch() ||
                   (requested.leader_epoch == known->leader_epoch() &&
-                   !switches.stop_replica_in_same_epoch)))
+                   !switches[rule::stop_replica_in_same_epoch])))
             error = Error::fenced_leader_epoch;
         response.partitions.push_back({requested.partition, error});
         if (error == Error::none)
@@ -345,8 +347,8 @@ UpdateMetadataResponse Broker::update_metadata(Env const& env, UpdateMetadataReq
     controller_ = message.from.controller;
     MetadataImage const before = image_;
     MetadataDelta delta;
-    image_.apply_update(*message.update, message.full && config_.switches.full_requests_remove,
-                        delta);
+    image_.apply_update(*message.update,
+                        message.full && config_.switches[rule::full_requests_remove], delta);
     std::vector<std::string> deleted;
     for (TopicId const id : delta.topics_deleted)
         if (auto const topic = before.topic(id)) {

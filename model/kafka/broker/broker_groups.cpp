@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "model/base/messages/groups/offset_commit.h"
+#include "model/base/switches/rules/groups.h"
 #include "model/base/words/group.h"
 #include "model/kafka/broker/coordinator_room.h"
 #include "model/kafka/coordinator/append_error.h"
@@ -23,7 +24,7 @@ void Broker::verify_offset_commit(Env const& env, RequestId request,
 {
     CoordinatorRoom room(*this, groups_, env, out);
     Error early = Error::none;
-    if (!config_.switches.commit_checked_when_written)
+    if (!config_.switches[rule::commit_checked_when_written])
         early = groups_.may_commit(room.at, commit);
     auto const partition = internal_partition_in(image_, consumer_offsets_topic_name, commit.group);
     AddPartitionsToTxnTransaction asked{commit.transactional_id,
@@ -79,7 +80,7 @@ void Broker::on_marker_written(Env const& env, MarkerWritten const& marker, Out&
     auto const topic = image_.topic(consumer_offsets_topic_name);
     if (!topic || topic->id() != marker.partition.topic)
         return;
-    if (!config_.switches.marker_waits_for_offsets) {
+    if (!config_.switches[rule::marker_waits_for_offsets]) {
         late_markers_.push_back(marker);
         out.arm(timer(TimerKind::offsets_decided), busy_scheduler);
         return;

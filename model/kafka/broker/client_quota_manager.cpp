@@ -15,6 +15,8 @@
 #include "model/base/protocol/client_quota_entity.h"
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/changes.h"
+#include "model/base/switches/rules/open.h"
 #include "model/base/words/broker.h"
 #include "sim/wide.h"
 
@@ -85,8 +87,8 @@ ClientQuotaManager::ClientQuotaManager(BrokerId broker, BrokerConfig const& conf
       samples_(config.quota_window_num),
       sample_(config.quota_window_size),
       clients_(std::move(clients)),
-      uses_token_bucket_(proposed_fix(switches.shared_quota_is_owed)),
-      removal_stops_metering_(switches.quota_removal_stops_metering)
+      uses_token_bucket_(proposed_fix(switches[rule::shared_quota_is_owed])),
+      removal_stops_metering_(switches[rule::quota_removal_stops_metering])
 {
 }
 

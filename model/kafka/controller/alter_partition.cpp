@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/switches/rules/controller.h"
 #include "model/kafka/controller/elections.h"
 
 namespace odradek::kafka {
@@ -22,12 +23,12 @@ Objection ineligible_because(MetadataImage const& image, ProtocolSwitches const&
     BrokerRegistration const* registration = image.broker(member.broker);
     if (registration == nullptr)
         return {IsrFlaw::not_registered, member.broker};
-    if (switches.isr_members_active && registration->in_controlled_shutdown)
+    if (switches[rule::isr_members_active] && registration->in_controlled_shutdown)
         return {IsrFlaw::shutting_down, member.broker};
-    if (switches.isr_members_active && registration->fenced)
+    if (switches[rule::isr_members_active] && registration->fenced)
         return {IsrFlaw::fenced, member.broker};
     // The leader has heard from an earlier life of it, whose log this one may not have (KIP-903).
-    if (switches.isr_member_epochs && member.broker_epoch != no_broker_epoch &&
+    if (switches[rule::isr_member_epochs] && member.broker_epoch != no_broker_epoch &&
         member.broker_epoch != registration->epoch)
         return {IsrFlaw::other_life, member.broker, member.broker_epoch.value,
                 registration->epoch.value};
@@ -45,15 +46,17 @@ Verdict validate(ControllerView const& cluster, BrokerId sender, PartitionRegist
     Objection const partition_epoch{IsrFlaw::partition_epoch, no_broker,
                                     wanted.partition_epoch.value, now->partition_epoch.value};
     // Whoever knows more than this controller must have it from a newer one (KAFKA-14154).
-    if (switches.newer_epochs_mean_not_controller && wanted.leader_epoch > now->leader_epoch)
+    if (switches[rule::newer_epochs_mean_not_controller] && wanted.leader_epoch > now->leader_epoch)
         return {Error::not_controller, leader_epoch};
-    if (switches.newer_epochs_mean_not_controller && wanted.partition_epoch > now->partition_epoch)
+    if (switches[rule::newer_epochs_mean_not_controller] &&
+        wanted.partition_epoch > now->partition_epoch)
         return {Error::not_controller, partition_epoch};
     if (wanted.leader_epoch != now->leader_epoch)
         return {Error::fenced_leader_epoch, leader_epoch};
     if (sender != now->leader)
         return {Error::invalid_request, {IsrFlaw::other_leads, now->leader}};
-    if (switches.partition_epoch_compare_and_set && wanted.partition_epoch != now->partition_epoch)
+    if (switches[rule::partition_epoch_compare_and_set] &&
+        wanted.partition_epoch != now->partition_epoch)
         return {Error::invalid_update_version, partition_epoch};
     std::vector<BrokerId> members;
     for (IsrMember const& member : wanted.new_isr) {

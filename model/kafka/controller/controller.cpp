@@ -1,5 +1,6 @@
 #include "model/kafka/controller/controller.h"
 
+#include "model/base/switches/rules/changes.h"
 #include "model/base/words/controller.h"
 #include "model/kafka/metadata/supported_features.h"
 #include "sim/ensure.h"
@@ -20,7 +21,7 @@ Controller::Controller(BrokerId id, ControllerConfig config, KafkaVersion versio
       version_(version),
       switches_(switches),
       options_(std::move(options)),
-      sessions_(config.broker_session_timeout, switches.session_of_each_life)
+      sessions_(config.broker_session_timeout, switches[rule::session_of_each_life])
 {
 }
 

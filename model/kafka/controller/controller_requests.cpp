@@ -15,6 +15,7 @@
 #include "model/base/messages/transactions/init_producer_id.h"
 #include "model/base/messages/unregister_broker.h"
 #include "model/base/messages/update_features.h"
+#include "model/base/switches/rules/changes.h"
 #include "model/base/words/controller.h"
 #include "model/kafka/controller/alter_partition.h"
 #include "model/kafka/controller/configs.h"
@@ -244,7 +245,7 @@ void Controller::on_registration(Env const& env, RequestId request,
 void Controller::on_heartbeat(Env const& env, RequestId request,
                               BrokerHeartbeatRequest const& message, Out& out)
 {
-    if (switches_.session_of_each_life) {
+    if (switches_[rule::session_of_each_life]) {
         sessions_.heard_from(message.broker, message.broker_epoch, env.now);
         arm_session_check(env, out);
     }

@@ -2,6 +2,8 @@
 // possible.
 #include <algorithm>
 
+#include "model/base/switches/rules/changes.h"
+#include "model/base/switches/rules/controller.h"
 #include "model/base/words/controller.h"
 #include "model/base/words/migration.h"
 #include "model/kafka/controller/controller.h"
@@ -65,7 +67,7 @@ void Controller::arm_session_check(Env const& env, Out& out)
     Instant due = sessions_.next_expiry();
     if (due == Instant::never())
         return;
-    if (switches_.controller_looks_at_the_beat) {
+    if (switches_[rule::controller_looks_at_the_beat]) {
         Duration const period = session_check_interval();
         std::int64_t const checks =
             due > session_beat_ ? (due - session_beat_ + period - 1_ns) / period : 0;
@@ -106,10 +108,10 @@ void Controller::on_session_check(Env const& env, Out& out)
 {
     session_timer_armed_ = false;
     std::vector<Sessions::Contact> silent = sessions_.all_stale(env.now);
-    if (switches_.one_broker_fenced_per_event && silent.size() > 1) {
+    if (switches_[rule::one_broker_fenced_per_event] && silent.size() > 1) {
         // BrokerHeartbeatTracker takes them in hash order, which depends on the broker epochs.
         static constexpr sim::Site site("controller.fencing-order");
-        if (switches_.session_of_each_life)
+        if (switches_[rule::session_of_each_life])
             silent.front() = silent[env.below(site, silent.size())];
         silent.resize(1);
     }
@@ -148,7 +150,7 @@ void Controller::arm_elections(Out& out)
 {
     if (is_pre_migration())
         return;
-    bool const always = switches_.controller_looks_at_the_beat;
+    bool const always = switches_[rule::controller_looks_at_the_beat];
     auto const arm = [&](TimerKind kind, bool& armed, bool wanted, Duration interval) {
         if (armed || interval.ns <= 0 || !(always || wanted))
             return;

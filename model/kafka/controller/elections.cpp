@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/controller.h"
 #include "model/base/words/controller.h"
 
 namespace odradek::kafka {
@@ -172,14 +173,14 @@ void take_from_former_life(ControllerView const& cluster, BrokerId broker, bool 
                            std::vector<MetadataRecord>& records, Out& out)
 {
     std::vector<TopicPartition> const in_isr = in_isr_of(cluster.image, broker);
-    if (!cluster.switches.former_life_leaves_isr) {
+    if (!cluster.switches[rule::former_life_leaves_isr]) {
         for (TopicPartition const partition : in_isr)
             record_hit("former-life-leaves-isr", {partition});
         return;
     }
-    bool const unclean =
-        !clean_shutdown && cluster.elr_enabled() &&
-        fixed_or_hit(cluster.switches.unclean_shutdown_detected, "unclean-shutdown-detected");
+    bool const unclean = !clean_shutdown && cluster.elr_enabled() &&
+                         fixed_or_hit(cluster.switches[rule::unclean_shutdown_detected],
+                                      "unclean-shutdown-detected");
     if (!unclean)
         return update_leader_and_isr(cluster, {.leaving = broker}, in_isr, records, out);
     update_leader_and_isr(cluster, {.unclean = broker}, in_isr, records, out);

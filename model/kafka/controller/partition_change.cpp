@@ -4,6 +4,10 @@
 
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/changes.h"
+#include "model/base/switches/rules/controller.h"
+#include "model/base/switches/rules/migration.h"
+#include "model/base/switches/rules/open.h"
 
 namespace odradek::kafka {
 
@@ -169,14 +173,14 @@ ChangeRules rules_of(ControllerView const& cluster, TopicView const& topic)
     rules.min_isr = effective_min_isr(cluster.image, cluster.config.min_insync_replicas,
                                       topic.name(), topic.partition(0).replicas.size());
     // Brokers in ZooKeeper mode obey nothing of an epoch that they know (KAFKA-15109).
-    rules.bump_epoch_on_shrink = !cluster.switches.no_epoch_bump_on_shrink ||
+    rules.bump_epoch_on_shrink = !cluster.switches[rule::no_epoch_bump_on_shrink] ||
                                  (cluster.image.zk_migration() == ZkMigrationState::migration &&
-                                  cluster.switches.shrink_raises_epoch_in_migration);
-    rules.complete_with_all_targets = cluster.switches.reassignment_complete_all_targets;
-    rules.added_replicas_suffice = cluster.switches.reassignment_waits_for_added_only;
+                                  cluster.switches[rule::shrink_raises_epoch_in_migration]);
+    rules.complete_with_all_targets = cluster.switches[rule::reassignment_complete_all_targets];
+    rules.added_replicas_suffice = cluster.switches[rule::reassignment_waits_for_added_only];
     rules.last_known_leader_must_be_acceptable =
-        cluster.switches.last_known_leader_must_be_acceptable;
-    rules.only_replicas_eligible = cluster.switches.removed_replica_not_eligible;
+        cluster.switches[rule::last_known_leader_must_be_acceptable];
+    rules.only_replicas_eligible = cluster.switches[rule::removed_replica_not_eligible];
     rules.default_directory = [&image = cluster.image](BrokerId broker) {
         BrokerRegistration const* const registration = image.broker(broker);
         return registration != nullptr ? registration->default_directory() : unassigned_directory;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/switches/rules/controller.h"
 #include "model/base/words/controller.h"
 #include "model/kafka/controller/directories.h"
 #include "model/kafka/controller/elections.h"
@@ -146,7 +147,7 @@ Decision<BrokerRegistrationResponse> decide_registration(ControllerView const& c
         record.fenced = former->fenced;
         record.in_controlled_shutdown = former->in_controlled_shutdown;
         record.broker_epoch = former->epoch;
-        if (!cluster.switches.same_incarnation_keeps_epoch)
+        if (!cluster.switches[rule::same_incarnation_keeps_epoch])
             record.broker_epoch = BrokerEpoch{next_offset.value};
         out.note(words::BrokerAcceptedAgain{request.broker, former->epoch, record.broker_epoch});
     } else {
@@ -178,7 +179,7 @@ HeartbeatDecision decide_heartbeat(ControllerView const& cluster, Sessions const
     BrokerControlState const now = sessions.state(request.broker);
     // Its own registration is enough: the end of the log may run ahead of it for ever
     // (KAFKA-13959).
-    Offset const caught_up = cluster.switches.unfence_at_own_registration
+    Offset const caught_up = cluster.switches[rule::unfence_at_own_registration]
                                  ? registration.register_offset
                                  : cluster.committed_end - 1;
     decision.next = sessions.next_state(request, caught_up, leads);

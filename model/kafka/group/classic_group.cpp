@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "model/base/switches/rules/groups.h"
 #include "model/kafka/coordinator/internal_topic.h"
 #include "sim/ensure.h"
 
@@ -252,15 +253,15 @@ bool ClassicGroup::is_expired(OldOffset const& offset, ProtocolSwitches const& s
     bool const empty = state_ == GroupState::empty;
     bool const settled = state_ == GroupState::stable;
     bool const simple = protocol_type_.empty();
-    bool const by_group = switches.offsets_of_active_groups_kept;
+    bool const by_group = switches[rule::offsets_of_active_groups_kept];
     // KAFKA-13636: while members come together nobody knows what they subscribe to.
     bool const may =
-        !by_group || simple || empty || settled || !switches.rebalancing_groups_keep_offsets;
+        !by_group || simple || empty || settled || !switches[rule::rebalancing_groups_keep_offsets];
     if (!may || (by_group && !simple && settled &&
                  (protocol_type_ != consumer_protocol_type || subscribes_to(offset.topic))))
         return false;
     // KAFKA-8069: without an expiration of its own it does not expire at once.
-    if (!switches.loaded_offsets_keep_retention && offset.loaded)
+    if (!switches[rule::loaded_offsets_keep_retention] && offset.loaded)
         return true;
     Instant const since = empty && !simple && by_group ? state_since_ : offset.committed_at;
     return offset.has_expired(since);

@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/groups.h"
+#include "model/base/switches/rules/open.h"
 #include "model/base/words/group.h"
 #include "model/kafka/group/classic_groups.h"
 #include "model/kafka/group/group_metadata.h"
@@ -118,7 +120,7 @@ void ClassicGroups::join_new(Entry& entry, ClassicGroup& group, RequestId reques
             return rejoin_static(entry, group, request, message, id);
         return add_member(entry, group, request, message, id);
     }
-    if (!at_.switches.member_id_required || is_before(message.version, 4))
+    if (!at_.switches[rule::member_id_required] || is_before(message.version, 4))
         return add_member(entry, group, request, message, id);
     // KIP-394: an answer that is lost leaves no member behind, only a name.
     expect_join(group, id, message.session_timeout);
@@ -219,7 +221,7 @@ void ClassicGroups::rejoin_static(Entry& entry, ClassicGroup& group, RequestId r
         at_.out.reply(*std::exchange(old.awaiting_sync, std::nullopt),
                       SyncGroupResponse{Error::fenced_instance_id, {}});
     // KAFKA-8500: in whatever state the group is. Without, two members share the instance.
-    if (!at_.switches.static_member_replaced && !group.is(GroupState::stable))
+    if (!at_.switches[rule::static_member_replaced] && !group.is(GroupState::stable))
         return add_member(entry, group, request, message, new_id);
     ClassicMember& mine = group.replace_static(message.instance_id, new_id);
     mine.protocols = message.protocols;
@@ -238,13 +240,13 @@ void ClassicGroups::rejoin_static(Entry& entry, ClassicGroup& group, RequestId r
                 entry, group,
                 fmt::format("{} is back and wants another assignor", message.instance_id));
         if (!reads_the_same(mine.protocols, before.protocols) &&
-            fixed_or_hit(at_.switches.static_rejoin_heeds_subscription,
+            fixed_or_hit(at_.switches[rule::static_rejoin_heeds_subscription],
                          "static-rejoin-heeds-subscription", {.group = message.group}))
             return rebalance_or_complete(
                 entry, group,
                 fmt::format("{} is back and reads other topics", message.instance_id));
         // No rebalance: it goes on with what it had. KAFKA-10284: the log must know its new id.
-        if (!at_.switches.static_member_id_written) {
+        if (!at_.switches[rule::static_member_id_written]) {
             mine.awaiting_join.reset();
             return answer_static_rejoin(group, before);
         }
@@ -257,7 +259,7 @@ void ClassicGroups::rejoin_static(Entry& entry, ClassicGroup& group, RequestId r
     }
     case GroupState::completing_rebalance:
         // KAFKA-9801: the leader has not heard of the new id, and would leave it without anything.
-        if (!at_.switches.static_rejoin_rebalances) {
+        if (!at_.switches[rule::static_rejoin_rebalances]) {
             mine.awaiting_join.reset();
             return answer_join(group, request, new_id);
         }

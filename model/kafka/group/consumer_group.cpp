@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/switches/rules/consumer_groups.h"
+
 namespace odradek::kafka {
 
 namespace {
@@ -124,7 +126,7 @@ bool ConsumerGroup::waits_for_others(ConsumerGroupMember const& member) const
 // ConsumerGroup.validateOffsetCommit
 Error ConsumerGroup::validate_commit(Commit const& commit, ProtocolSwitches const& switches) const
 {
-    if (!switches.commit_needs_member_epoch)
+    if (!switches[rule::commit_needs_member_epoch])
         return Error::none;
     if (commit.generation < 0 && members_.empty())
         return Error::none;  // Somebody keeps only offsets here.
@@ -140,7 +142,7 @@ Error ConsumerGroup::validate_commit(Commit const& commit, ProtocolSwitches cons
         refused == Error::stale_member_epoch || refused == Error::illegal_generation;
     // KIP-1251: what it sent before it heard of its new epoch counts where it goes on.
     bool const counts =
-        of_other_epoch && switches.older_commit_of_owned &&
+        of_other_epoch && switches[rule::older_commit_of_owned] &&
         std::all_of(commit.partitions.begin(), commit.partitions.end(),
                     [&](OffsetCommitPartition const& wanted) {
                         return has_had(commit.member, wanted.partition, commit.generation);

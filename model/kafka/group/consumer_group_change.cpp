@@ -1,6 +1,7 @@
 #include "model/kafka/group/consumer_group_change.h"
 #include "model/base/observations/groups.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/consumer_groups.h"
 
 #include <algorithm>
 #include <utility>
@@ -101,7 +102,7 @@ Error ConsumerGroupChange::check_epoch(ConsumerGroupMember const& member,
                                        Asking const& asking) const
 {
     if (asking.epoch == join_group_epoch &&
-        fixed_or_hit(at_.switches.fenced_member_joins_at_once, "fenced-member-joins-at-once",
+        fixed_or_hit(at_.switches[rule::fenced_member_joins_at_once], "fenced-member-joins-at-once",
                      {.group = std::string{group_.id()}}))
         return Error::none;
     bool const same = asking.epoch == member.has.epoch;
@@ -126,7 +127,7 @@ Error ConsumerGroupChange::subscribe(MemberSubscription wants, TopicNames names)
         records.push_back(member_record(group_.id(), now.id, now.wants, std::move(names)));
     std::string const& known_as = replaced.empty() ? before.id : replaced;
     bool const other_assignor =
-        at_.switches.new_assignor_counts &&
+        at_.switches[rule::new_assignor_counts] &&
         group_.preferred_assignor(known_as, now.wants.assignor) != group_.preferred_assignor();
     subscription_changed =
         group_.epoch() == 0 || now.wants.topics != before.wants.topics || other_assignor;
@@ -247,7 +248,7 @@ void ConsumerGroupChange::assign()
     target_epoch_ = group_.assignment_epoch();
     // canComputeNextTargetAssignment
     bool const waits =
-        at_.switches.assignments_wait && group_.assigned_at() != Instant{} &&
+        at_.switches[rule::assignments_wait] && group_.assigned_at() != Instant{} &&
         at_.env.wall <
             group_.assigned_at() + group_config(at_, group_.id()).consumer_assignment_interval;
     if (epoch > target_epoch_ && waits)
@@ -259,7 +260,7 @@ void ConsumerGroupChange::assign()
     }
     ServerAssignorInput input;
     input.alike = alike_;
-    input.balanced_stays = at_.switches.balanced_assignment_stays;
+    input.balanced_stays = at_.switches[rule::balanced_assignment_stays];
     for (auto const& [name, topic] : topics_)
         input.topics.push_back({topic.id, topic.partitions});
     std::sort(input.topics.begin(), input.topics.end(),
@@ -309,7 +310,7 @@ void ConsumerGroupChange::assign()
     }
     target_epoch_ = epoch;
     records.push_back(assignment_epoch_record(
-        group_.id(), epoch, at_.switches.assignments_wait ? at_.env.wall : Instant{}));
+        group_.id(), epoch, at_.switches[rule::assignments_wait] ? at_.env.wall : Instant{}));
     at_.out.note(words::PartitionsShared{.group = group_.id(),
                                          .epoch = epoch,
                                          .assignor = name,
@@ -324,13 +325,13 @@ void ConsumerGroupChange::assign()
 void ConsumerGroupChange::reconcile(std::optional<Partitions> const& owned)
 {
     // It gives back what it does not subscribe to any more, whatever it is to have (KAFKA-19431).
-    bool const subscribes_anew = at_.switches.unsubscribed_taken_at_once &&
+    bool const subscribes_anew = at_.switches[rule::unsubscribed_taken_at_once] &&
                                  (now.wants.topics != before.wants.topics ||
                                   now.wants.topic_regex != before.wants.topic_regex);
     if (now.has.reached(target_epoch_) && !subscribes_anew)
         return;
     Partitions kept;
-    if (at_.switches.unsubscribed_taken_at_once) {
+    if (at_.switches[rule::unsubscribed_taken_at_once]) {
         std::set<TopicId> ids;
         for (std::string const& name : topics_of(now.wants))
             if (auto const id = at_.topic_id(name))

@@ -8,6 +8,10 @@
 
 #include "model/base/observations/groups.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/changes.h"
+#include "model/base/switches/rules/consumer_groups.h"
+#include "model/base/switches/rules/groups.h"
+#include "model/base/switches/rules/open.h"
 #include "model/kafka/group/classic_groups.h"
 #include "model/kafka/group/consumer_group_records.h"
 #include "model/kafka/group/consumer_groups.h"
@@ -34,7 +38,7 @@ member_of(ConsumerGroup const& group, std::string const& id, std::string const& 
 // is assigned.
 std::int32_t due_epoch(CoordinatorContext const& at, ConsumerGroup const& group)
 {
-    return at.switches.assignments_wait ? group.assignment_epoch() : group.epoch();
+    return at.switches[rule::assignments_wait] ? group.assignment_epoch() : group.epoch();
 }
 
 Partitions owned_by_joining_member(ConsumerSubscription const& subscription)
@@ -80,7 +84,7 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
             response.member_id.clear();
         at_.out.reply(request, std::move(response));
     };
-    if (at_.switches.classic_join_needs_migration && !at_.config.group_consumer_upgrade &&
+    if (at_.switches[rule::classic_join_needs_migration] && !at_.config.group_consumer_upgrade &&
         !at_.config.group_consumer_downgrade)
         return refuse(Error::inconsistent_group_protocol);
     bool const unknown = message.member_id.empty();
@@ -90,7 +94,7 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
         return refuse(Error::group_max_size_reached);
     if (!group.supports(message.protocol_type, message.protocols))
         return refuse(Error::inconsistent_group_protocol);
-    if (unknown && message.instance_id.empty() && at_.switches.member_id_required &&
+    if (unknown && message.instance_id.empty() && at_.switches[rule::member_id_required] &&
         !is_before(message.version, 4))
         return refuse(Error::member_id_required);
     ConsumerSubscription const& says = message.protocols.front().metadata;
@@ -101,8 +105,8 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
     // whom it has put out that it does not know it, and it gives everything up.
     if (message.instance_id.empty() && group.member(id) == nullptr &&
         !owned_by_joining_member(says).empty() &&
-        fixed_or_hit(at_.switches.forgotten_member_owns_nothing, "forgotten-member-owns-nothing",
-                     {.group = message.group}))
+        fixed_or_hit(at_.switches[rule::forgotten_member_owns_nothing],
+                     "forgotten-member-owns-nothing", {.group = message.group}))
         return refuse(Error::unknown_member_id);
     ConsumerGroupChange change(at_, group);
     Error error = change.identify({id, message.client_id, message.instance_id, no_generation,
@@ -125,9 +129,10 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
     // takes its place and wants something else must make the others come together.
     bool const last = !change.replaced.empty() && downgrades(group, {change.replaced}, 1);
     // Since KIP-1263 a pending assignment also forces the rebalance.
-    bool const pending = at_.switches.assignments_wait && group.assignment_epoch() < group.epoch();
+    bool const pending =
+        at_.switches[rule::assignments_wait] && group.assignment_epoch() < group.epoch();
     bool const rebalances = last && (change.subscription_changed || pending) &&
-                            fixed_or_hit(at_.switches.downgrade_heeds_subscription,
+                            fixed_or_hit(at_.switches[rule::downgrade_heeds_subscription],
                                          "downgrade-heeds-subscription", {.group = message.group});
     if (!rebalances) {
         change.assign();
@@ -142,7 +147,7 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
     write(entry, message.group, std::move(change.records), std::move(change.facts),
           answer_of(message.group, request, std::move(response)),
           "a member of the classic protocol joins");
-    if (fixed_or_hit(at_.switches.every_member_has_a_session, "every-member-has-a-session",
+    if (fixed_or_hit(at_.switches[rule::every_member_has_a_session], "every-member-has-a-session",
                      {.group = message.group}))
         expect(*entry.shard.find_consumer(message.group), id, message.session_timeout);
 }

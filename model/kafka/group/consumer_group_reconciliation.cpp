@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/consumer_groups.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -78,11 +79,11 @@ MemberProgress next(MemberProgress const& has, std::int32_t epoch, Reconciliatio
     auto const free = [&](TopicPartition partition) {
         return with.group.owner_epoch(partition) == -1 ||
                (std::binary_search(has.revoking.begin(), has.revoking.end(), partition) &&
-                fixed_or_hit(with.switches.taken_back_at_once, "taken-back-at-once",
+                fixed_or_hit(with.switches[rule::taken_back_at_once], "taken-back-at-once",
                              {partition, std::string{with.group.id()}}));
     };
     for (TopicPartition const partition : wanted)
-        if (with.switches.released_before_assigned && !free(partition))
+        if (with.switches[rule::released_before_assigned] && !free(partition))
             to.state = MemberState::unreleased_partitions;
         else
             to.assigned.push_back(partition);
@@ -100,14 +101,14 @@ MemberProgress reconcile(MemberProgress const& has, Reconciliation const& with)
     if (has.state == MemberState::unrevoked_partitions) {
         if (still_owns(with.owned, has.revoking))
             return with_what_is_kept(has, with);
-        epoch += with.switches.epoch_stays_till_all_given ? 0 : 1;
+        epoch += with.switches[rule::epoch_stays_till_all_given] ? 0 : 1;
     }
     MemberProgress to = next(has, epoch, with);
     ENSURE(std::ranges::includes(with.target, to.assigned),
            "a member is assigned only partitions of its target");
     ENSURE(to.revoking.empty() == (to.state != MemberState::unrevoked_partitions),
            "a member's state shows whether it revokes partitions");
-    if (with.switches.older_commit_of_owned)
+    if (with.switches[rule::older_commit_of_owned])
         note_epochs(has, to);
     return to;
 }

@@ -9,6 +9,8 @@
 
 #include "model/base/observations/groups.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/consumer_groups.h"
+#include "model/base/switches/rules/open.h"
 #include "model/base/text/name_pattern.h"
 #include "model/base/words/group.h"
 #include "model/kafka/group/consumer_group_records.h"
@@ -38,7 +40,7 @@ void ConsumerGroups::remove(Entry& entry, ConsumerGroup const& group,
         return downgrade(entry, group, members, nullptr, true, {}, {}, std::move(answer));
     // cancelTimers: who leaves is waited for no more before it has left. Who was put out by a timer
     // is put out again if it comes to nothing.
-    if (answer && !fixed_or_hit(at_.switches.every_member_has_a_session,
+    if (answer && !fixed_or_hit(at_.switches[rule::every_member_has_a_session],
                                 "every-member-has-a-session", {.group = std::string{group.id()}}))
         cancel_deadlines(entry, *entry.shard.find_consumer(group.id()), members);
     ConsumerGroupChange change(at_, group);
@@ -69,7 +71,7 @@ void ConsumerGroups::expect_revocation(ConsumerGroup& group, ConsumerGroupMember
     ConsumerGroup::Deadlines& due = group.deadlines[member.id];
     due.rebalance = Instant::never();
     if (member.has.state != MemberState::unrevoked_partitions || member.wants.classic ||
-        !at_.switches.rebalance_timeout_enforced)
+        !at_.switches[rule::rebalance_timeout_enforced])
         return;
     due.rebalance_epoch = member.has.epoch;
     look_at(group, due.rebalance = at_.env.now + member.wants.rebalance_timeout);

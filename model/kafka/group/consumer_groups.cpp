@@ -1,6 +1,7 @@
-#include "model/kafka/group/consumer_groups.h"
+#include "model/base/switches/rules/consumer_groups.h"
 #include "model/base/observations/groups.h"
 #include "model/base/switches/hits.h"
+#include "model/kafka/group/consumer_groups.h"
 
 #include <algorithm>
 #include <utility>
@@ -96,8 +97,8 @@ bool ConsumerGroups::is_full_for(ConsumerGroup const& group, std::string const& 
     return group.member(member) == nullptr &&
            group.members().size() >= static_cast<std::size_t>(at_.config.group_consumer_max_size) &&
            (group.static_member(instance) == nullptr ||
-            !fixed_or_hit(at_.switches.full_group_takes_replacement, "full-group-takes-replacement",
-                          {.group = std::string{group.id()}}));
+            !fixed_or_hit(at_.switches[rule::full_group_takes_replacement],
+                          "full-group-takes-replacement", {.group = std::string{group.id()}}));
 }
 
 Error ConsumerGroups::create(Entry& entry, ConsumerGroupHeartbeatRequest const& message,

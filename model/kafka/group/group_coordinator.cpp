@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/base/protocol/transaction_state.h"
+#include "model/base/switches/rules/groups.h"
 #include "model/kafka/group/group_kinds.h"
 #include "model/kafka/group/group_offsets.h"
 
@@ -25,7 +26,7 @@ GroupCoordinator::GroupCoordinator()
 
 void GroupCoordinator::on_elected(CoordinatorContext const& at, CoordinatedPartition& to)
 {
-    shard_of(to).latest_wins = at.switches.later_commit_wins;
+    shard_of(to).latest_wins = at.switches[rule::later_commit_wins];
     if (extension_)
         shard_of(to).share = extension_->new_shard(at.version);
 }
@@ -40,7 +41,7 @@ void GroupCoordinator::replay(CoordinatorContext const& at, CoordinatedPartition
                               std::vector<BatchRef> log)
 {
     // As it was before KAFKA-5600.
-    if (!at.switches.whole_log_loaded)
+    if (!at.switches[rule::whole_log_loaded])
         log.resize(std::min(log.size(), at.broker.in_first_segment(to.log())));
     CoordinatorRuntime::replay(at, to, std::move(log));
 }

@@ -10,6 +10,8 @@
 #include "model/base/messages/groups/offset_fetch.h"
 #include "model/base/observations/groups.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/groups.h"
+#include "model/base/switches/rules/open.h"
 #include "model/base/words/group.h"
 #include "model/kafka/group/classic_groups.h"
 #include "model/kafka/group/group_metadata.h"
@@ -123,7 +125,7 @@ void GroupOffsets::commit(RequestId request, OffsetCommitRequest const& message)
         refused = Error::group_id_not_found;
     else  // Somebody who keeps only offsets here makes a group by it.
         entry->shard.groups.try_emplace(message.group, message.group);
-    if (refused == Error::none && group != nullptr && at_.switches.commits_in_order &&
+    if (refused == Error::none && group != nullptr && at_.switches[rule::commits_in_order] &&
         message.number.value != 0)
         if (std::int64_t* const last = group->last_commit_of(message.member_id)) {
             if (message.number.value < *last)
@@ -154,18 +156,19 @@ void GroupOffsets::commit(RequestId request, OffsetCommitRequest const& message)
 Error GroupOffsets::may_commit(TxnOffsetCommitRequest const& message) const
 {
     auto const [entry, error] = find(message.group);
-    if (entry == nullptr || !at_.switches.transactional_commit_fenced)
+    if (entry == nullptr || !at_.switches[rule::transactional_commit_fenced])
         return error;
     if (Group const* const group = entry->shard.any(message.group)) {
         Error const refused = group->validate_commit(commit_of(message), at_.switches);
         // Before KIP-1319 producers know no epochs of members.
-        return refused == Error::stale_member_epoch && !at_.switches.exact_offset_errors
+        return refused == Error::stale_member_epoch && !at_.switches[rule::exact_offset_errors]
                    ? Error::illegal_generation
                    : refused;
     }
     if (message.generation < 0)
         return Error::none;
-    return at_.switches.exact_offset_errors ? Error::group_id_not_found : Error::illegal_generation;
+    return at_.switches[rule::exact_offset_errors] ? Error::group_id_not_found
+                                                   : Error::illegal_generation;
 }
 
 void GroupOffsets::commit_in_transaction(RequestId request, TxnOffsetCommitRequest const& message)
@@ -175,7 +178,7 @@ void GroupOffsets::commit_in_transaction(RequestId request, TxnOffsetCommitReque
         return answer_all<TxnOffsetCommitResponse>(at_, request, message, error);
     // What was found out before its coordinator was asked counts (before KAFKA-15784).
     Error const refused =
-        at_.switches.commit_checked_when_written ? may_commit(message) : Error::none;
+        at_.switches[rule::commit_checked_when_written] ? may_commit(message) : Error::none;
     if (refused != Error::none) {
         Group const* const group = entry->shard.any(message.group);
         at_.out.note(
@@ -284,7 +287,7 @@ void GroupOffsets::fetch(RequestId request, OffsetFetchRequest const& message)
     OffsetStore const& offsets =
         message.require_stable ? entry->shard.offsets : entry->shard.replicated;
     // KAFKA-9346: and it waits until it is decided what a transaction has committed.
-    bool const stable = message.require_stable && at_.switches.fetch_waits_for_transactions;
+    bool const stable = message.require_stable && at_.switches[rule::fetch_waits_for_transactions];
     auto const add = [&](TopicPartition partition, std::string const& topic) {
         FetchedOffset& answer = response.partitions.emplace_back();
         answer.partition = partition;
@@ -309,7 +312,8 @@ void GroupOffsets::fetch(RequestId request, OffsetFetchRequest const& message)
     }
     DeferredAnswer then{message.group, request, std::move(response), refuse_fetch};
     // Kafka's answers though another broker may have its place. What only a leader can do tells.
-    if (fixed_or_hit(at_.switches.deposed_coordinator_silent, "deposed-coordinator-is-silent",
+    if (fixed_or_hit(at_.switches[rule::deposed_coordinator_silent],
+                     "deposed-coordinator-is-silent",
                      {.partition = entry->log(),
                       .group = message.group,
                       .is_provisional = true,

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/base/observations/quorum.h"
+#include "model/base/switches/rules/kraft.h"
 #include "model/base/words/quorum.h"
 #include "model/kafka/kraft/election_file.h"
 #include "model/kafka/log/meta_properties.h"
@@ -40,7 +41,8 @@ RaftClient::RaftClient(RaftConfig config)
       quorum_(config_.self),
       snapshots_(config_.bytes_between_snapshots, config_.snapshot_interval)
 {
-    bool const directories_count = config_.kraft_version > 0 && config_.switches.voter_directory;
+    bool const directories_count =
+        config_.kraft_version > 0 && config_.switches[rule::voter_directory];
     VoterSet voters(directories_count ? config_.voters : without_directories(config_.voters));
     if (config_.kraft_version == 0)
         history_.set_static(std::move(voters));
@@ -91,7 +93,8 @@ void RaftClient::find_directory(Env const& env, Out& out)
                                             config_.cluster_id, quorum_.self().id, directory_));
     }
     if (config_.kraft_version > 0)
-        quorum_.set_directory(config_.switches.voter_directory ? directory_ : migrating_directory);
+        quorum_.set_directory(config_.switches[rule::voter_directory] ? directory_
+                                                                      : migrating_directory);
 }
 
 bool RaftClient::owns(sim::FileId file) const

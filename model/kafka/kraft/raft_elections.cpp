@@ -6,6 +6,7 @@
 #include "model/base/messages/quorum/end_quorum_epoch.h"
 #include "model/base/messages/quorum/vote.h"
 #include "model/base/observations/quorum.h"
+#include "model/base/switches/rules/kraft.h"
 #include "model/kafka/kraft/epoch_words.h"
 #include "model/kafka/kraft/raft_client.h"
 
@@ -48,8 +49,8 @@ VoteResponse RaftClient::on_vote(Env const& env, VoteRequest const& request, Out
                                     Error::invalid_voter_key, quorum_.epoch()});
         return answer(Error::invalid_voter_key, false);
     }
-    bool const granted =
-        quorum_.may_vote(request, log_.end(), !config_.switches.pre_vote_refused_by_followers);
+    bool const granted = quorum_.may_vote(request, log_.end(),
+                                          !config_.switches[rule::pre_vote_refused_by_followers]);
     out.note(words::VoteAnswered{request.candidate.id, request.candidate_epoch, request.pre_vote,
                                  granted ? words::VoteAnswered::Why::granted
                                          : why_no_vote(request.last, log_.end(), quorum_.state()),
@@ -65,13 +66,13 @@ VoteResponse RaftClient::on_vote(Env const& env, VoteRequest const& request, Out
     if (granted && !request.pre_vote && !quorum_.voted()) {
         if (auto* const prospective = quorum_.as<Prospective>()) {
             prospective->voted = request.candidate;
-            if (config_.switches.durable_vote)
+            if (config_.switches[rule::durable_vote])
                 store(out);
         } else
             enter(env,
                   Unattached{leader(), request.candidate,
                              is_voter() ? env.now + election_timeout(env) : Instant::never()},
-                  quorum_.epoch(), config_.switches.durable_vote, out);
+                  quorum_.epoch(), config_.switches[rule::durable_vote], out);
     }
     return answer(Error::none, granted);
 }
@@ -111,7 +112,8 @@ bool RaftClient::on_vote_response(Env const& env, NodeId source, VoteResponse co
             on_votes(env, out);
     } else if (auto* const candidate = quorum_.as<Candidate>()) {
         candidate->votes.record(*voter, response.vote_granted);
-        bool const backs_off = !config_.switches.pre_vote || config_.version < KafkaVersion{4, 1};
+        bool const backs_off =
+            !config_.switches[rule::pre_vote] || config_.version < KafkaVersion{4, 1};
         if (candidate->votes.granted())
             on_votes(env, out);
         else if (candidate->votes.rejected() && !candidate->backoff_until && backs_off) {
@@ -277,7 +279,7 @@ Error RaftClient::validate_voter_only(BrokerId remote, Epoch epoch) const
     if (remote == no_broker)
         return Error::invalid_request;
     // Before KIP-853.
-    if (!config_.switches.unknown_voters_accepted &&
+    if (!config_.switches[rule::unknown_voters_accepted] &&
         (!is_voter() || voters().find(remote) == nullptr))
         return Error::inconsistent_voter_set;
     return Error::none;

@@ -5,6 +5,7 @@
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/quorum/fetch_snapshot.h"
 #include "model/base/observations/quorum.h"
+#include "model/base/switches/rules/kraft.h"
 #include "model/base/words/quorum.h"
 #include "model/kafka/kraft/raft_client.h"
 
@@ -86,7 +87,7 @@ bool RaftClient::on_fetch_response(Env const& env, FetchResponse const& response
         }
         // On disk before the next fetch says so; brokers never vote, and need not (KAFKA-17332).
         if (appended && (is_voter() || config_.voter_capable) &&
-            config_.switches.flush_before_fetch)
+            config_.switches[rule::flush_before_fetch])
             wait_for(log_.active_file(), out);
         follower_high_watermark(partition.high_watermark, out);
         if (halted_)

@@ -7,6 +7,7 @@
 #include "model/base/messages/produce.h"
 #include "model/base/messages/quorum/describe_quorum.h"
 #include "model/base/observations/quorum.h"
+#include "model/base/switches/rules/kraft.h"
 #include "model/base/words/quorum.h"
 #include "model/kafka/kraft/raft_client.h"
 #include "sim/ensure.h"
@@ -55,7 +56,7 @@ void RaftClient::write_appended(Env const& env, Out& out)
         out.observe(MetadataAppended{stated(), true, batch, heard});
         log_.append(env, std::move(batch), out);
     }
-    if (!config_.switches.flush_before_commit) {
+    if (!config_.switches[rule::flush_before_commit]) {
         local_end_moved(env, out);
         late_flush_ = env.now + Duration{1};  // Whoever waits for a commit is answered before.
         return;
@@ -148,7 +149,7 @@ FetchPartitionResponse RaftClient::try_fetch(Env const& env, ReplicaKey replica,
     EpochAndOffset const its_log{wanted.last_fetched_epoch, wanted.fetch_offset};
     switch (validity.kind) {
     case ReplicatedLog::Validity::Kind::valid:
-        if (!config_.switches.voter_may_fall_back &&
+        if (!config_.switches[rule::voter_may_fall_back] &&
             leading.had_more(replica, wanted.fetch_offset)) {
             out.note(words::FollowerParts{replica.id, its_log});
             return empty_fetch(Error::unknown_server_error);

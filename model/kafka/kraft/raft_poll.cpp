@@ -5,6 +5,8 @@
 #include "model/base/messages/quorum/remove_raft_voter.h"
 #include "model/base/messages/quorum/update_raft_voter.h"
 #include "model/base/messages/quorum/vote.h"
+#include "model/base/switches/rules/changes.h"
+#include "model/base/switches/rules/kraft.h"
 #include "model/base/words/quorum.h"
 #include "model/kafka/kraft/raft_client.h"
 
@@ -107,7 +109,8 @@ void RaftClient::poll_candidate(Env const& env, Out& out)
         return;
     }
     // KAFKA-18345: with pre-votes there is no need for a backoff.
-    bool const backs_off = !config_.switches.pre_vote || config_.version < KafkaVersion{4, 1};
+    bool const backs_off =
+        !config_.switches[rule::pre_vote] || config_.version < KafkaVersion{4, 1};
     if (candidate.backoff_until) {
         if (env.now < *candidate.backoff_until) {
             due(*candidate.backoff_until);
@@ -193,7 +196,7 @@ void RaftClient::poll_follower(Env const& env, Out& out)
         return;
     if (env.now < follower.fetch_deadline)
         due(follower.fetch_deadline);
-    else if (!config_.switches.observer_retries_leader)
+    else if (!config_.switches[rule::observer_retries_leader])
         return fetch_from_anyone(env, out);
     fetch_from_best(env, follower, out);
 }
@@ -300,7 +303,7 @@ void RaftClient::send_begin_quorum(Env const& env, LeaderState& leader, Out& out
     for (Voter const& voter : voters().list()) {
         if (voter.key.id == quorum_.self().id || !requests_.ready(env, voter.node))
             continue;
-        if (config_.switches.begin_epoch_skips_active_voters &&
+        if (config_.switches[rule::begin_epoch_skips_active_voters] &&
             leader.fetched_within(voter.key, config_.fetch_timeout / 2, env.now))
             continue;
         BeginQuorumEpochRequest request;
@@ -338,7 +341,7 @@ void RaftClient::poll_resigned(Env const& env, Out& out)
         due(resigned.election_deadline);
         return;
     }
-    if (config_.switches.pre_vote || !is_voter())
+    if (config_.switches[rule::pre_vote] || !is_voter())
         to_unattached(env, quorum_.epoch().next(), no_broker, out);
     else
         to_candidate(env, out);

@@ -4,6 +4,7 @@
 
 #include "model/base/messages/quorum/fetch_snapshot.h"
 #include "model/base/observations/quorum.h"
+#include "model/base/switches/rules/kraft.h"
 #include "model/base/words/quorum.h"
 #include "model/kafka/kraft/raft_client.h"
 
@@ -72,7 +73,7 @@ bool RaftClient::on_fetch_snapshot_response(Env const& env, FetchSnapshotRespons
         return true;
     SnapshotRef const snapshot = response.piece.of;
     follower->fetching.reset();
-    if (log_.write_snapshot(env, snapshot, config_.switches.snapshot_fsync, out)) {
+    if (log_.write_snapshot(env, snapshot, config_.switches[rule::snapshot_fsync], out)) {
         // When that fails the process halts, and still has its log (FileRawSnapshotWriter.freeze).
         writing_.snapshot = snapshot;
         ++writing_.flushes;
@@ -126,7 +127,7 @@ void RaftClient::create_snapshot(Env const& env, EpochAndOffset id,
     SnapshotRef const snapshot(made);
     out.note(words::SnapshotStep{
         .step = words::SnapshotStep::Step::written, .snapshot = id, .bytes = snapshot->size()});
-    if (log_.write_snapshot(env, snapshot, config_.switches.snapshot_fsync, out))
+    if (log_.write_snapshot(env, snapshot, config_.switches[rule::snapshot_fsync], out))
         snapshots_.under_way();
     else
         on_snapshot_made(snapshot, out);

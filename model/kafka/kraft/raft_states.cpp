@@ -1,5 +1,6 @@
 // The state transitions of a Raft node. Source: QuorumState; KafkaRaftClient.transitionTo*.
 #include "model/base/observations/quorum.h"
+#include "model/base/switches/rules/kraft.h"
 #include "model/kafka/kraft/election_file.h"
 #include "model/kafka/kraft/epoch_words.h"
 #include "model/kafka/kraft/raft_client.h"
@@ -35,7 +36,7 @@ void RaftClient::initialize(Env const& env, Out& out)
         out.note(words::EpochFromLog{last, stored.epoch});
         enter(env, Unattached{no_broker, std::nullopt, deadline}, last, true, out);
     } else if (stored.leader == quorum_.self().id) {
-        if (!config_.switches.resigned_after_restart) {
+        if (!config_.switches[rule::resigned_after_restart]) {
             out.note(words::LedBeforeRestart{stored.epoch, true});
             Votes votes(voters(), quorum_.self());
             for (ReplicaKey const voter : votes.unrecorded())
@@ -86,8 +87,8 @@ void RaftClient::store(Out& out)
     file->epoch = quorum_.epoch();
     // Without pre-vote (3.9), a follower does not store its vote. With pre-vote it must, because it
     // may lose its leader within the same epoch.
-    bool const vote_counts = config_.switches.pre_vote || !quorum_.is<Follower>();
-    if (vote_counts && config_.switches.durable_vote)
+    bool const vote_counts = config_.switches[rule::pre_vote] || !quorum_.is<Follower>();
+    if (vote_counts && config_.switches[rule::durable_vote])
         file->voted = quorum_.voted();
     file->version = kraft_version() > 0 ? 1 : 0;
     for (Voter const& voter : voters().list())
@@ -180,7 +181,7 @@ void RaftClient::to_follower(Env const& env, LeaderClaim const& claim, Out& out)
 // Starts an election.
 void RaftClient::stand(Env const& env, Out& out)
 {
-    if (config_.switches.pre_vote)
+    if (config_.switches[rule::pre_vote])
         to_prospective(env, out);
     else
         to_candidate(env, out);
@@ -222,11 +223,11 @@ void RaftClient::to_leader(Env const& env, Out& out)
     LeaderState::Config config;
     config.self = quorum_.self();
     config.check_quorum = config_.fetch_timeout * 3 / 2;
-    config.checks_quorum = config_.switches.check_quorum;
-    config.checks_quorum_alone = !config_.switches.check_quorum_not_alone;
-    config.hears_itself_always = !config_.switches.check_quorum_without_leader;
-    config.commits_epoch_start = !config_.switches.commit_in_own_epoch;
-    config.counts_itself_always = !config_.switches.leader_counts_if_voter;
+    config.checks_quorum = config_.switches[rule::check_quorum];
+    config.checks_quorum_alone = !config_.switches[rule::check_quorum_not_alone];
+    config.hears_itself_always = !config_.switches[rule::check_quorum_without_leader];
+    config.commits_epoch_start = !config_.switches[rule::commit_in_own_epoch];
+    config.counts_itself_always = !config_.switches[rule::leader_counts_if_voter];
     out.note(words::QuorumLeaderChosen{quorum_.self().id, quorum_.epoch(), granting,
                                        voters().size(), log_.end_offset()});
     enter(env, LeaderState(config, log_.end_offset(), voters(), granting, env.now), quorum_.epoch(),

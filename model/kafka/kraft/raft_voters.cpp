@@ -6,6 +6,7 @@
 #include "model/base/messages/quorum/add_raft_voter.h"
 #include "model/base/messages/quorum/remove_raft_voter.h"
 #include "model/base/messages/quorum/update_raft_voter.h"
+#include "model/base/switches/rules/kraft.h"
 #include "model/base/words/quorum.h"
 #include "model/kafka/kraft/raft_client.h"
 
@@ -80,7 +81,7 @@ void RaftClient::on_add_voter(Env const& env, RequestId request, AddRaftVoterReq
             Error::request_timed_out,
             fmt::format("New voter {} is not ready to receive requests", message.voter.id.value));
     Voter voter{message.voter, node, 0, 0};
-    if (!config_.switches.voter_directory)
+    if (!config_.switches[rule::voter_directory])
         voter.key.directory = migrating_directory;
     out.note(words::VoterChanges{words::VoterChanges::Step::asked, voter.key.id});
     requests_.send(env, node, ApiVersionsRequest{}, out);
@@ -169,7 +170,7 @@ void RaftClient::on_remove_voter(Env const& env, RequestId request,
     if (auto refusal = refuse_change(leading, "removing"))
         return refuse(refusal->first, std::move(refusal->second));
     ReplicaKey key = message.voter;
-    if (!config_.switches.voter_directory)
+    if (!config_.switches[rule::voter_directory])
         key.directory = migrating_directory;
     std::optional<VoterSet> const next = voters().without(key);
     if (!next)
@@ -195,7 +196,7 @@ UpdateRaftVoterResponse RaftClient::on_update_voter(Env const& env,
         return answer(error);
     Voter const& voter = request.voter;
     if (voter.key.id < BrokerId{0} ||
-        (voter.key.directory == migrating_directory && config_.switches.voter_directory) ||
+        (voter.key.directory == migrating_directory && config_.switches[rule::voter_directory]) ||
         voter.min_kraft_version < 0 || voter.max_kraft_version < voter.min_kraft_version)
         return answer(Error::invalid_request);
     auto const& leading = quorum_.get<LeaderState>();

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/storage.h"
 #include "model/base/words/log.h"
 #include "sim/ensure.h"
 #include "sim/wide.h"
@@ -70,7 +71,7 @@ Cleanable cleanable(Log const& log, TopicConfig const& topic, Instant wall,
     auto const last = segments.end() - 1;
 
     Offset limit = active;
-    if (switches.compaction_below_high_watermark)
+    if (switches[rule::compaction_below_high_watermark])
         limit = std::min(limit, log.last_stable_offset());
     if (topic.min_compaction_lag > Duration{})
         for (auto at = closed_from(found.first_dirty); at < last; ++at)
@@ -437,6 +438,14 @@ Cleaning::Step Cleaning::end_group(BrokerId self, Log& log, Out& out)
     out.observe(std::move(compacted));
     phase_ = Phase::swap;
     return {.kind = Step::Kind::pause, .pause = swap_step};
+}
+
+CleaningRules::CleaningRules(ProtocolSwitches const& switches)
+    : markers_have_no_key(switches[rule::markers_have_no_key]),
+      aborted_to_segment_end(switches[rule::aborted_to_segment_end]),
+      transactions_across_groups(switches[rule::transactions_across_groups]),
+      last_of_producer_by_offset(switches[rule::last_of_producer_by_offset])
+{
 }
 
 }  // namespace odradek::kafka

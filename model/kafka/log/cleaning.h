@@ -44,13 +44,7 @@ struct CleaningRules {
     bool last_of_producer_by_offset{true};  // KAFKA-8335
 
     CleaningRules() = default;
-    explicit CleaningRules(ProtocolSwitches const& switches)
-        : markers_have_no_key(switches.markers_have_no_key),
-          aborted_to_segment_end(switches.aborted_to_segment_end),
-          transactions_across_groups(switches.transactions_across_groups),
-          last_of_producer_by_offset(switches.last_of_producer_by_offset)
-    {
-    }
+    explicit CleaningRules(ProtocolSwitches const& switches);
 };
 
 class Cleaning {

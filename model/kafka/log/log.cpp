@@ -4,6 +4,8 @@
 #include <string>
 #include <utility>
 
+#include "model/base/switches/rules/changes.h"
+#include "model/base/switches/rules/storage.h"
 #include "model/base/words/log.h"
 #include "sim/ensure.h"
 
@@ -96,11 +98,11 @@ void Log::begin(Env const& env, TopicConfig const& topic, Out& out)
 
 void Log::follow(ProtocolSwitches const& switches)
 {
-    rules_.epochs_fsynced = switches.leader_epochs_fsynced;
-    rules_.producers_outlive_records = switches.producers_outlive_records;
-    rules_.high_watermark_follows_roll = switches.high_watermark_follows_roll;
-    rules_.high_watermark_follows_full_cut = switches.high_watermark_follows_full_cut;
-    rules_.index_files_fsynced = switches.index_files_fsynced;
+    rules_.epochs_fsynced = switches[rule::leader_epochs_fsynced];
+    rules_.producers_outlive_records = switches[rule::producers_outlive_records];
+    rules_.high_watermark_follows_roll = switches[rule::high_watermark_follows_roll];
+    rules_.high_watermark_follows_full_cut = switches[rule::high_watermark_follows_full_cut];
+    rules_.index_files_fsynced = switches[rule::index_files_fsynced];
     producers_.set_rules(ProducerRules(switches));
 }
 

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/switches/rules/broker.h"
 #include "model/base/words/log.h"
 #include "sim/ensure.h"
 
@@ -207,7 +208,8 @@ void LogDirs::write_clean_shutdown(Env const& env, std::uint32_t directory, Brok
     if (!dir.online)
         return;
     // KAFKA-15375: what was never loaded was never recovered.
-    if (!dir.loaded && dir.last != LastShutdown::clean && switches.clean_marker_needs_loaded_logs) {
+    if (!dir.loaded && dir.last != LastShutdown::clean &&
+        switches[rule::clean_marker_needs_loaded_logs]) {
         out.note(words::DirectoryFinding{words::DirectoryFinding::What::never_loaded, dir.path});
         return;
     }

@@ -6,6 +6,10 @@
 #include <string_view>
 #include <utility>
 
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/replication.h"
+#include "model/base/switches/rules/storage.h"
+#include "model/base/switches/rules/tiered.h"
 #include "model/base/words/log.h"
 #include "model/kafka/log/log.h"
 #include "model/kafka/log/producer_snapshot.h"
@@ -250,7 +254,7 @@ Log::Recovery Log::load(Env const& env, std::vector<sim::FileId> const& own, Las
         epochs_ = LeaderEpochCache(epochs->entries);
     std::vector<EpochEntry> const written = epochs_.entries();
     // Recovery of a segment drops the epochs that begin in it and takes them from its batches.
-    if (!switches.recover_epoch_zero && !clean)
+    if (!switches[rule::recover_epoch_zero] && !clean)
         epochs_.clear();
 
     Listing const listing = list(env, own);
@@ -265,7 +269,7 @@ Log::Recovery Log::load(Env const& env, std::vector<sim::FileId> const& own, Las
     std::map<Offset, SegmentFiles> const& files = listing.segments;
     bool broken = false;
     // KAFKA-15351: the first records of a tiered log may be in the remote store only.
-    bool const keeps_start = tiered(topic) && switches.tiered_log_start_survives_restart;
+    bool const keeps_start = tiered(topic) && switches[rule::tiered_log_start_survives_restart];
     for (auto at = files.begin(); at != files.end(); ++at) {
         Offset const base = at->first;
         auto const next = std::next(at);
@@ -274,7 +278,7 @@ Log::Recovery Log::load(Env const& env, std::vector<sim::FileId> const& own, Las
         bool const beyond =
             !clean && (next == files.end() || next->first > checkpoints.recovery_point);
         if (beyond && !broken && !segments_.empty() && base != end_ &&
-            !topic.cleanup_policy.compacts && switches.recovery_stops_at_a_gap) {
+            !topic.cleanup_policy.compacts && switches[rule::recovery_stops_at_a_gap]) {
             out.note(words::LogFinding{Found::gap, name(), base, end_});
             result.broken = Broken::gap;
             broken = true;
@@ -294,7 +298,7 @@ Log::Recovery Log::load(Env const& env, std::vector<sim::FileId> const& own, Las
         if (beyond) {
             // Its indexes are made anew: they may be older than what the log has.
             active().load_indexes(env, its.offsets, its.times, its.txns);
-            recover_segment(env, active(), topic, switches.recover_epoch_zero, result, out);
+            recover_segment(env, active(), topic, switches[rule::recover_epoch_zero], result, out);
             broken = result.broken != Broken::nothing;
             continue;
         }
@@ -328,7 +332,7 @@ Log::Recovery Log::load(Env const& env, std::vector<sim::FileId> const& own, Las
     if (epochs_.entries() != written)
         write_epochs(out);
     // KAFKA-10101: what recovery has read is not durable for having been read.
-    bool const advances = clean || !switches.recovery_point_after_flush;
+    bool const advances = clean || !switches[rule::recovery_point_after_flush];
     flushes_.start_at(advances ? end_ : std::min(checkpoints.recovery_point, end_), env.now);
     load_producers(env, clean, out);
     high_watermark_ = std::clamp(checkpoints.high_watermark, start_, end_);

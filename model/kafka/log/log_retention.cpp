@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/storage.h"
 #include "model/kafka/log/log.h"
 
 namespace odradek::kafka {
@@ -24,7 +25,7 @@ std::vector<Log::Deleted> Log::delete_old_segments(Env const& env, TopicConfig c
             bool const last = count + 1 == segments_.size();
             Offset const upper = last ? end_ : segments_[count + 1].base();
             // KAFKA-5634: else the log would start beyond what is committed.
-            if (switches.retention_below_high_watermark && high_watermark_ < upper)
+            if (switches[rule::retention_below_high_watermark] && high_watermark_ < upper)
                 break;
             if (!expired(segment, upper, last) || (last && segment.empty()))
                 break;

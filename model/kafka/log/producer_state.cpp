@@ -4,6 +4,8 @@
 
 #include "model/base/record_bytes/control_record.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/transactions.h"
 
 namespace odradek::kafka {
 
@@ -305,6 +307,22 @@ VerificationGuard ProducerState::begin_verification(RecordBatch const& batch, bo
     verifications_.push_back({batch.producer_id, ++last_guard_, batch.base_sequence,
                               batch.producer_epoch, epoch_each, now});
     return last_guard_;
+}
+
+ProducerRules::ProducerRules(ProtocolSwitches const& switches)
+    : five_batches_remembered(switches[rule::five_batches_remembered]),
+      duplicate_is_success(switches[rule::duplicate_is_success]),
+      epoch_before_verification(switches[rule::epoch_before_verification]),
+      verification_guard_unique(switches[rule::verification_guard_unique]),
+      ongoing_in_same_epoch(switches[rule::ongoing_in_same_epoch]),
+      marker_epoch_strictly_newer(switches[rule::marker_epoch_strictly_newer]),
+      marker_retry_idempotent(switches[rule::marker_retry_idempotent]),
+      marker_coordinator_epoch_checked(switches[rule::marker_coordinator_epoch_checked]),
+      marker_clears_sequences(switches[rule::marker_clears_sequences]),
+      marker_time_counts(switches[rule::marker_time_counts]),
+      first_sequence_in_transaction(switches[rule::first_sequence_in_transaction]),
+      producer_begins_at_zero(switches[rule::producer_begins_at_zero])
+{
 }
 
 }  // namespace odradek::kafka

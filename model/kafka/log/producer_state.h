@@ -86,21 +86,7 @@ struct ProducerRules {
     bool producer_begins_at_zero{false};
 
     ProducerRules() = default;
-    explicit ProducerRules(ProtocolSwitches const& switches)
-        : five_batches_remembered(switches.five_batches_remembered),
-          duplicate_is_success(switches.duplicate_is_success),
-          epoch_before_verification(switches.epoch_before_verification),
-          verification_guard_unique(switches.verification_guard_unique),
-          ongoing_in_same_epoch(switches.ongoing_in_same_epoch),
-          marker_epoch_strictly_newer(switches.marker_epoch_strictly_newer),
-          marker_retry_idempotent(switches.marker_retry_idempotent),
-          marker_coordinator_epoch_checked(switches.marker_coordinator_epoch_checked),
-          marker_clears_sequences(switches.marker_clears_sequences),
-          marker_time_counts(switches.marker_time_counts),
-          first_sequence_in_transaction(switches.first_sequence_in_transaction),
-          producer_begins_at_zero(switches.producer_begins_at_zero)
-    {
-    }
+    explicit ProducerRules(ProtocolSwitches const& switches);
 };
 
 class ProducerState {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/switches/rules/replication.h"
 #include "model/base/words/replica.h"
 #include "sim/time.h"
 
@@ -32,7 +33,7 @@ void AlterPartitionManager::set_controller(ReplicaContext const& at,
 bool AlterPartitionManager::submit(ReplicaContext const& at, IsrProposal const& proposal)
 {
     for (Item const& item : queue_)
-        if (at.switches.isr_change_pending_till_answered &&
+        if (at.switches[rule::isr_change_pending_till_answered] &&
             item.proposal.partition == proposal.sent.partition)
             return false;
     queue_.push_back({proposal.sent, proposal.number});
@@ -56,7 +57,7 @@ void AlterPartitionManager::send(ReplicaContext const& at)
     for (std::size_t i = 0; i < asked_; ++i)
         request.partitions.push_back(queue_[i].proposal);
     // Before KAFKA-15221 a member could be named in a later life than the one that had caught up.
-    if (!at.switches.isr_change_from_one_snapshot)
+    if (!at.switches[rule::isr_change_from_one_snapshot])
         for (AlterPartitionPartition& proposal : request.partitions)
             for (IsrMember& member : proposal.new_isr)
                 if (BrokerEntry const* const registered = at.brokers.find(member.broker);
@@ -126,7 +127,8 @@ AlterPartitionManager::on_response(ReplicaContext const& at, Peer peer, std::int
                                         });
         if (i < asked && found != response.partitions.end())
             answers.push_back({item.number, *found});
-        else if (found == response.partitions.end() || at.switches.isr_change_pending_till_answered)
+        else if (found == response.partitions.end() ||
+                 at.switches[rule::isr_change_pending_till_answered])
             left.push_back(std::move(item));
     }
     queue_ = std::move(left);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/switches/rules/storage.h"
 #include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka {
@@ -85,7 +86,8 @@ void LogCheckpoints::write_high_watermarks(LogDirs const& dirs, PartitionTable c
         return partition.was_led() ? std::optional(log.high_watermark()) : std::nullopt;
     };
     write(high_watermarks_, dirs, partitions,
-          switches.high_watermark_without_leader ? every_replica : replicas_with_leader, out);
+          switches[rule::high_watermark_without_leader] ? every_replica : replicas_with_leader,
+          out);
 }
 
 void LogCheckpoints::write_recovery_points(LogDirs const& dirs, PartitionTable const& partitions,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/broker.h"
 #include "model/base/words/log.h"
 #include "model/kafka/replica/partition.h"
 
@@ -44,7 +45,7 @@ std::optional<std::uint32_t> LogManager::place(ReplicaContext const& at,
 {
     std::optional<std::uint32_t> const assigned = dirs_.online_with_id(state.directory);
     if (!assigned && dirs_.any_offline() && state.directory != unassigned_directory &&
-        at.switches.no_recreate_while_dir_offline)
+        at.switches[rule::no_recreate_while_dir_offline])
         return std::nullopt;
     if (!preferred_.empty())
         if (auto const preferred =
@@ -248,7 +249,7 @@ void LogManager::write_clean_shutdown(ReplicaContext const& at, PartitionTable c
         checkpoints_.write_log_starts(dirs_, partitions, at.out);
     }
     for (std::uint32_t i = 0; i < dirs_.all().size(); ++i) {
-        if (unclean_[i] && at.switches.clean_marker_needs_flushed_logs)
+        if (unclean_[i] && at.switches[rule::clean_marker_needs_flushed_logs])
             at.out.note(
                 words::DirectoryFinding{words::DirectoryFinding::What::not_flushed, dirs_[i].path});
         else

@@ -5,6 +5,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/switches/rules/broker.h"
+#include "model/base/switches/rules/replication.h"
+#include "model/base/switches/rules/transactions.h"
 #include "model/base/words/leader.h"
 #include "model/kafka/replica/fetch/replica_selector.h"
 #include "model/kafka/replica/high_watermark.h"
@@ -72,7 +75,7 @@ void Partition::read(ReplicaContext const& at, FetchRequest const& request,
         return refuse(Error::offset_out_of_range);
     bool const diverging = response.diverging_epoch.has_value();
     bool const below_start = wanted.fetch_offset < log_.start() &&
-                             (!diverging || at.switches.out_of_range_before_divergence);
+                             (!diverging || at.switches[rule::out_of_range_before_divergence]);
     if (below_start || (wanted.fetch_offset > log_.end() && !diverging)) {
         response.diverging_epoch.reset();
         return refuse(Error::offset_out_of_range);
@@ -103,13 +106,14 @@ void Partition::read(ReplicaContext const& at, FetchRequest const& request,
         return;
     Offset bound = read_bound(request);
     // Redpanda 3036: the last stable offset is where what is not decided begins, and is not given.
-    if (request.read_committed && !from_follower && !at.switches.last_stable_offset_exclusive &&
-        bound < log_.high_watermark())
+    if (request.read_committed && !from_follower &&
+        !at.switches[rule::last_stable_offset_exclusive] && bound < log_.high_watermark())
         bound = std::min(log_.high_watermark(), log_.end_of_batch_at(bound));
     // KAFKA-9807: what is not decided began behind the high watermark when it was looked at first,
     // and when it was looked at again it had advanced.
-    if (request.read_committed && leading != nullptr && !at.switches.high_watermark_read_once &&
-        leading->advanced_at == at.env.now && bound >= leading->advanced_from)
+    if (request.read_committed && leading != nullptr &&
+        !at.switches[rule::high_watermark_read_once] && leading->advanced_at == at.env.now &&
+        bound >= leading->advanced_from)
         bound = log_.high_watermark();
     bool cut_off = false;
     std::uint64_t bytes = log_.read(at.env, wanted.fetch_offset, bound, max_bytes, at_least_one,
@@ -149,9 +153,9 @@ bool Partition::send_elsewhere(ReplicaContext const& at, FetchRequest const& req
     std::vector<ReadableReplica> followers;
     for (RemoteReplica const& remote : leading->remotes) {
         BrokerEntry const* const entry = at.brokers.find(remote.broker);
-        bool const in_sync = remote.in_isr || !at.switches.preferred_replica_in_isr;
+        bool const in_sync = remote.in_isr || !at.switches[rule::preferred_replica_in_isr];
         bool const unfenced =
-            entry != nullptr && (!entry->fenced || !at.switches.preferred_replica_unfenced);
+            entry != nullptr && (!entry->fenced || !at.switches[rule::preferred_replica_unfenced]);
         if (in_sync && unfenced && remote.log_end >= wanted.fetch_offset &&
             remote.log_start <= wanted.fetch_offset)
             followers.push_back(

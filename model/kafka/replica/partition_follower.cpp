@@ -6,6 +6,10 @@
 #include "model/base/messages/offsets_for_leader_epoch.h"
 #include "model/base/observations/replicas.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/replication.h"
+#include "model/base/switches/rules/storage.h"
+#include "model/base/switches/rules/tiered.h"
 #include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/truncation.h"
 
@@ -20,8 +24,9 @@ Partition::Changed Partition::become_follower(ReplicaContext const& at, Partitio
     bool const same_leader = followed != nullptr && leader_ == state.leader;
     bool const in_fetcher = same_leader && followed->in_fetcher;
     // Before KAFKA-7164 who had the same leader as before had nothing to do.
-    bool const new_epoch = state.leader_epoch > leader_epoch_ &&
-                           (at.switches.truncate_in_each_epoch || !same_leader || followed->failed);
+    bool const new_epoch =
+        state.leader_epoch > leader_epoch_ &&
+        (at.switches[rule::truncate_in_each_epoch] || !same_leader || followed->failed);
     changed.role = new_epoch || followed == nullptr;
     bool const led = is_leader();
     replicas_ = state.replicas;
@@ -112,7 +117,7 @@ Partition::Replicated Partition::on_fetched(ReplicaContext const& at,
     Replicated done;
     if (response.diverging_epoch) {
         // KAFKA-14704: nothing else of this answer counts, least of all the high watermark.
-        if (!at.switches.no_high_watermark_while_diverging) {
+        if (!at.switches[rule::no_high_watermark_while_diverging]) {
             take_high_watermark(at, response.high_watermark);
             if (response.log_start_offset > log_.high_watermark()) {
                 fail(at, words::StopsFollowing::Why::log_starts_later);
@@ -133,7 +138,7 @@ Partition::Replicated Partition::on_fetched(ReplicaContext const& at,
         }
     for (BatchRef const& batch : response.batches) {
         if (batch->leader_epoch > leader_epoch_ && is_fenced(at.switches.truncation) &&
-            at.switches.append_only_own_epoch) {
+            at.switches[rule::append_only_own_epoch]) {
             at.out.note(words::FromLaterEpoch{.partition = name(),
                                               .at = batch->base_offset,
                                               .epoch = batch->leader_epoch,
@@ -144,7 +149,7 @@ Partition::Replicated Partition::on_fetched(ReplicaContext const& at,
             // KAFKA-6975: the leader's log may start inside of a batch, and a log that is empty
             // begins with all of it.
             if (log_.start() != log_.end() || batch->end_offset() <= log_.end() ||
-                !at.switches.first_batch_spans_log_start) {
+                !at.switches[rule::first_batch_spans_log_start]) {
                 fail(at, words::StopsFollowing::Why::batch_begins_before);
                 return done;
             }
@@ -160,7 +165,7 @@ Partition::Replicated Partition::on_fetched(ReplicaContext const& at,
     }
     if (done.records && at.follower_quota != nullptr && at.follower_quota->is_throttled(id_))
         at.follower_quota->record(at.env.wall, fetched_bytes(response));
-    if (!at.switches.last_fetched_epoch_kept)
+    if (!at.switches[rule::last_fetched_epoch_kept])
         follower_role()->epoch_forgotten = !done.records;
     Offset const before = log_.high_watermark();
     take_high_watermark(at, response.high_watermark);
@@ -179,7 +184,7 @@ void Partition::take_log_start(ReplicaContext const& at, Offset leaders)
     if (leaders <= start || leaders > log_.high_watermark())
         return;
     log_.raise_start(leaders, at.out);
-    if (at.switches.log_start_written_at_once)
+    if (at.switches[rule::log_start_written_at_once])
         at.out.arm(timer(TimerKind::log_start_checkpoint), {});
     at.out.observe(LogStartRaised{at.self, id_, leader_epoch_,
                                   LogStartReason::leader_offset_incremented, start, log_.start(),
@@ -238,18 +243,19 @@ void Partition::truncate(ReplicaContext const& at, Offset to, bool fully, words:
     Offset const recovery_point = log_.recovery_point();
     if (FollowerRole* const role = follower_role())
         role->position_before_rebuild.reset();
-    if (at.switches.deep_truncation_rebuilds && !fully && is_remote(to))
+    if (at.switches[rule::deep_truncation_rebuilds] && !fully && is_remote(to))
         to = log_.start();
     if (fully)
         log_.truncate_fully_and_start_at(at.env, to, topic(), at.out);
-    else if (to >= from && !at.switches.trim_epoch_cache_at_end)
+    else if (to >= from && !at.switches[rule::trim_epoch_cache_at_end])
         return;  // KAFKA-10706: no record is cut, so nothing is done.
     else if (!log_.truncate_to(at.env, to, topic(), at.out))
         return;
     if (log_.cleaned_to() != cleaned && at.cut_cleaned != nullptr)
         *at.cut_cleaned = true;
     at.out.observe(LogTruncated{at.self, id_, from, log_.end(), high_watermark});
-    if (at.switches.truncation_lowers_remote_offset && log_.highest_remote_offset() >= log_.end())
+    if (at.switches[rule::truncation_lowers_remote_offset] &&
+        log_.highest_remote_offset() >= log_.end())
         set_highest_remote_offset(at.self, log_.end() - 1, at.out);
     // The file must not say that more is durable than is there (LogManager.truncateTo).
     if (log_.recovery_point() < recovery_point)
@@ -267,7 +273,7 @@ bool Partition::on_leader_end(ReplicaContext const& at, Offset leader_end)
 {
     if (leader_end >= log_.end())
         return false;
-    if (!at.switches.follower_ahead_not_fatal && !topic().unclean_leader_election_enable) {
+    if (!at.switches[rule::follower_ahead_not_fatal] && !topic().unclean_leader_election_enable) {
         at.out.note_exit_reason(words::AheadOfLeader{
             .partition = name(), .log_end = log_.end(), .leaders = leader_end});
         at.out.exit();
@@ -280,7 +286,7 @@ bool Partition::on_leader_end(ReplicaContext const& at, Offset leader_end)
 void Partition::on_leader_start(ReplicaContext const& at, Offset leader_start)
 {
     follower_role()->position_before_rebuild.reset();
-    if (leader_start > log_.end() || !at.switches.out_of_range_keeps_log)
+    if (leader_start > log_.end() || !at.switches[rule::out_of_range_keeps_log])
         truncate(at, leader_start, true, words::Truncates::Why::leader_starts);
 }
 

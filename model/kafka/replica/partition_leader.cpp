@@ -10,6 +10,8 @@
 #include "model/base/observations/transactions.h"
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/replication.h"
 #include "model/base/words/leader.h"
 #include "model/base/words/replica.h"
 #include "model/kafka/replica/high_watermark.h"
@@ -64,7 +66,7 @@ Partition::Changed Partition::become_leader(ReplicaContext const& at, PartitionS
     bool const led = is_leader();
     bool const new_epoch = state.leader_epoch > leader_epoch_;
     if (led && !new_epoch && state.partition_epoch == partition_epoch_) {
-        if (at.switches.proposal_outlives_equal_epoch)
+        if (at.switches[rule::proposal_outlives_equal_epoch])
             return changed;
         if (std::get<LeaderRole>(role_).pending)
             record_hit("proposal-outlives-equal-epoch", {id_});
@@ -72,7 +74,7 @@ Partition::Changed Partition::become_leader(ReplicaContext const& at, PartitionS
     // In an epoch that it has not heard of another may have led, and followers cut their logs.
     bool const missed = state.leader_epoch.value > leader_epoch_.value + 1;
     bool const remembers =
-        led && !(missed && fixed_or_hit(at.switches.reelected_leader_forgets_followers,
+        led && !(missed && fixed_or_hit(at.switches[rule::reelected_leader_forgets_followers],
                                         "reelected-leader-forgets-followers", {id_}));
     if (!led)
         role_ = LeaderRole{};
@@ -86,12 +88,12 @@ Partition::Changed Partition::become_leader(ReplicaContext const& at, PartitionS
     std::vector<BatchRef> markers;
     if (new_epoch) {
         if (state.recovery == LeaderRecoveryState::recovering &&
-            fixed_or_hit(at.switches.unclean_leader_cuts_to_stable, "unclean-leader-cuts-to-stable",
-                         {id_}))
+            fixed_or_hit(at.switches[rule::unclean_leader_cuts_to_stable],
+                         "unclean-leader-cuts-to-stable", {id_}))
             markers = cut_to_stable(at);
         leader_epoch_ = state.leader_epoch;
         role.epoch_start = log_.end();
-        if (at.switches.epoch_start_persisted)
+        if (at.switches[rule::epoch_start_persisted])
             log_.begin_epoch(leader_epoch_, at.out);
     }
     partition_epoch_ = state.partition_epoch;
@@ -274,7 +276,7 @@ bool Partition::advance_high_watermark(ReplicaContext const& at)
 {
     auto& role = std::get<LeaderRole>(role_);
     ProtocolSwitches const& switches = at.switches;
-    if (switches.high_watermark_stands_below_min_isr &&
+    if (switches[rule::high_watermark_stands_below_min_isr] &&
         !high_watermark_may_advance(role.isr.size(), min_isr()))
         return false;
     Offset const end = log_.end();
@@ -283,14 +285,14 @@ bool Partition::advance_high_watermark(ReplicaContext const& at)
     for (RemoteReplica const& remote : role.remotes) {
         if (remote.log_end >= candidate)
             continue;
-        FollowerStanding standing{remote.log_end, switches.high_watermark_by_maximal_isr
+        FollowerStanding standing{remote.log_end, switches[rule::high_watermark_by_maximal_isr]
                                                       ? remote.in_maximal_isr
                                                       : remote.in_isr};
         if (!standing.in_maximal_isr) {
             standing.caught_up =
                 is_caught_up(remote, end, at.env.wall, at.config.replica_lag_time_max);
             standing.eligible =
-                standing.caught_up && (!switches.high_watermark_ignores_ineligible ||
+                standing.caught_up && (!switches[rule::high_watermark_ignores_ineligible] ||
                                        ineligible(at, remote) == Ineligible::none);
         }
         if (holds_high_watermark(standing))
@@ -314,8 +316,9 @@ bool Partition::maybe_expand_isr(ReplicaContext const& at, RemoteReplica const& 
     auto& role = std::get<LeaderRole>(role_);
     Offset const anywhere{0};
     if (!reaches_isr_bar(remote.log_end,
-                         at.switches.isr_join_at_high_watermark ? log_.high_watermark() : anywhere,
-                         at.switches.isr_join_at_epoch_start ? role.epoch_start : anywhere))
+                         at.switches[rule::isr_join_at_high_watermark] ? log_.high_watermark()
+                                                                       : anywhere,
+                         at.switches[rule::isr_join_at_epoch_start] ? role.epoch_start : anywhere))
         return false;
     Ineligible const reason = ineligible(at, remote);
     if (reason != Ineligible::none) {
@@ -345,7 +348,7 @@ Ineligible Partition::ineligible(ReplicaContext const& at, RemoteReplica const& 
 {
     Ineligible const reason = isr_ineligibility(remote, at.brokers.find(remote.broker));
     bool const serving = reason == Ineligible::fenced || reason == Ineligible::shutting_down;
-    return serving && !at.switches.leader_checks_eligibility ? Ineligible::none : reason;
+    return serving && !at.switches[rule::leader_checks_eligibility] ? Ineligible::none : reason;
 }
 
 // For judges: whom the high watermark waits for from here on. As in Kafka, metadata ends a proposal
@@ -470,14 +473,14 @@ Partition::Decided Partition::on_alter_partition(ReplicaContext const& at, std::
     if (response.leader_epoch != leader_epoch_ || response.partition_epoch < partition_epoch_)
         return decided;
     if (response.partition_epoch == partition_epoch_ &&
-        !at.switches.equal_epoch_completes_isr_change)
+        !at.switches[rule::equal_epoch_completes_isr_change])
         return decided;
     partition_epoch_ = response.partition_epoch;
     commit_isr(at, response.isr, true);
     tell_maximal_isr(at);
     at.out.note(words::IsrChangeTaken{
         .partition = name(), .isr = role->isr, .partition_epoch = partition_epoch_});
-    if (at.switches.high_watermark_after_isr_change)
+    if (at.switches[rule::high_watermark_after_isr_change])
         decided.high_watermark = advance_high_watermark(at);  // KAFKA-13091
     return decided;
 }

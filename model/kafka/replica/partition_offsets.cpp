@@ -7,6 +7,10 @@
 
 #include "model/base/messages/list_offsets.h"
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/broker.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/replication.h"
+#include "model/base/switches/rules/tiered.h"
 #include "model/base/words/leader.h"
 #include "model/kafka/replica/partition.h"
 
@@ -19,7 +23,7 @@ void Partition::list_offsets(ReplicaContext const& at, ListOffsetsRequest const&
                              ListOffsetsPartitionResponse& response) const
 {
     // KIP-405 has named the least of what stands for a time.
-    if (wanted.timestamp < (at.switches.lists_pending_upload_offset
+    if (wanted.timestamp < (at.switches[rule::lists_pending_upload_offset]
                                 ? earliest_pending_upload_timestamp
                                 : latest_tiered_timestamp)) {
         response.error = Error::unsupported_version;
@@ -53,7 +57,7 @@ void Partition::list_offsets(ReplicaContext const& at, ListOffsetsRequest const&
 // KIP-207: the true high watermark may be further, and an end must not be seen to go back.
 bool Partition::end_is_uncertain(ReplicaContext const& at, ListOffsetsRequest const& request) const
 {
-    return request.replica == no_broker && at.switches.latest_offset_waits_for_epoch_start &&
+    return request.replica == no_broker && at.switches[rule::latest_offset_waits_for_epoch_start] &&
            log_.high_watermark() < leader_role()->epoch_start;
 }
 
@@ -126,7 +130,7 @@ Partition::DeletedRecords Partition::delete_records(ReplicaContext const& at, Of
     Offset const to = before == delete_to_high_watermark ? high_watermark : before;
     bool const allowed =
         topic().cleanup_policy.deletes ||
-        (at.switches.deletes_where_nothing_cleans && !topic().cleanup_policy.compacts);
+        (at.switches[rule::deletes_where_nothing_cleans] && !topic().cleanup_policy.compacts);
     if (!allowed)
         deleted.error = Error::policy_violation;
     else if (to < Offset{0} || to > high_watermark)
@@ -143,7 +147,7 @@ Partition::DeletedRecords Partition::delete_records(ReplicaContext const& at, Of
     deleted.raised = log_.raise_start(to, at.out);
     deleted.required = to;
     deleted.low_watermark = low_watermark(at);
-    if (deleted.raised && at.switches.log_start_written_at_once)
+    if (deleted.raised && at.switches[rule::log_start_written_at_once])
         at.out.arm(timer(TimerKind::log_start_checkpoint), {});
     if (deleted.raised)
         at.out.observe(LogStartRaised{at.self, id_, leader_epoch_,

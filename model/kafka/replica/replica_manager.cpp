@@ -6,6 +6,9 @@
 
 #include "model/base/messages/alter_partition.h"
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/replication.h"
+#include "model/base/switches/rules/storage.h"
+#include "model/base/switches/rules/transactions.h"
 #include "model/base/words/replica.h"
 #include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
@@ -87,7 +90,8 @@ void ReplicaManager::apply(Env const& env, std::vector<PartitionState> const& ch
         if (partitions_.is_offline(state.partition))
             continue;
         // KAFKA-14296: a broker on its way out would not hear that others lead.
-        if (shutting_down_ && !switches_.demoted_while_shutting_down && state.leader != self_)
+        if (shutting_down_ && !switches_[rule::demoted_while_shutting_down] &&
+            state.leader != self_)
             continue;
         std::uint32_t const slot = host(at, state);
         if (slot == PartitionTable::none)
@@ -252,7 +256,7 @@ void ReplicaManager::on_timer(Env const& env, Timer which, Out& out)
     ReplicaContext const at = context(env, out);
     if (stopped_) {
         if (which == timer(TimerKind::log_retention) && !closed() &&
-            !switches_.retention_ends_before_logs)
+            !switches_[rule::retention_ends_before_logs])
             retain_closed(at);
         return;
     }
@@ -265,8 +269,9 @@ void ReplicaManager::on_timer(Env const& env, Timer which, Out& out)
     case TimerKind::delayed_produce:
         // KAFKA-14034: it is there, and may be replicated later.
         return produces_.on_timer(env,
-                                  switches_.appended_is_not_refused ? Error::request_timed_out
-                                                                    : Error::unknown_server_error,
+                                  switches_[rule::appended_is_not_refused]
+                                      ? Error::request_timed_out
+                                      : Error::unknown_server_error,
                                   out);
     case TimerKind::add_partitions_retry:
         return verification_.ask_again(at, partitions_);

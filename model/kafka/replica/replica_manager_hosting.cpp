@@ -9,6 +9,7 @@
 
 #include "model/base/messages/produce.h"
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/storage.h"
 #include "model/base/words/log.h"
 #include "model/base/words/replica.h"
 #include "model/kafka/replica/partition.h"
@@ -187,14 +188,15 @@ void ReplicaManager::on_disk_error(Env const& env, std::uint32_t directory, sim:
     if (append)
         out.observe(AppendFailed{self_, partitions_.at(slot)->id()});
     // KAFKA-10778: nothing may be written behind it until somebody has taken the directory offline.
-    if (append && !switches_.appends_fenced_after_error &&
+    if (append && !switches_[rule::appends_fenced_after_error] &&
         partitions_.at(slot)->forget_refused(at)) {
         produces_.check(slot, nullptr, Error::kafka_storage_error, out);
         out.arm(timer(TimerKind::failed_append, directory), handling_of_failed_append);
         return;
     }
     // KAFKA-7866: the end of the log moved only behind what the index has of it.
-    if (logs_.loaded() && !switches_.log_end_before_index && !switches_.appends_fenced_after_error)
+    if (logs_.loaded() && !switches_[rule::log_end_before_index] &&
+        !switches_[rule::appends_fenced_after_error])
         if (std::string_view const path = env.disk->path(file); path.ends_with(".txnindex")) {
             std::uint32_t const owner = slot_of_directory(path.substr(0, path.rfind('/')));
             if (owner != PartitionTable::none && partitions_.at(owner)->log().forget_end()) {

@@ -4,6 +4,7 @@
 
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/produce.h"
+#include "model/base/switches/rules/changes.h"
 #include "model/base/words/leader.h"
 #include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/replica_manager.h"
@@ -106,7 +107,7 @@ void ReplicaManager::produce_one(ReplicaContext const& at, ProducePartition cons
     if (slot == PartitionTable::none) {
         status.response.current_leader = leaders.leader_of(wanted.partition);
         bool const by_id =
-            switches_.produce_by_topic_id && origin.kind == AppendOrigin::Kind::client;
+            switches_[rule::produce_by_topic_id] && origin.kind == AppendOrigin::Kind::client;
         status.response.error = partitions_.why_missing(
             wanted.partition, status.response.current_leader,
             by_id ? Error::unknown_topic_id : Error::unknown_topic_or_partition);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/base/switches/rules/changes.h"
 #include "model/base/words/leader.h"
 #include "model/kafka/replica/partition.h"
 
@@ -134,7 +135,7 @@ TransactionVerification::on_verified(ReplicaContext const& at, std::uint64_t num
         for (std::size_t i = 0; i < waiting.errors.size(); ++i)
             if (waiting.message.partitions[i].partition == result.partition)
                 waiting.errors[i] = produce_error_for(
-                    result.error, adds && at.switches.concurrent_transactions_told);
+                    result.error, adds && at.switches[rule::concurrent_transactions_told]);
     }
     // The previous transaction is still ending: retry here instead of in the producer (KIP-890).
     if (ending && adds && at.env.now - waiting.begun < at.config.add_partitions_retry_backoff_max) {

@@ -6,6 +6,8 @@
 
 #include "model/base/messages/any.h"
 #include "model/base/process/owners.h"
+#include "model/base/switches/rules/changes.h"
+#include "model/base/switches/rules/open.h"
 #include "model/base/words/broker.h"
 #include "model/base/words/connection.h"
 #include "model/base/words/quorum.h"
@@ -25,8 +27,8 @@ BrokerLifecycle::Config lifecycle_config(Broker::Config const& config)
     lifecycle.features = supported_features(config.version);
     lifecycle.log_dir_failure_timeout = config.broker->log_dir_failure_timeout;
     lifecycle.initial_registration_timeout = config.broker->initial_broker_registration_timeout;
-    lifecycle.registers_again = config.switches.stale_epoch_registers_again;
-    lifecycle.backs_off = !config.switches.heartbeat_interval_after_failure;
+    lifecycle.registers_again = config.switches[rule::stale_epoch_registers_again];
+    lifecycle.backs_off = !config.switches[rule::heartbeat_interval_after_failure];
     return lifecycle;
 }
 

@@ -4,6 +4,7 @@
 
 #include "model/base/messages/any.h"
 #include "model/base/process/owners.h"
+#include "model/base/switches/rules/zookeeper_brokers.h"
 #include "model/base/words/connection.h"
 
 namespace odradek::kafka {
@@ -26,7 +27,7 @@ KafkaServer::KafkaServer(zookeeper::Client::Config zookeeper, KafkaController co
     : client_(std::move(zookeeper)),
       controller_(std::move(controller)),
       broker_(with_zookeeper(std::move(broker))),
-      registration_(broker_.config().switches.registers_over_former_session),
+      registration_(broker_.config().switches[rule::registers_over_former_session]),
       admin_(controller_.config(), controller_.version(), broker_.config().switches),
       shutdown_({.max_retries = broker_.config().broker->controlled_shutdown_max_retries,
                  .retry_backoff = broker_.config().broker->controlled_shutdown_retry_backoff}),

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/base/protocol/client_quota_entity.h"
+#include "model/base/switches/rules/zookeeper_brokers.h"
 #include "model/base/versions/metadata_version.h"
 #include "model/base/words/kafka_server.h"
 #include "model/kafka/log/meta_properties.h"
@@ -202,7 +203,7 @@ void KafkaServer::attempt_controlled_shutdown(Env const& env, Out& out)
     auto const address_of = [](BrokerRegistration const* broker) {
         return broker == nullptr ? std::nullopt : std::optional{broker->node};
     };
-    if (broker_.config().switches.stops_without_zookeeper)
+    if (broker_.config().switches[rule::stops_without_zookeeper])
         return shutdown_.attempt(env, address_of(broker_.image().broker(broker_.controller())),
                                  out);
     std::optional<NodeId> controller;

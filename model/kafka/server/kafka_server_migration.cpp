@@ -4,6 +4,8 @@
 // KIP-866.
 #include "model/kafka/server/kafka_server.h"
 
+#include "model/base/switches/rules/migration.h"
+
 namespace odradek::kafka {
 
 void KafkaServer::follow_quorum(Env const& env, Out& out)
@@ -23,7 +25,7 @@ void KafkaServer::follow_quorum(Env const& env, Out& out)
 bool KafkaServer::is_taken_over() const
 {
     return kraft_ && (broker_.has_kraft_controller() ||
-                      (broker_.config().switches.changes_refused_in_takeover &&
+                      (broker_.config().switches[rule::changes_refused_in_takeover] &&
                        kraft_->is_quorum(controller_.active_controller())));
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/tiered.h"
 
 namespace odradek::kafka::tiered {
 
@@ -21,7 +22,7 @@ Offset RemoteLog::highest_offset() const
     Offset end = log.end();
     auto const& entries = log.epochs().entries();
     for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry) {
-        Offset const highest = proposed_fix(switches.deletion_lowers_remote_offset)
+        Offset const highest = proposed_fix(switches[rule::deletion_lowers_remote_offset])
                                    ? cache.highest_readable_offset(entry->epoch)
                                    : cache.highest_offset(entry->epoch);
         if (highest != no_offset)
@@ -58,7 +59,7 @@ bool RemoteLog::matches_history(RemoteSegment const& segment) const
     });
     if (local == history.end() || (local != history.begin() && remote->start < local->start))
         return false;
-    if (!switches.overlapping_remote_segment_expires && segment.from < history.front().start)
+    if (!switches[rule::overlapping_remote_segment_expires] && segment.from < history.front().start)
         return false;
     for (++local, ++remote; remote != segment.epochs.end(); ++local, ++remote)
         if (local == history.end() || local->epoch != remote->epoch ||

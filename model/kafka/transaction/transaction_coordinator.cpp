@@ -5,6 +5,9 @@
 
 #include "model/base/messages/transactions/write_txn_markers.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/changes.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/transactions.h"
 #include "model/base/versions/metadata_version.h"
 #include "model/base/words/transaction.h"
 #include "model/kafka/transaction/transaction_log.h"
@@ -136,7 +139,7 @@ void TransactionCoordinator::append(CoordinatorContext const& at, Entry const& e
     // Redpanda 6018: that a transaction has a partition is known to the one who was asked only.
     bool const adds =
         std::holds_alternative<AddReply>(then) || std::holds_alternative<AddOffsetsReply>(then);
-    if (adds && !at.switches.partitions_written_first) {
+    if (adds && !at.switches[rule::partitions_written_first]) {
         apply(at, entry, transaction, next);
         return finish(at, {entry.partition, entry.epoch, {}},
                       {transaction.transactional_id, std::move(next), std::move(then)},
@@ -150,18 +153,19 @@ void TransactionCoordinator::append(CoordinatorContext const& at, Entry const& e
         for (TopicPartition const partition : next.partitions)
             if (names.empty() || names.back().first != partition.topic)
                 names.emplace_back(partition.topic, at.topic_name(partition.topic));
-        if (!at.switches.producer_ids_in_log && (next.next_producer_id != no_producer ||
-                                                 (next.previous_producer_id != no_producer &&
-                                                  next.previous_producer_id != next.producer_id)))
+        if (!at.switches[rule::producer_ids_in_log] &&
+            (next.next_producer_id != no_producer ||
+             (next.previous_producer_id != no_producer &&
+              next.previous_producer_id != next.producer_id)))
             record_hit("producer-ids-in-log", {.transactional_id = transaction.transactional_id});
         record.value = sim::share<TransactionLogValue>(
             next, std::move(names), version_in(at.image) >= TransactionVersion::tv1,
-            at.switches.producer_ids_in_log);
+            at.switches[rule::producer_ids_in_log]);
     }
     // What is given up after a while may be replicated all the same.
-    Duration const timeout = at.switches.coordinator_awaits_its_record ? no_timeout
-                             : next.state == TransactionState::dead    ? at.config.request_timeout
-                                                                       : next.timeout;
+    Duration const timeout = at.switches[rule::coordinator_awaits_its_record] ? no_timeout
+                             : next.state == TransactionState::dead ? at.config.request_timeout
+                                                                    : next.timeout;
     sim::Ref<DeferredEvent> step = deferred(Step{record.name, std::move(next), std::move(then)});
     std::vector<CoordinatorRecord> records;
     records.push_back(std::move(record));
@@ -174,7 +178,8 @@ void TransactionCoordinator::on_written(CoordinatorContext const& at, Append con
 {
     using How = words::TransactionStepWritten::How;
     Step const& step = *deferred_as<Step>(*append.then.front());
-    if (error == Error::coordinator_not_available && !at.switches.coordinator_awaits_its_record)
+    if (error == Error::coordinator_not_available &&
+        !at.switches[rule::coordinator_awaits_its_record])
         record_hit("coordinator-awaits-its-record", {.transactional_id = step.transactional_id});
     if (in == nullptr) {
         // Whoever coordinates it now has read the log, or will: the log counts.
@@ -197,7 +202,7 @@ void TransactionCoordinator::on_written(CoordinatorContext const& at, Append con
                                                   How::too_late, transaction.is.state});
         return;
     }
-    if (error == Error::none && !at.switches.transition_ignores_clock &&
+    if (error == Error::none && !at.switches[rule::transition_ignores_clock] &&
         step.next.last_update < transaction.is.last_update) {
         // What was thrown then left the step pending, and nobody was answered.
         at.out.note(words::TransactionStepWritten{step.transactional_id, step.next.state,
@@ -214,7 +219,7 @@ void TransactionCoordinator::on_written(CoordinatorContext const& at, Append con
         if (!retried)
             transaction.pending.reset();
         auto const* end = std::get_if<EndReply>(&step.then);
-        if (end != nullptr && end->epoch_taken && at.switches.failed_fence_keeps_epoch)
+        if (end != nullptr && end->epoch_taken && at.switches[rule::failed_fence_keeps_epoch])
             transaction.failed_epoch_fence = true;
     }
     finish(at, append, step, error);
@@ -326,7 +331,7 @@ void TransactionCoordinator::work_off_markers(CoordinatorContext const& at)
             if (found.transaction == nullptr || found.entry->epoch.value != done.coordinator_epoch)
                 continue;
             // KAFKA-10080: the other thread does it, too.
-            if (done.twice && !at.switches.completion_written_once) {
+            if (done.twice && !at.switches[rule::completion_written_once]) {
                 again_.push_back(
                     {found.entry->partition,
                      found.entry->epoch,
@@ -367,7 +372,7 @@ void TransactionCoordinator::on_timer(CoordinatorContext const& at, Timer which)
     case TimerKind::coordinator_load: {
         Entry const* const entry = shards_.find(static_cast<std::int32_t>(which.index));
         if (entry != nullptr && !at.broker.committed(entry->log()) &&
-            fixed_or_hit(at.switches.coordinator_loads_committed,
+            fixed_or_hit(at.switches[rule::coordinator_loads_committed],
                          "coordinator-loads-what-is-committed",
                          {.partition = entry->log(), .is_provisional = true}))
             return at.out.arm(which, commit_poll);
@@ -411,7 +416,8 @@ void TransactionCoordinator::abort_timed_out(CoordinatorContext const& at)
             // The exception ends the round.
             if (has_no_epoch_left(at, transaction))
                 return at.out.note(words::NoEpochLeft{id, transaction.is.producer_epoch});
-            fence(at, entry, transaction, at.switches.timeout_abort_bumps_epoch, std::nullopt);
+            fence(at, entry, transaction, at.switches[rule::timeout_abort_bumps_epoch],
+                  std::nullopt);
         }
     }
 }

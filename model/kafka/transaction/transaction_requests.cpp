@@ -6,6 +6,7 @@
 #include "model/base/messages/any.h"
 #include "model/base/observations/transactions.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/transactions.h"
 #include "model/base/words/transaction.h"
 #include "model/kafka/coordinator/internal_topic.h"
 #include "model/kafka/transaction/transaction_coordinator.h"
@@ -89,7 +90,7 @@ void TransactionCoordinator::on_init_producer_id(CoordinatorContext const& at, R
     bool const valid = !expected || transaction.is.producer_epoch == -1 ||
                        expected->id == transaction.is.producer_id ||
                        (expected->id == transaction.is.previous_producer_id &&
-                        is_epoch_exhausted(expected->epoch, at.switches.few_epochs));
+                        is_epoch_exhausted(expected->epoch, at.switches[rule::few_epochs]));
     if (!valid)
         return refuse(Error::producer_fenced);
     switch (transaction.is.state) {
@@ -100,12 +101,13 @@ void TransactionCoordinator::on_init_producer_id(CoordinatorContext const& at, R
         at.out.note(words::TransactionAborted{.transactional_id = message.transactional_id,
                                               .producer = transaction.is.producer_id,
                                               .epoch = transaction.is.producer_epoch});
-        return fence(at, *found.entry, transaction, at.switches.init_fences_by_epoch, request);
+        return fence(at, *found.entry, transaction, at.switches[rule::init_fences_by_epoch],
+                     request);
     default:
         break;
     }
     std::optional<TransactionSnapshot> next;
-    if (is_epoch_exhausted(transaction.is.producer_epoch, at.switches.few_epochs) &&
+    if (is_epoch_exhausted(transaction.is.producer_epoch, at.switches[rule::few_epochs]) &&
         (!expected || expected->epoch == transaction.is.producer_epoch)) {
         auto const id = at.broker.next_producer_id();
         if (!id)
@@ -129,7 +131,7 @@ void TransactionCoordinator::fence(CoordinatorContext const& at, Entry& entry,
                                    std::optional<RequestId> init)
 {
     bool const end_bumps = bumps_epoch(version_in(at.image));
-    bool const take = bump && (!end_bumps || !at.switches.fence_takes_one_epoch);
+    bool const take = bump && (!end_bumps || !at.switches[rule::fence_takes_one_epoch]);
     if (take) {
         transaction.is.producer_epoch = transaction.fencing_epoch();
         transaction.is.last_producer_epoch = -1;
@@ -250,8 +252,8 @@ bool TransactionCoordinator::has_no_epoch_left(CoordinatorContext const& at,
                                                TransactionMetadata const& transaction) const
 {
     return bumps_epoch(version_in(at.image)) &&
-           transaction.is.producer_epoch == last_epoch(at.switches.few_epochs) &&
-           !fixed_or_hit(at.switches.fence_takes_new_id, "fence-takes-new-id");
+           transaction.is.producer_epoch == last_epoch(at.switches[rule::few_epochs]) &&
+           !fixed_or_hit(at.switches[rule::fence_takes_new_id], "fence-takes-new-id");
 }
 
 void TransactionCoordinator::end_transaction(CoordinatorContext const& at, Entry& entry,
@@ -263,8 +265,8 @@ void TransactionCoordinator::end_transaction(CoordinatorContext const& at, Entry
     if (error == Error::none && write && end.takes_epoch && has_no_epoch_left(at, transaction)) {
         error = Error::unknown_server_error;
     } else if (error == Error::none && write && end.takes_epoch &&
-               (!end.fencing || at.switches.fence_takes_new_id) &&
-               is_epoch_exhausted(transaction.is.producer_epoch, at.switches.few_epochs)) {
+               (!end.fencing || at.switches[rule::fence_takes_new_id]) &&
+               is_epoch_exhausted(transaction.is.producer_epoch, at.switches[rule::few_epochs])) {
         auto const id = at.broker.next_producer_id();
         if (id)
             next_id = *id;

@@ -4,6 +4,8 @@
 
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/transactions.h"
 
 namespace odradek::kafka {
 
@@ -33,7 +35,7 @@ std::optional<Error> refuse_add(ProtocolSwitches const& switches,
                         current.state == TransactionState::prepare_abort;
     // KAFKA-18660: on epoch overflow, a producer learns its next ID before the coordinator has
     // stored it.
-    if (ending && switches.pending_before_producer_id)
+    if (ending && switches[rule::pending_before_producer_id])
         return Error::concurrent_transactions;
     if (ending && (current.producer_id != id || current.producer_epoch != epoch))
         record_hit("pending-before-producer-id",
@@ -59,13 +61,13 @@ std::pair<Error, bool> judge_end(ProtocolSwitches const& switches,
     bool const tv2 = bumps_epoch(end.client) && !end.fencing;
     // With TV2, the epoch before the stored one identifies a retry of the last EndTxn.
     bool const overflow = tv2 && current.previous_producer_id == end.producer_id &&
-                          end.producer_epoch == last_epoch(switches.few_epochs) - 1 &&
+                          end.producer_epoch == last_epoch(switches[rule::few_epochs]) - 1 &&
                           current.producer_epoch == 0;
     bool const bumped = tv2 && current.producer_epoch == end.producer_epoch + 1;
     bool const retry = overflow || bumped;
     // KAFKA-18660, as in refuse_add().
     if (tv2 && transaction.pending &&
-        fixed_or_hit(switches.pending_before_producer_id, "pending-before-producer-id",
+        fixed_or_hit(switches[rule::pending_before_producer_id], "pending-before-producer-id",
                      {.transactional_id = transaction.transactional_id}))
         return {Error::concurrent_transactions, false};
     if (current.producer_id != end.producer_id && !overflow)
@@ -93,13 +95,13 @@ std::pair<Error, bool> judge_end(ProtocolSwitches const& switches,
             return end.commit ? contradiction() : std::pair{Error::none, true};
         if (!end.commit)
             return contradiction();
-        return {switches.end_txn_idempotent ? Error::none : Error::invalid_txn_state, false};
+        return {switches[rule::end_txn_idempotent] ? Error::none : Error::invalid_txn_state, false};
     case TxnState::complete_abort:
         if (tv2 && !retry)
             return end.commit ? contradiction() : std::pair{Error::none, true};
         // KAFKA-20785: the coordinator has aborted the transaction in the meantime.
         if (end.commit)
-            return tv2 && fixed_or_hit(proposed_fix(switches.late_commit_fenced),
+            return tv2 && fixed_or_hit(proposed_fix(switches[rule::late_commit_fenced]),
                                        "late-commit-is-fenced",
                                        {.transactional_id = transaction.transactional_id})
                        ? std::pair{Error::producer_fenced, false}

@@ -17,7 +17,7 @@ def proposed_fields():
     tables = "".join(path.read_text() for path in (ROOT / "model/base/switches").glob("*.cpp"))
     switches = json.loads(odradek("switches", "--format", "json").stdout)["switches"]
     names = {one["name"] for one in switches if one["values"][0]["source"] == "Kafka"}
-    rows = re.findall(r'row<&\w+::(\w+)>\(\s*\{\s*\.name = "([^"]+)"', tables)
+    rows = re.findall(r'rule::(\w+),\s*\{\s*\.name = "([^"]+)"', tables)
     return {field for field, name in rows if name in names} - TEST_AIDS
 
 
@@ -26,7 +26,7 @@ class ProposedFixes(unittest.TestCase):
         proposed = proposed_fields()
         exempt = {ROOT / name for name in (ROOT / ".ci/not-linted").read_text().split()}
         sources = {*(ROOT / "model").rglob("*.cpp"), *(ROOT / "model").rglob("*.h")} - exempt
-        use = re.compile(r"\b(proposed_fix\(\s*)?(?:\w+\.)*switches_?\.(\w+)")
+        use = re.compile(r"\b(proposed_fix\(\s*)?(?:\w+\.)*switches_?\s*\[rule::(\w+)")
         uses = [(path.name, field, bool(mark))
                 for path in sorted(sources) if "switches" in (text := path.read_text())
                 for mark, field in use.findall(text)]

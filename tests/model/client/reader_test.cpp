@@ -3,6 +3,7 @@
 #include "model/base/messages/metadata.h"
 #include "model/base/messages/produce.h"
 #include "model/base/observations/clients.h"
+#include "model/base/switches/rules/groups.h"
 #include "model/client/consumer/reader.h"
 
 #include <memory>
@@ -402,7 +403,7 @@ TEST_CASE("behind another leader a reader goes back to where its log parts from 
         brokers->log.append(100);
         Epoch epoch{0};
         ProtocolSwitches switches;
-        switches.position_validated = validates;
+        switches[rule::position_validated] = validates;
         ConfigMap const config{{"auto.offset.reset", "earliest"},
                                {"metadata.max.age.ms", "1000"},
                                {"request.timeout.ms", "1000"}};

@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/broker.h"
+#include "model/base/switches/rules/replica_moves.h"
 #include "model/base/words/moves/move_words.h"
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/coordinator/internal_topic.h"
@@ -64,8 +66,8 @@ void MoveService::before_load(ServiceContext const& at)
         bool const future = FutureLogs::is_future(log);
         std::string from;
         if (duplicate != current.end()) {
-            if (future ? proposed_fix(at.switches.startup_keeps_current_log)
-                       : !at.switches.no_recreate_while_dir_offline)
+            if (future ? proposed_fix(at.switches[rule::startup_keeps_current_log])
+                       : !at.switches[rule::no_recreate_while_dir_offline])
                 continue;
             if (!future)
                 at.out.note(words::FutureLogEvent{name, words::FutureLogEvent::What::duplicate});

@@ -3,6 +3,7 @@
 #include <tuple>
 #include <utility>
 
+#include "model/base/switches/rules/replica_moves.h"
 #include "model/base/words/moves/move_words.h"
 #include "model/base/words/tiered/remote_log.h"
 #include "model/kafka/broker/broker.h"
@@ -88,7 +89,7 @@ MoveService::Move* MoveService::select(ServiceContext const& at, std::uint32_t t
             continue;
         Epoch const before = std::exchange(move.leader_epoch, partition.leader_epoch());
         if (before != move.leader_epoch && before != no_epoch &&
-            !at.switches.move_survives_leader_change) {
+            !at.switches[rule::move_survives_leader_change]) {
             move.fenced = true;
             at.out.note(
                 words::FutureLogEvent{partition.name(), words::FutureLogEvent::What::fenced});

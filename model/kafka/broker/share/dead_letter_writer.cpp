@@ -6,6 +6,7 @@
 
 #include "model/base/record_bytes/batch_writer.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/share_leader.h"
 #include "model/kafka/broker/auto_topics.h"
 #include "model/kafka/broker/share/dead_letter_batch.h"
 #include "model/kafka/broker/share/group_settings.h"
@@ -179,7 +180,7 @@ void DeadLetterWriter::retry(ServiceContext const& at, Job job, Error error, int
 
 void DeadLetterWriter::finish(ServiceContext const& at, Job job, Error error)
 {
-    if (error != Error::none && proposed_fix(at.switches.share_dead_letters_retried)) {
+    if (error != Error::none && proposed_fix(at.switches[rule::share_dead_letters_retried])) {
         job.failed_lookups = job.failed_requests = 0;
         return retry(at, std::move(job), error, &Job::failed_requests);
     }

@@ -5,6 +5,7 @@
 
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/share_leader.h"
 #include "model/kafka/broker/image_leaders.h"
 #include "model/kafka/broker/share/group_settings.h"
 #include "model/kafka/replica/partition.h"
@@ -111,7 +112,7 @@ std::optional<Error> SharePartitionManager::continue_load(ServiceContext const& 
         return std::nullopt;
     }
     ShareState const& stored = result.data.state;
-    if (proposed_fix(at.switches.share_truncation_resets_start) &&
+    if (proposed_fix(at.switches[rule::share_truncation_resets_start]) &&
         resets_truncated_state(at, instance, stored))
         return std::nullopt;
     if (stored.start != no_offset)
@@ -120,7 +121,7 @@ std::optional<Error> SharePartitionManager::continue_load(ServiceContext const& 
                                       offset_reset_timestamp(partition.config(), at.env.wall));
     if (reset.error != Error::none)
         return reset.error;
-    if (!proposed_fix(at.switches.share_start_persisted))
+    if (!proposed_fix(at.switches[rule::share_start_persisted]))
         return partition.load(leader_context(at), stored, reset.offset);
     call(instance, ShareStateOperation::write, {stored.state_epoch, epoch, reset.offset, 0});
     return std::nullopt;
@@ -166,7 +167,7 @@ void SharePartitionManager::unload_if_fenced(ServiceContext const& at, SharePart
     if (error == Error::not_leader_or_follower || error == Error::group_id_not_found ||
         error == Error::unknown_topic_or_partition ||
         (error == Error::fenced_leader_epoch &&
-         fixed_or_hit(proposed_fix(at.switches.share_stale_epoch_reloads),
+         fixed_or_hit(proposed_fix(at.switches[rule::share_stale_epoch_reloads]),
                       "share-stale-epoch-reloads", {key.partition, key.group})))
         unload(at, key, error);
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/switches/rules/tiered.h"
 #include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
 
@@ -25,7 +26,7 @@ void CopyTask::begin(TaskContext const& at, Partition& partition)
     ENSURE(!upload_ && candidates_.empty(), "a copy task runs again only after its run has ended");
     std::uint32_t const directory = partition.log().files().directory;
     if (std::exchange(directory_, directory) != directory &&
-        at.switches.copy_task_follows_log_directory)
+        at.switches[rule::copy_task_follows_log_directory])
         copied_.reset();
     outcome_ = CopyStatus::idle;
     if (!copied_) {
@@ -52,7 +53,7 @@ void CopyTask::choose_segments(TaskContext const& at, Partition const& partition
         bytes_after -= static_cast<std::int64_t>(segment.size_bytes());
         if (end <= from)
             continue;
-        if (end > log.last_stable_offset() && at.switches.uploads_only_stable_segments)
+        if (end > log.last_stable_offset() && at.switches[rule::uploads_only_stable_segments])
             break;
         if (!is_due_for_upload(partition.topic(), at.env.wall - segment.largest_timestamp(),
                                bytes_after)) {

@@ -5,6 +5,7 @@
 
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/tiered.h"
 #include "model/kafka/broker/image_leaders.h"
 #include "model/kafka/replica/partition.h"
 
@@ -63,7 +64,7 @@ static std::optional<std::int64_t> remote_search_time(TaskContext const& at,
         return std::nullopt;
     if (timestamp != max_timestamp)
         return timestamp;
-    if (!fixed_or_hit(proposed_fix(at.switches.max_timestamp_searches_remote),
+    if (!fixed_or_hit(proposed_fix(at.switches[rule::max_timestamp_searches_remote]),
                       "max-timestamp-searches-remote", {partition.id()}))
         return std::nullopt;
     std::int64_t largest = found_locally;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/tiered.h"
 #include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
@@ -25,8 +26,9 @@ struct Expiry {
 bool counts_for_size(ProtocolSwitches const& switches, RemoteSegmentState state)
 {
     if (state == RemoteSegmentState::copy_started)
-        return !switches.remote_size_ignores_failed_copies;
-    return state == RemoteSegmentState::copy_finished || !switches.unfinished_deletion_repeated;
+        return !switches[rule::remote_size_ignores_failed_copies];
+    return state == RemoteSegmentState::copy_finished ||
+           !switches[rule::unfinished_deletion_repeated];
 }
 
 RetainedBytes retained_bytes(TaskContext const& at, RemoteLog const& remote,
@@ -36,7 +38,7 @@ RetainedBytes retained_bytes(TaskContext const& at, RemoteLog const& remote,
     Offset counted_from{INT64_MAX};
     Offset first_local =
         remote.log.highest_remote_offset() + (at.is_version_at_least(4, 4) ? 1 : 0);
-    if (proposed_fix(at.switches.remote_overlaps_count_once))
+    if (proposed_fix(at.switches[rule::remote_overlaps_count_once]))
         first_local = std::max(first_local, remote.log.start());
     for (LogSegment const& segment : remote.log.segments())
         if (segment.base() >= first_local) {
@@ -47,7 +49,7 @@ RetainedBytes retained_bytes(TaskContext const& at, RemoteLog const& remote,
         RemoteSegment const& segment = *cached->segment;
         if (!counts_for_size(at.switches, cached->state) || !remote.matches_history(segment))
             continue;
-        if (proposed_fix(at.switches.remote_overlaps_count_once) &&
+        if (proposed_fix(at.switches[rule::remote_overlaps_count_once]) &&
             (segment.to > counted_from || segment.to <= remote.log.start()))
             continue;
         bytes.remote += static_cast<std::int64_t>(segment.bytes);
@@ -78,7 +80,7 @@ Expiry find_expired(TaskContext const& at, Partition const& partition,
         if (segment == uploading)
             break;
         if (state == RemoteSegmentState::delete_started &&
-            at.switches.unfinished_deletion_repeated) {
+            at.switches[rule::unfinished_deletion_repeated]) {
             expiry.segments.emplace_back(segment, Reason::unfinished);
         } else if (segment->to <= log.start() &&
                    segment->epochs.back().epoch <= log.epochs().entries().front().epoch) {
@@ -109,7 +111,7 @@ void ExpirationTask::begin(TaskContext const& at, Partition& partition,
     RemoteLog const remote = at.remote_log(partition);
     if (remote.cache.segments().empty())
         return;
-    if (at.switches.size_retention_finds_remote_offset &&
+    if (at.switches[rule::size_retention_finds_remote_offset] &&
         remote.log.highest_remote_offset() == no_offset)
         at.update_highest_remote_offset(partition, remote.highest_offset());
     Expiry const expiry = find_expired(at, partition, uploading);

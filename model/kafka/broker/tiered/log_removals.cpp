@@ -3,12 +3,13 @@
 #include <utility>
 
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/tiered.h"
 
 namespace odradek::kafka::tiered {
 
 void LogRemovals::add(TaskContext const& at, TopicPartition partition, RemoteDeletionReason reason)
 {
-    bool const retried = proposed_fix(at.switches.remote_deletion_is_retried) &&
+    bool const retried = proposed_fix(at.switches[rule::remote_deletion_is_retried]) &&
                          reason == RemoteDeletionReason::topic_deleted;
     (retried ? retried_ : once_).push_back({partition, reason});
 }

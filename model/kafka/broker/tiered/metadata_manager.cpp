@@ -5,6 +5,7 @@
 
 #include "model/base/protocol/remote_log_metadata.h"
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/tiered.h"
 #include "model/base/words/tiered/remote_log.h"
 #include "model/kafka/broker/auto_topics.h"
 
@@ -87,7 +88,7 @@ void MetadataManager::start(PollContext const& at, MetadataImage const& latest)
         state_ = State::failed;
         auto const problem = topic ? words::RemoteLogProblem::wrong_partition_count
                                    : words::RemoteLogProblem::no_metadata_topic;
-        if (!fixed_or_hit(at.switches.metadata_manager_failure_exits,
+        if (!fixed_or_hit(at.switches[rule::metadata_manager_failure_exits],
                           "metadata-manager-failure-exits"))
             return at.out.note(problem);
         at.out.note_exit_reason(problem);

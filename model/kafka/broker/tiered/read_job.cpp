@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/tiered.h"
 
 namespace odradek::kafka::tiered {
 
@@ -38,7 +39,7 @@ void ReadJob::await_metadata(TaskContext const& at)
         return fail(Error::unknown_server_error);
     if (!metadata_deadline_)
         metadata_deadline_ = at.env.now + wait;
-    if (!at.switches.remote_read_awaits_metadata || at.reached(*metadata_deadline_))
+    if (!at.switches[rule::remote_read_awaits_metadata] || at.reached(*metadata_deadline_))
         fail(Error::replica_not_available);
 }
 
@@ -93,7 +94,7 @@ std::uint64_t ReadJob::select_batches(RemoteLog const& remote)
     for (std::size_t i = objects.log.index_of(request_.offset); i < objects.log.batches().size();
          ++i) {
         BatchRef batch = objects.batch(i);
-        if (proposed_fix(remote.switches.remote_read_stops_at_epoch_end) &&
+        if (proposed_fix(remote.switches[rule::remote_read_stops_at_epoch_end]) &&
             batch->leader_epoch != remote.log.epochs().epoch_at(batch->last_offset()))
             break;
         if (bytes + batch->size_bytes > request_.max_bytes &&
@@ -127,7 +128,7 @@ void ReadJob::on_downloaded(RemoteLog const& remote)
     // KAFKA-15388: compaction, before the topic was tiered, may have removed the segment's tail.
     LogSegment const& contents = load_.objects().log;
     if ((contents.empty() || contents.end() <= request_.offset) &&
-        remote.switches.remote_read_skips_compacted_tail) {
+        remote.switches[rule::remote_read_skips_compacted_tail]) {
         segment_ = remote.segment_at(segment_->to);
         if (segment_)
             stage_ = Stage::indexing;

@@ -6,6 +6,7 @@
 
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/tiered.h"
 #include "model/kafka/broker/broker.h"
 #include "model/kafka/replica/partition.h"
 
@@ -71,21 +72,22 @@ void RemoteLogManager::stop_partition(TaskContext const& at, TopicPartition id)
     tasks_.remove(at, id);
     if (Partition* const partition = at.replicas.mutable_partition(id)) {
         at.out.observe(partition->tiered_state(at.self, TieredLogChanged::Kind::disabled));
-        if (proposed_fix(at.switches.deletion_lowers_remote_offset))
+        if (proposed_fix(at.switches[rule::deletion_lowers_remote_offset]))
             partition->set_highest_remote_offset(at.self, no_offset, at.out);
         bool const deletes =
             partition->is_leader() && partition->topic().remote_log_delete_on_disable;
         // Tiering was disabled. A leader that deletes the remote segments first raises its log
         // start offset past them. With the proposed fix, every replica raises it.
-        if ((deletes || fixed_or_hit(proposed_fix(at.switches.disabling_raises_follower_start),
-                                     "disabling-raises-follower-start", {id})) &&
+        if ((deletes ||
+             fixed_or_hit(proposed_fix(at.switches[rule::disabling_raises_follower_start]),
+                          "disabling-raises-follower-start", {id})) &&
             at.raise_log_start(*partition, partition->log().local_start(),
                                LogStartReason::tiering_disabled) &&
             deletes)
             return removals_.add(at, id, RemoteDeletionReason::disabled);
     } else if (!at.image.topic(id.topic) &&
                (known.mapped() != no_epoch ||
-                proposed_fix(at.switches.remote_deletion_is_retried))) {
+                proposed_fix(at.switches[rule::remote_deletion_is_retried]))) {
         return removals_.add(at, id, RemoteDeletionReason::topic_deleted);
     }
     metadata_.unassign(id);
@@ -132,7 +134,7 @@ bool RemoteLogManager::defers_metadata(ServiceContext const& at, MetadataImage c
 {
     needs_poll_ = needs_poll_ || !delta.empty();
     if (applies_deferred_ || (deferred_.empty() && !blocks(at, image, delta))) {
-        if (proposed_fix(at.switches.remote_deletion_is_retried))
+        if (proposed_fix(at.switches[rule::remote_deletion_is_retried]))
             adopt_deleted_topics(context(at), delta);
         return false;
     }

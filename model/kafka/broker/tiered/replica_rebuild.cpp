@@ -7,6 +7,7 @@
 #include "model/base/messages/offsets_for_leader_epoch.h"
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/tiered.h"
 #include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
@@ -89,7 +90,7 @@ void ReplicaRebuild::on_offset(TaskContext const& at, Partition& partition,
 void ReplicaRebuild::find_epoch(TaskContext const& at, Partition& partition)
 {
     if (first_fetched_ == log_start_ &&
-        fixed_or_hit(proposed_fix(at.switches.rebuild_accepts_empty_store),
+        fixed_or_hit(proposed_fix(at.switches[rule::rebuild_accepts_empty_store]),
                      "rebuild-accepts-empty-store", {partition.id()})) {
         empty_log(at, partition, log_start_);
         at.out.observe(partition.tiered_state(at.self, TieredLogChanged::Kind::rebuild_finished));
@@ -115,7 +116,7 @@ void ReplicaRebuild::find_segment(TaskContext const& at, Partition& partition)
         return fail(at, partition,
                     fmt::format("no remote segment has offset {} in epoch {}",
                                 first_fetched_.value - 1, epoch_.value));
-    if (!proposed_fix(at.switches.rebuild_downloads_first))
+    if (!proposed_fix(at.switches[rule::rebuild_downloads_first]))
         empty_log(at, partition, segment->to);
     call_ = at.call_store(StoreOperation::read_leader_epochs, segment);
     stage_ = Stage::leader_epochs;
@@ -124,7 +125,7 @@ void ReplicaRebuild::find_segment(TaskContext const& at, Partition& partition)
 void ReplicaRebuild::on_download(TaskContext const& at, Partition& partition,
                                  SegmentObjects const& objects)
 {
-    bool const atomic = proposed_fix(at.switches.rebuild_downloads_first);
+    bool const atomic = proposed_fix(at.switches[rule::rebuild_downloads_first]);
     Log& log = partition.log();
     if (stage_ == Stage::leader_epochs) {
         if (!atomic)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/switches/rules/tiered.h"
 #include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
 
@@ -119,7 +120,7 @@ Progress SegmentUpload::on_response(TaskContext const& at, Log const& log, Store
         return Progress::failed;
     stage_ = Stage::cleaning_up;
     at.announce_deletion(segment(), RemoteDeletionReason::failed_copy);
-    if (at.switches.unfinished_deletion_repeated)
+    if (at.switches[rule::unfinished_deletion_repeated])
         cleanup_.emplace(at, std::vector{segment()});
     else
         call_ = at.call_store(StoreOperation::remove, segment());

@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/tiered.h"
 #include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
@@ -32,7 +34,7 @@ bool TaskContext::raise_log_start(Partition& partition, Offset start, LogStartRe
     if (start > log.high_watermark())
         return false;
     if (log.raise_start(start, out)) {
-        if (proposed_fix(switches.log_start_written_at_once))
+        if (proposed_fix(switches[rule::log_start_written_at_once]))
             out.arm(timer(TimerKind::log_start_checkpoint), {});
         out.observe(LogStartRaised{self, partition.id(), partition.leader_epoch(), reason, before,
                                    start, log.high_watermark()});
@@ -46,7 +48,7 @@ void TaskContext::update_highest_remote_offset(Partition& partition, Offset offs
 {
     Offset const before = partition.log().highest_remote_offset();
     if (offset == before ||
-        (offset < before && !proposed_fix(switches.deletion_lowers_remote_offset)))
+        (offset < before && !proposed_fix(switches[rule::deletion_lowers_remote_offset])))
         return;
     partition.set_highest_remote_offset(self, offset, out);
     out.note(words::HighestRemoteOffsetFound{partition.name(), offset});

@@ -4,6 +4,7 @@
 
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/share_coordinator.h"
 #include "model/base/words/share/coordinator.h"
 #include "model/kafka/group/group_metadata.h"
 #include "model/kafka/group/share/share_groups.h"
@@ -106,9 +107,9 @@ void ShareGroups::alter_offsets(RequestId request, ShareGroupAdminRequest const&
 {
     GroupOperation operation{GroupOperation::Kind::alter_offsets, message.group, request};
     ShareGroup group = shard_of(entry).copy_or_new(message.group);
-    if (proposed_fix(at_.switches.share_initialization_idempotent) ||
-        fixed_or_hit(proposed_fix(at_.switches.share_reset_bumps_epoch), "share-reset-bumps-epoch",
-                     {.group = message.group}))
+    if (proposed_fix(at_.switches[rule::share_initialization_idempotent]) ||
+        fixed_or_hit(proposed_fix(at_.switches[rule::share_reset_bumps_epoch]),
+                     "share-reset-bumps-epoch", {.group = message.group}))
         ++group.metadata.epoch;
     for (ShareGroupOffset const& row : message.offsets) {
         operation.admin.offsets.push_back(row);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "model/base/switches/hits.h"
+#include "model/base/switches/rules/share_coordinator.h"
 #include "model/base/words/share/coordinator.h"
 #include "model/kafka/group/group_metadata.h"
 #include "model/kafka/group/share/share_groups.h"
@@ -75,7 +76,7 @@ std::vector<ShareStatePartition> partitions_to_initialize(CoordinatorContext con
     Duration const interval = at.version >= KafkaVersion{4, 2}
                                   ? at.config.group_share_initialize_retry_interval
                                   : Duration{2 * at.config.offsets_commit_timeout.ns};
-    bool const retries = at.switches.share_initialization_retried && known.replayed_at &&
+    bool const retries = at.switches[rule::share_initialization_retried] && known.replayed_at &&
                          at.env.wall - *known.replayed_at >= interval;
     std::vector<ShareStatePartition> result;
     for (std::string const& name : group.subscribed_topics()) {
@@ -92,8 +93,9 @@ std::vector<ShareStatePartition> partitions_to_initialize(CoordinatorContext con
              ++id.partition)
             if (!known.initialized.contains(id) && (retries || !known.initializing.contains(id))) {
                 bool const from_zero =
-                    is_expansion && fixed_or_hit(at.switches.share_added_partitions_start_at_zero,
-                                                 "share-added-partitions-start-at-zero", {id});
+                    is_expansion &&
+                    fixed_or_hit(at.switches[rule::share_added_partitions_start_at_zero],
+                                 "share-added-partitions-start-at-zero", {id});
                 result.push_back(
                     {id, {group.metadata.epoch, no_epoch, from_zero ? Offset{0} : no_offset}});
             }

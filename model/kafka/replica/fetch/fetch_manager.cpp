@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/switches/rules/replication.h"
 #include "model/base/words/leader.h"
 #include "model/kafka/replica/partition.h"
 
@@ -18,17 +19,17 @@ bool proves_follower_position(ProtocolSwitches const& switches,
                               FetchPartitionResponse const& response)
 {
     if (response.error == Error::offset_out_of_range)
-        return !switches.no_position_from_failed_fetch;
+        return !switches[rule::no_position_from_failed_fetch];
     if (response.error != Error::none)
         return false;
-    return !response.diverging_epoch || !switches.no_position_from_diverging_fetch;
+    return !response.diverging_epoch || !switches[rule::no_position_from_diverging_fetch];
 }
 
 }  // namespace
 
 FetchManager::FetchManager(BrokerConfig const& config, ProtocolSwitches const& switches)
     : sessions_(config.max_incremental_fetch_session_cache_slots,
-                switches.session_caches_leader_epoch),
+                switches[rule::session_caches_leader_epoch]),
       quota_(config.leader_replication_throttled_rate, config.replication_quota_window_num,
              config.replication_quota_window_size)
 {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/transactions.h"
 #include "model/base/words/leader.h"
 #include "model/kafka/replica/fetch/fetch_manager.h"
 #include "model/kafka/replica/partition.h"
@@ -147,7 +148,7 @@ void FetchManager::answer_session(ReplicaContext const& at, PartitionTable& part
     FetchSession& session = sessions_[ready.session];
     read_session(at, partitions, ready.fetch, ready.session, nullptr);
     // KAFKA-5376: what was aborted is told also by a fetch that has waited.
-    if (!at.switches.aborted_list_in_delayed_fetch)
+    if (!at.switches[rule::aborted_list_in_delayed_fetch])
         for (FetchPartitionResponse& part : response_.partitions)
             part.aborted_transactions.value.clear();
     conclude(partitions, ready.session, ready.full, true);

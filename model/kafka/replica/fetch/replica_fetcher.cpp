@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/switches/rules/replication.h"
 #include "model/base/words/replica.h"
 #include "model/kafka/replica/partition.h"
 #include "sim/ensure.h"
@@ -156,7 +157,7 @@ FetchRequest ReplicaFetchers::begin_fetch(ReplicaContext const& at, Fetcher& fet
 {
     FetchRequest request;
     request.replica = at.self;
-    if (at.switches.leader_checks_broker_epoch)
+    if (at.switches[rule::leader_checks_broker_epoch])
         request.replica_epoch = at.broker_epoch;
     request.max_wait = at.config.replica_fetch_wait_max;
     request.min_bytes = at.config.replica_fetch_min_bytes;
@@ -363,8 +364,8 @@ Partition* ReplicaFetchers::still_asked(PartitionTable& partitions, Fetcher cons
 Partition* ReplicaFetchers::to_be_cut(ReplicaContext const& at, PartitionTable& partitions,
                                       Fetcher const& fetcher, FetchPartition const& asked) const
 {
-    return at.switches.recheck_before_truncating ? still_asked(partitions, fetcher, asked)
-                                                 : partitions.find(asked.partition);
+    return at.switches[rule::recheck_before_truncating] ? still_asked(partitions, fetcher, asked)
+                                                        : partitions.find(asked.partition);
 }
 
 void ReplicaFetchers::on_fetch_response(ReplicaContext const& at, PartitionTable& partitions,

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/base/messages/offsets_for_leader_epoch.h"
+#include "model/base/switches/rules/replication.h"
 #include "model/base/words/replica.h"
 #include "model/kafka/replica/fetch/replica_fetcher.h"
 #include "model/kafka/replica/partition.h"
@@ -69,7 +70,7 @@ void ReplicaFetchers::on_epoch_answer(ReplicaContext const& at, PartitionTable& 
         return;
     bool const other_epoch = asked.current_leader_epoch != no_epoch &&
                              asked.current_leader_epoch != partition->leader_epoch();
-    if (other_epoch && at.switches.epoch_answer_matches_current) {
+    if (other_epoch && at.switches[rule::epoch_answer_matches_current]) {
         at.out.note(words::AnswerOfOldEpoch{.partition = partition->name(),
                                             .about = asked.leader_epoch,
                                             .asked_in = asked.current_leader_epoch,

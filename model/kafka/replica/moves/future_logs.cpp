@@ -7,6 +7,7 @@
 
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/replica_moves.h"
 #include "model/base/words/moves/move_words.h"
 #include "model/kafka/replica/partition.h"
 #include "model/kafka/replica/truncation.h"
@@ -155,7 +156,7 @@ void ReplicaManager::FutureLogs::truncate(TopicPartition id)
     for (TruncationPoint point{before, false}; !point.complete;) {
         std::optional<Epoch> const own = log.epochs().latest_epoch();
         std::optional<Epoch> const latest = source.epochs().latest_epoch();
-        point = own && latest && at_.switches.future_log_truncation
+        point = own && latest && at_.switches[rule::future_log_truncation]
                     ? truncation_point(source.end_offset_for(std::min(*own, *latest)), log.epochs(),
                                        log.end())
                     : TruncationPoint{source.end()};
@@ -283,7 +284,7 @@ void ReplicaManager::FutureLogs::promote(TopicPartition id)
     log.take_over(source, sim::share<PartitionName>(path));
     follow_offsets(id);
     if (partition.is_leader() &&
-        fixed_or_hit(proposed_fix(at_.switches.promotion_keeps_leader_epoch),
+        fixed_or_hit(proposed_fix(at_.switches[rule::promotion_keeps_leader_epoch]),
                      "promotion-keeps-leader-epoch", {id}))
         log.begin_epoch(partition.leader_epoch(), at_.out);
     replicas_.logs_.went(source);

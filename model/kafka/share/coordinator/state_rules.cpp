@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/share_coordinator.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka::share {
@@ -56,11 +57,11 @@ StateRecord record_of_write(CoordinatorContext const& at, ShareState const& requ
 {
     ShareState const& old = stored.merged.state;
     ShareState state = request;
-    if (at.switches.share_write_keeps_epochs) {
+    if (at.switches[rule::share_write_keeps_epochs]) {
         state.leader_epoch = old.leader_epoch;
         state.state_epoch = old.state_epoch;
     }
-    if (at.switches.share_stored_start_never_falls && state.start <= old.start) {
+    if (at.switches[rule::share_stored_start_never_falls] && state.start <= old.start) {
         if (state.start < old.start || state.delivery_complete_count < old.delivery_complete_count)
             state.delivery_complete_count = old.delivery_complete_count;
         state.start = old.start;
@@ -95,7 +96,7 @@ void check_next_record(CoordinatorContext const& at, StateRecord const& next,
                             : next.state.state_epoch == old.state_epoch,
            "the state epoch never falls, and only a snapshot raises it");
     ENSURE(next.state.start >= old.start || next.cause == ShareStateStored::Kind::initialized ||
-               !at.switches.share_stored_start_never_falls,
+               !at.switches[rule::share_stored_start_never_falls],
            "only an initialization lowers the stored start offset");
 }
 
@@ -125,7 +126,7 @@ std::optional<CoordinatorRecord> record_for(CoordinatorContext const& at,
     StateRecord record;
     switch (operation) {
     case ShareStateOperation::initialize:
-        if (proposed_fix(at.switches.share_initialization_idempotent) && stored != nullptr &&
+        if (proposed_fix(at.switches[rule::share_initialization_idempotent]) && stored != nullptr &&
             stored->merged.state.state_epoch == request.state_epoch)
             return std::nullopt;
         record = initial_snapshot(at, request, stored, offset);

@@ -5,6 +5,7 @@
 
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/share_leader.h"
 #include "model/kafka/share/leader/share_partition.h"
 #include "sim/ensure.h"
 
@@ -46,17 +47,18 @@ public:
         for (InFlightState& records : range.states) {
             if (records.is_held_by(member_)) {
                 // Without the fix, the end of a session takes this delivery off the count.
-                bool const refunds = records.last >= partition_.start_ &&
-                                     !fixed_or_hit(at_.switches.share_session_end_keeps_count,
-                                                   "share-session-end-keeps-count",
-                                                   {partition_.identity_.key.partition});
+                bool const refunds =
+                    records.last >= partition_.start_ &&
+                    !fixed_or_hit(at_.switches[rule::share_session_end_keeps_count],
+                                  "share-session-end-keeps-count",
+                                  {partition_.identity_.key.partition});
                 change(records,
                        refunds ? RecordState::available : partition_.released_state(records),
                        ShareChange::session_released);
                 if (refunds)
                     --records.delivery_count;
             } else if (records.state == RecordState::acquired &&
-                       !fixed_or_hit(at_.switches.share_release_skips_other_members,
+                       !fixed_or_hit(at_.switches[rule::share_release_skips_other_members],
                                      "share-release-skips-other-members",
                                      {partition_.identity_.key.partition})) {
                 return;
@@ -279,13 +281,13 @@ void SharePartition::roll_back(LeaderContext const& at, InFlightState& records) 
     records.write = 0;
     records.delivery_count = records.rollback_count;
     if (records.lock_deadline != Instant::never() ||
-        !fixed_or_hit(at.switches.share_rollback_checks_lock, "share-rollback-checks-lock",
+        !fixed_or_hit(at.switches[rule::share_rollback_checks_lock], "share-rollback-checks-lock",
                       {identity_.key.partition}))
         records.state = RecordState::acquired;
     else if (records.delivery_count < config_.share_delivery_count_limit)
         records.state = RecordState::available;
     else
-        records.state = proposed_fix(at.switches.share_dead_letters_retried)
+        records.state = proposed_fix(at.switches[rule::share_dead_letters_retried])
                             ? discarded_state()
                             : RecordState::archived;
 }

@@ -6,6 +6,7 @@
 #include "model/base/record_bytes/control_record.h"
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/share_leader.h"
 #include "model/kafka/share/leader/share_partition.h"
 
 namespace odradek::kafka::share {
@@ -80,9 +81,10 @@ public:
         if (below != ranges.end() && below->second.last() >= first_)
             next = below->first;
         else if (below == ranges.end() && next < partition_.start_ &&
-                 (ranges.empty() || fixed_or_hit(at_.switches.share_acquire_from_start_offset,
-                                                 "share-acquire-from-start-offset",
-                                                 {partition_.identity_.key.partition})))
+                 (ranges.empty() ||
+                  fixed_or_hit(at_.switches[rule::share_acquire_from_start_offset],
+                               "share-acquire-from-start-offset",
+                               {partition_.identity_.key.partition})))
             next = std::max(next, partition_.start_);
         for (auto it = ranges.lower_bound(std::min(first_, next));
              it != ranges.end() && it->first <= last_ && remaining_ > 0; ++it) {
@@ -124,8 +126,8 @@ private:
             Offset const rounded = round_up_to_batch(first + (remaining_ - 1));
             bool const stops =
                 partition_.has_gap_window() && rounded > last &&
-                fixed_or_hit(at_.switches.share_gap_stops_at_range, "share-gap-stops-at-range",
-                             {partition_.identity_.key.partition});
+                fixed_or_hit(at_.switches[rule::share_gap_stops_at_range],
+                             "share-gap-stops-at-range", {partition_.identity_.key.partition});
             last = stops ? std::min(rounded, last) : rounded;
         }
         Offset from = first;
@@ -158,7 +160,8 @@ private:
     // portions, apart from other ranges. This isolates a poison record.
     bool shrinks(InFlightState const& records) const
     {
-        return at_.switches.share_redeliveries_shrink && records.delivery_count >= shrinks_from_;
+        return at_.switches[rule::share_redeliveries_shrink] &&
+               records.delivery_count >= shrinks_from_;
     }
 
     void take_tracked(InFlightRange& range)
@@ -230,7 +233,7 @@ Offset SharePartition::lowest_available(LeaderContext const& at) const
         // Before KAFKA-19476, a fetch was also attempted while a release was being written.
         for (InFlightState const& records : range.states)
             if (records.state == RecordState::available &&
-                (records.write == 0 || !at.switches.share_rollback_checks_lock))
+                (records.write == 0 || !at.switches[rule::share_rollback_checks_lock]))
                 return records.first;
     }
     return end_ + 1;
@@ -267,7 +270,7 @@ SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
     Offset last = read.batches.back()->last_offset();
     std::int64_t const room = config_.share_partition_max_record_locks - window_size();
     if (max_records > room &&
-        fixed_or_hit(at.switches.share_window_limits_fetch, "share-window-limits-fetch",
+        fixed_or_hit(at.switches[rule::share_window_limits_fetch], "share-window-limits-fetch",
                      {identity_.key.partition})) {
         max_records = std::min(max_records, room > 0 ? room : end_ - offset + 1);
         if (room <= 0)
@@ -287,7 +290,7 @@ SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
 
     std::vector<BatchRef> const aborted = aborted_batches(read);
     if (!aborted.empty() && aborted.front()->base_offset < ranges_.begin()->first &&
-        !fixed_or_hit(proposed_fix(at.switches.share_aborted_batch_spans_start),
+        !fixed_or_hit(proposed_fix(at.switches[rule::share_aborted_batch_spans_start]),
                       "share-aborted-batch-spans-start",
                       {identity_.key.partition, identity_.key.group}))
         return {.error = Error::unknown_server_error};  // fetchSubMap throws.
@@ -298,7 +301,7 @@ SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
             append_merged(archived, records);
     if (!archived.empty()) {
         report(at, event(ShareChange::aborted, std::move(archived), request.member_id));
-        if (proposed_fix(at.switches.share_aborted_moves_start))
+        if (proposed_fix(at.switches[rule::share_aborted_moves_start]))
             advance_start(at);
         else if (is_start_finished())
             record_hit("share-aborted-moves-start", {identity_.key.partition, identity_.key.group});

@@ -6,6 +6,7 @@
 
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/share_leader.h"
 #include "model/kafka/share/leader/partition_story.h"
 #include "sim/ensure.h"
 
@@ -22,7 +23,7 @@ Error SharePartition::load(LeaderContext const& at, ShareState const& stored, Of
     Offset expected = start;
     for (ShareStateBatch const& batch : stored.batches) {
         if (!gaps_ && batch.first > expected &&
-            fixed_or_hit(at.switches.share_gaps_tracked, "share-gaps-tracked",
+            fixed_or_hit(at.switches[rule::share_gaps_tracked], "share-gaps-tracked",
                          {identity_.key.partition}))
             gaps_ = GapWindow{expected, end_};
         expected = batch.last + 1;
@@ -115,10 +116,10 @@ void SharePartition::on_log_start(LeaderContext const& at, Offset log_start)
     start_ = log_start;
     end_ = std::max(end_, start_);
     if (has_gap_window() && gaps_->first < start_ &&
-        !proposed_fix(at.switches.share_gap_follows_log_start))
+        !proposed_fix(at.switches[rule::share_gap_follows_log_start]))
         record_hit("share-gap-follows-log-start", {identity_.key.partition, identity_.key.group});
     bool const moves_gap =
-        proposed_fix(at.switches.share_gap_follows_log_start) && has_gap_window();
+        proposed_fix(at.switches[rule::share_gap_follows_log_start]) && has_gap_window();
     if (moves_gap)
         move_gap_window(std::max(gaps_->first, start_));
     SharePartitionChanged moved = event(ShareChange::log_start, std::move(archived));
@@ -161,7 +162,7 @@ bool SharePartition::advance_start(LeaderContext const& at)
 {
     for (auto range = ranges_.begin(); range != ranges_.end() && has_gap_window(); ++range)
         if (range->first <= gaps_->first && range->second.last() >= gaps_->first &&
-            fixed_or_hit(proposed_fix(at.switches.share_start_passes_filled_gap),
+            fixed_or_hit(proposed_fix(at.switches[rule::share_start_passes_filled_gap]),
                          "share-start-passes-filled-gap",
                          {identity_.key.partition, identity_.key.group}))
             move_gap_window(range->second.last() + 1);
@@ -171,7 +172,7 @@ bool SharePartition::advance_start(LeaderContext const& at)
     Offset const before = start_;
     if (finished == last_tracked()) {
         start_ = finished + 1;
-        if (proposed_fix(at.switches.share_start_survives_clearing))
+        if (proposed_fix(at.switches[rule::share_start_survives_clearing]))
             start_ = std::max(start_, before);
         end_ = start_;
         ranges_.clear();
@@ -180,8 +181,8 @@ bool SharePartition::advance_start(LeaderContext const& at)
         bool const ends_range = kept->second.last() == finished;
         start_ = ends_range ? (++kept)->first : finished + 1;
         if (start_ < before &&
-            fixed_or_hit(at.switches.share_start_keeps_log_start, "share-start-keeps-log-start",
-                         {identity_.key.partition}))
+            fixed_or_hit(at.switches[rule::share_start_keeps_log_start],
+                         "share-start-keeps-log-start", {identity_.key.partition}))
             start_ = before;
         if (ends_range && has_gap_window())
             start_ = std::min(start_, gaps_->first);

@@ -7,6 +7,8 @@
 #include "model/base/process/owners.h"
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/migration.h"
+#include "model/base/switches/rules/open.h"
 #include "model/kafka/zk/migration/migration_zk_writer.h"
 
 namespace odradek::kafka {
@@ -58,7 +60,7 @@ void KRaftMigrationDriver::start(Env const& env, Out& out)
 void KRaftMigrationDriver::on_leadership(Env const& env, std::optional<Epoch> leader_epoch,
                                          Out& out)
 {
-    if (state_ == State::uninitialized && !switches_.early_leadership_counts)
+    if (state_ == State::uninitialized && !switches_[rule::early_leadership_counts])
         return;  // The leadership is lost: initialization ends in the inactive state.
     // This node can no longer commit the copy in progress, which ends the process.
     if (!leader_epoch && copy_.is_open())
@@ -185,10 +187,10 @@ void KRaftMigrationDriver::interrupt(words::MigrationInterrupted::Why reason, Ou
     bool const is_poll = queue_.front().kind == Event::Kind::poll;
     // Kafka only drops the failed event. The proposed fix below retries, or claims /controller
     // again, and depends on the other two fixes in this condition.
-    if (!fixed_or_hit(proposed_fix(switches_.driver_begins_anew), "driver-begins-anew") ||
-        !switches_.driver_survives_errors ||
+    if (!fixed_or_hit(proposed_fix(switches_[rule::driver_begins_anew]), "driver-begins-anew") ||
+        !switches_[rule::driver_survives_errors] ||
         (reason == words::MigrationInterrupted::Why::refused &&
-         !switches_.new_driver_writes_first)) {
+         !switches_[rule::new_driver_writes_first])) {
         out.note(words::MigrationInterrupted{reason, is_poll ? Then::tries_again : Then::forgets});
         return drop_event(out);
     }
@@ -216,7 +218,7 @@ void KRaftMigrationDriver::drop_event(Out& out)
     queue_.pop_front();
     if (event.kind == Event::Kind::metadata)
         image_ = event.image;
-    if (!switches_.driver_survives_errors)
+    if (!switches_[rule::driver_survives_errors])
         out.cancel(next_poll);
     else if (event.kind == Event::Kind::poll)
         out.arm(next_poll, poll_delay(polls_++));
@@ -244,7 +246,7 @@ void KRaftMigrationDriver::process_event(Env const& env, Event const& event,
     if (state_ != State::dual_write) {
         // Poll immediately, because the driver may be waiting for brokers or for the copy.
         bool const is_stalled =
-            !switches_.driver_survives_errors && state_ > State::wait_for_brokers;
+            !switches_[rule::driver_survives_errors] && state_ > State::wait_for_brokers;
         if (state_ > State::inactive && !is_stalled &&
             (!event.delta.brokers.empty() || event.delta.features))
             task.once([&] { out.arm(next_poll, {0}); });
@@ -288,7 +290,7 @@ void KRaftMigrationDriver::poll(Env const& env, MigrationZkClient& zk,
         }
         out.note(words::ZkControllerReplaced{outcome.leadership.controller_epoch});
         outcome.next = !outcome.leadership.is_copied() ? State::zk_migration
-                       : switches_.new_driver_compares_zookeeper
+                       : switches_[rule::new_driver_compares_zookeeper]
                            ? State::sync_kraft_to_zk
                            : State::kraft_controller_to_broker_comm;
         return;
@@ -349,7 +351,8 @@ KRaftMigrationDriver::state_after_quorum(MigrationLeadership const& leadership) 
         // Without the fix, a failure after the copy but before its record in ZooKeeper leaves the
         // cluster without a controller.
         return leadership.is_copied() ||
-                       fixed_or_hit(proposed_fix(switches_.copy_found_in_log), "copy-found-in-log")
+                       fixed_or_hit(proposed_fix(switches_[rule::copy_found_in_log]),
+                                    "copy-found-in-log")
                    ? State::become_controller
                    : State::inactive;
     case ZkMigrationState::post_migration:

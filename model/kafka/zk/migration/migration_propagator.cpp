@@ -9,6 +9,7 @@
 #include "model/base/messages/zk/stop_replica.h"
 #include "model/base/messages/zk/update_metadata.h"
 #include "model/base/protocol/list_of_brokers.h"
+#include "model/base/switches/rules/migration.h"
 
 namespace odradek::kafka {
 
@@ -97,10 +98,10 @@ struct MigrationPropagator::RequestSender {
     void send_state(std::vector<BrokerId> const& brokers,
                     std::vector<TopicPartition> const& partitions, bool full) const
     {
-        if (!propagator.switches_.quorum_tells_brokers_first)
+        if (!propagator.switches_[rule::quorum_tells_brokers_first])
             send_leader_and_isr(brokers, partitions, full);
         send_update_metadata(brokers, partitions, full);
-        if (propagator.switches_.quorum_tells_brokers_first)
+        if (propagator.switches_[rule::quorum_tells_brokers_first])
             send_leader_and_isr(brokers, partitions, full);
     }
     // Sends each broker a LeaderAndIsr with those partitions that it replicates.
@@ -191,13 +192,13 @@ void MigrationPropagator::send_changes(Env const& env, MetadataImage const& befo
             continue;
         PartitionRegistration const* const previous = before.partition(partition);
         if (previous == nullptr && before.topic(partition.topic) &&
-            !switches_.added_partitions_told)
+            !switches_[rule::added_partitions_told])
             continue;
         partitions.push_back(partition);
         if (previous != nullptr)
             for (BrokerId const removed : without(previous->replicas, registration->replicas))
-                stopped[removed].push_back(
-                    {partition, registration->leader_epoch, switches_.replaced_replicas_deleted});
+                stopped[removed].push_back({partition, registration->leader_epoch,
+                                            switches_[rule::replaced_replicas_deleted]});
     }
     std::vector<TopicView> deleted;
     for (TopicId const id : delta.topics_deleted)

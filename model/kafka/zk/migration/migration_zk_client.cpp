@@ -4,6 +4,9 @@
 #include <map>
 #include <utility>
 
+#include "model/base/switches/rules/migration.h"
+#include "model/base/switches/rules/open.h"
+
 namespace odradek::kafka {
 
 namespace {
@@ -107,7 +110,7 @@ BrokerId MigrationZkClient::claim(Instant wall)
     }
     leadership_.controller_epoch = kafka::read<ControllerEpochZNode>(epoch.data).epoch;
     leadership_.controller_epoch_version = epoch.stat.version;
-    if (!switches_.new_driver_writes_first)
+    if (!switches_[rule::new_driver_writes_first])
         return no_broker;
     call({{Operation{
         .verb = OpCode::create, .path = MigrationZNode::path(), .data = znode(MigrationZNode{})}}});
@@ -188,7 +191,7 @@ MigrationZkClient::Metadata MigrationZkClient::metadata()
     Metadata result;
     std::vector<std::string> const deleted = children(DeleteTopicZNode::parent());
     std::set<std::string> skipped(deleted.begin(), deleted.end());
-    if (!switches_.deleted_topics_not_copied)
+    if (!switches_[rule::deleted_topics_not_copied])
         skipped.clear();
     auto const add_configs = [](std::string const& resource, Result const& found,
                                 std::vector<MetadataRecord>& records) {
@@ -241,11 +244,12 @@ MigrationZkClient::Metadata MigrationZkClient::metadata()
     // The last allocated block must not be allocated again (KAFKA-15552).
     if (Result const& block = read(ProducerIdBlockZNode::path());
         block.code == Code::ok && block.data &&
-        (switches_.next_producer_ids_copied ||
+        (switches_[rule::next_producer_ids_copied] ||
          kafka::read<ProducerIdBlockZNode>(block.data).first != ProducerId{0})) {
         auto const& stored = kafka::read<ProducerIdBlockZNode>(block.data);
-        ProducerId const first =
-            switches_.next_producer_ids_copied ? ProducerId{stored.last.value + 1} : stored.first;
+        ProducerId const first = switches_[rule::next_producer_ids_copied]
+                                     ? ProducerId{stored.last.value + 1}
+                                     : stored.first;
         result.groups.push_back({ProducerIdsRecord{stored.broker, no_broker_epoch, first}});
     }
     auto const assigned_ids = static_cast<std::uint32_t>(read(TopicZNode::parent()).stat.version);
@@ -293,6 +297,15 @@ void MigrationZkClient::advance_topic_id(TopicId id)
 {
     while (static_cast<std::uint32_t>(read(TopicZNode::parent()).stat.version) < id.value)
         write({Operation{.verb = OpCode::set_data, .path = TopicZNode::parent()}});
+}
+
+Epoch MigrationZkClient::partition_state_controller_epoch() const
+{
+    return leadership_.kraft_epoch == leadership_.controller_epoch ||
+                   fixed_or_hit(proposed_fix(switches_[rule::states_in_zookeepers_epoch]),
+                                "states-in-zookeepers-epoch")
+               ? leadership_.controller_epoch
+               : leadership_.kraft_epoch;
 }
 
 }  // namespace odradek::kafka

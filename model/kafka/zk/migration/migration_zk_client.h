@@ -54,14 +54,7 @@ public:
     }
 
     // The controller epoch to write into partition states.
-    Epoch partition_state_controller_epoch() const
-    {
-        return leadership_.kraft_epoch == leadership_.controller_epoch ||
-                       fixed_or_hit(proposed_fix(switches_.states_in_zookeepers_epoch),
-                                    "states-in-zookeepers-epoch")
-                   ? leadership_.controller_epoch
-                   : leadership_.kraft_epoch;
-    }
+    Epoch partition_state_controller_epoch() const;
 
     // -- /migration and /controller ---------------------------------------------------------------
     // Reads a previous driver's progress from /migration, and creates that znode if it is missing.

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "model/base/switches/rules/zk_controller.h"
 #include "model/base/words/controller.h"
 #include "model/base/words/zk_controller.h"
 #include "model/kafka/metadata/zk_data.h"
@@ -42,7 +43,7 @@ void replicas_became_offline(ControllerThread& thread, std::vector<Replica> cons
         std::all_of(elections.begin(), elections.end(),
                     [](auto const& election) { return election.error != Error::none; });
     // If no replica or leader has changed, no request has told the other brokers of the failure.
-    if (to_keep.empty() && none_elected && thread.identity.switches.every_death_told)
+    if (to_keep.empty() && none_elected && thread.identity.switches[rule::every_death_told])
         send_update_metadata(thread, context.live_or_shutting_down(), {});
 }
 
@@ -129,7 +130,7 @@ void on_broker_change(ControllerThread& thread)
         if (registration == nullptr)
             added.push_back(broker);
         else if (broker.epoch > registration->epoch &&
-                 thread.identity.switches.quick_restart_noticed)
+                 thread.identity.switches[rule::quick_restart_noticed])
             bounced.push_back(broker);
     }
     for (BrokerRegistration const& broker : added)

@@ -1,5 +1,6 @@
 #include "model/kafka/zk/zk_controller/controller_election.h"
 
+#include "model/base/switches/rules/zk_controller.h"
 #include "model/base/words/zk_controller.h"
 #include "model/kafka/metadata/zk_data.h"
 #include "model/kafka/zk/zk_controller/controller_zk_client.h"
@@ -107,8 +108,8 @@ void resign(ControllerThread& thread)
 {
     thread.close_channels();
     thread.cancel(leader_balance_timer);
-    thread.context =
-        thread.context.after_resignation(thread.identity.switches.former_reassignments_forgotten);
+    thread.context = thread.context.after_resignation(
+        thread.identity.switches[rule::former_reassignments_forgotten]);
 }
 
 }  // namespace odradek::kafka

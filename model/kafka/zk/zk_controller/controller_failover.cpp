@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "model/base/observations/controller.h"
+#include "model/base/switches/rules/zk_controller.h"
 #include "model/base/words/zk_controller.h"
 #include "model/kafka/metadata/zk_data.h"
 #include "model/kafka/zk/zk_controller/broker_changes.h"
@@ -105,7 +106,7 @@ void fail_over(ControllerThread& thread, int step)
         // Brokers need UpdateMetadata before LeaderAndIsr names their leaders (KAFKA-4443).
         observe_broker_liveness(thread);
         TopicDeletionManager(thread).load();
-        if (thread.identity.switches.brokers_told_before_leaders)
+        if (thread.identity.switches[rule::brokers_told_before_leaders])
             send_update_metadata(thread, context.live_or_shutting_down(), {});
         ReplicaStateMachine(thread).start_up();
         break;

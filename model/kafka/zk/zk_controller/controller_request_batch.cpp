@@ -4,6 +4,7 @@
 
 #include "model/base/messages/zk/update_metadata.h"
 #include "model/base/protocol/internal_topics.h"
+#include "model/base/switches/rules/zk_controller.h"
 
 namespace odradek::kafka {
 
@@ -60,7 +61,7 @@ void ControllerRequestBatch::add_update_metadata(std::vector<BrokerId> const& br
 ControllerHeader ControllerRequestBatch::header_for(BrokerId broker) const
 {
     // Before KIP-380, control requests had no broker epoch.
-    BrokerEpoch const epoch = thread_.identity.switches.quick_restart_noticed
+    BrokerEpoch const epoch = thread_.identity.switches[rule::quick_restart_noticed]
                                   ? thread_.context.image().broker(broker)->epoch
                                   : no_broker_epoch;
     return {thread_.identity.id, thread_.context.epoch, epoch};

@@ -1,5 +1,6 @@
 #include "model/kafka/zk/zk_controller/controller_zk_client.h"
 
+#include "model/base/switches/rules/zk_controller.h"
 #include "model/kafka/metadata/zk_data.h"
 
 namespace odradek::kafka {
@@ -44,7 +45,7 @@ ControllerZkClient::read_all(std::size_t count, std::function<Operation(std::siz
 
 zookeeper::ResumableTask::Request ControllerZkClient::fenced(Operation operation) const
 {
-    if (!thread_.identity.switches.controller_writes_fenced)
+    if (!thread_.identity.switches[rule::controller_writes_fenced])
         return {std::move(operation)};
     return {Operation{.verb = OpCode::check,
                       .path = ControllerEpochZNode::path(),

@@ -7,6 +7,9 @@
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/controller.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/zk_controller.h"
 #include "model/base/words/partition.h"
 #include "model/kafka/zk/zk_controller/controller_request_batch.h"
 #include "model/kafka/zk/zk_controller/controller_zk_client.h"
@@ -49,17 +52,18 @@ IsrValidation validate_isr_request(ControllerThread const& thread, BrokerId lead
                                     current->partition_epoch.value};
     std::vector<BrokerId> const members = members_of(requested);
     // An epoch that is ahead of this controller must come from a newer one (KAFKA-14154).
-    if (switches.newer_epochs_mean_not_controller &&
+    if (switches[rule::newer_epochs_mean_not_controller] &&
         requested.partition_epoch > current->partition_epoch)
         return {Error::not_controller, partition_epoch};
-    if (switches.newer_epochs_mean_not_controller && requested.leader_epoch > current->leader_epoch)
+    if (switches[rule::newer_epochs_mean_not_controller] &&
+        requested.leader_epoch > current->leader_epoch)
         return {Error::not_controller, leader_epoch};
     if (requested.leader_epoch != current->leader_epoch)
         return {Error::fenced_leader_epoch, leader_epoch};
     // KAFKA-14144: if the state already matches, the response to an earlier request was lost.
     if (leader == current->leader && members == current->isr &&
         requested.recovery == current->recovery &&
-        (switches.isr_written_already_is_success ||
+        (switches[rule::isr_written_already_is_success] ||
          requested.partition_epoch == current->partition_epoch))
         return {Error::none, {}, true};
     if (requested.partition_epoch != current->partition_epoch)
@@ -73,7 +77,7 @@ IsrValidation validate_isr_request(ControllerThread const& thread, BrokerId lead
         BrokerRegistration const* const registration = thread.context.image().broker(member);
         if (registration == nullptr)
             return {Error::ineligible_replica, {Reason::not_registered, member}};
-        if (switches.isr_members_active && registration->in_controlled_shutdown)
+        if (switches[rule::isr_members_active] && registration->in_controlled_shutdown)
             return {Error::ineligible_replica, {Reason::shutting_down, member}};
     }
     return {};
@@ -100,7 +104,8 @@ void write_isrs(ControllerThread& thread,
     ControllerZkClient zk(thread);
     auto const written = zk.set_partition_states(states);
     // A rejected write may be the retry of a successful one whose response was lost.
-    bool const rereads_rejected = proposed_fix(thread.identity.switches.written_isr_recognized);
+    bool const rereads_rejected =
+        proposed_fix(thread.identity.switches[rule::written_isr_recognized]);
     std::vector<std::size_t> to_read;
     for (std::size_t i = 0; i < states.size(); ++i) {
         bool const is_rejected = written[i].code == zookeeper::Code::bad_version;

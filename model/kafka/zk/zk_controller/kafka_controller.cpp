@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "model/base/switches/rules/zk_controller.h"
 #include "model/base/words/zk_controller.h"
 #include "model/kafka/metadata/zk_data.h"
 #include "model/kafka/zk/zk_controller/broker_changes.h"
@@ -245,7 +246,7 @@ void KafkaController::deactivate(bool session_expired, Out& out)
         out.cancel(leader_balance_timer);
     }
     channels_.shut_down(out);
-    context_ = context_.after_resignation(identity_.switches.former_reassignments_forgotten);
+    context_ = context_.after_resignation(identity_.switches[rule::former_reassignments_forgotten]);
 }
 
 }  // namespace odradek::kafka

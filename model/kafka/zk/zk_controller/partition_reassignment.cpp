@@ -10,6 +10,8 @@
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/zk_controller.h"
 #include "model/base/words/name.h"
 #include "model/base/words/partition.h"
 #include "model/kafka/zk/zk_controller/controller_request_batch.h"
@@ -99,7 +101,7 @@ PartitionReassignment::alter_partition(ReassignablePartition const& requested)
     PartitionRegistration const* const leadership = context.leadership(requested.partition);
     if (leadership != nullptr &&
         without(leadership->isr, without(current.replicas, next.replicas)).empty() &&
-        fixed_or_hit(proposed_fix(thread_.identity.switches.last_in_sync_not_called_off),
+        fixed_or_hit(proposed_fix(thread_.identity.switches[rule::last_in_sync_not_called_off]),
                      "last-in-sync-not-called-off", {requested.partition}))
         return {Error::invalid_replica_assignment,
                 "It would delete all replicas that are in sync."};
@@ -234,7 +236,7 @@ void PartitionReassignment::raise_leader_epoch(TopicPartition partition,
         break;
     }
     ControllerRequestBatch batch(thread_);
-    if (!thread_.identity.switches.raised_epoch_remembered)
+    if (!thread_.identity.switches[rule::raised_epoch_remembered])
         batch.use_outdated_state(partition, before);
     batch.add_leader_and_isr(original_replicas(assignment), partition);
     batch.add_leader_and_isr(assignment.adding, partition, true);

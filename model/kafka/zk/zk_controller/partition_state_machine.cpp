@@ -7,6 +7,8 @@
 #include "model/base/protocol/list_of_brokers.h"
 #include "model/base/switches/hits.h"
 #include "model/base/switches/proposed.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/zk_controller.h"
 #include "model/base/versions/metadata_version.h"
 #include "model/base/words/partition.h"
 #include "model/base/words/topic.h"
@@ -119,7 +121,7 @@ void PartitionStateMachine::initialize(std::vector<TopicPartition> const& partit
         // The retry of a creation whose response was lost finds its own znode.
         if (written[i].code != zookeeper::Code::ok &&
             !(written[i].code == zookeeper::Code::node_exists &&
-              fixed_or_hit(proposed_fix(thread_.identity.switches.written_isr_recognized),
+              fixed_or_hit(proposed_fix(thread_.identity.switches[rule::written_isr_recognized]),
                            "new-partition-stays-offline", {partition})))
             continue;
         thread_.put_leadership(partition, state);
@@ -166,7 +168,7 @@ void PartitionStateMachine::elect_once(std::vector<TopicPartition>& partitions,
             continue;
         }
         if (strategy == ElectionStrategy::controlled_shutdown &&
-            !thread_.identity.switches.leaving_broker_told)
+            !thread_.identity.switches[rule::leaving_broker_told])
             std::erase_if(leader.recipients,
                           [&](BrokerId broker) { return !context.is_live(broker); });
         elected.emplace_back(candidate.partition, *leader.leader_and_isr);

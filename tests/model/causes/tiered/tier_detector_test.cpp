@@ -10,6 +10,7 @@
 
 #include "model/base/catalog/causes/invariant_sets.h"
 #include "model/base/observations/any.h"
+#include "model/base/switches/rules/tiered.h"
 #include "tests/model/check/facts.h"
 
 namespace odradek::tests::tier_detector_test {
@@ -106,7 +107,7 @@ TEST_CASE_FIXTURE(Replay, "a pattern explains only later violations with its inv
     CHECK(cause("remote-read-correct", offset_out_of_range) == "");
     CHECK(cause("tiered-durability", discarded_record_served) == "");
     SUBCASE("not an earlier one") { now = now - 1_ms; }
-    SUBCASE("not with the fix") { switches.remote_read_stops_at_epoch_end = true; }
+    SUBCASE("not with the fix") { switches[rule::remote_read_stops_at_epoch_end] = true; }
     CHECK(cause("remote-read-correct", discarded_record_served) == "");
 }
 
@@ -209,7 +210,7 @@ TEST_CASE("the depth of a truncation determines the cause")
         Replay replay;
         replay.see(LogTruncated{broker, orders_0, Offset{20}, Offset{to}});
         CHECK(replay.cause("tiered-log-start", log_start_raised, to) == expected);
-        replay.switches.truncation_lowers_remote_offset = true;
+        replay.switches[rule::truncation_lowers_remote_offset] = true;
         CHECK(replay.cause("tiered-durability") == (to == 4 ? expected : ""));
     }
 }
@@ -294,7 +295,7 @@ TEST_CASE("retention.bytes explains an early deletion only if it counted too man
 
 TEST_CASE_FIXTURE(Replay, "retention.bytes without a highest remote offset explains only losses")
 {
-    switches.size_retention_finds_remote_offset = false;
+    switches[rule::size_retention_finds_remote_offset] = false;
     expire(Deletion::size, 9);
     expire(Deletion::time, -1);
     CHECK(cause("tiered-log-start", log_start_raised, 10) == "");

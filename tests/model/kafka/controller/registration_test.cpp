@@ -5,6 +5,7 @@
 #include "model/base/messages/broker_registration.h"
 #include "model/base/messages/unregister_broker.h"
 #include "model/base/observations/controller.h"
+#include "model/base/switches/rules/controller.h"
 #include "tests/model/kafka/controller/controller_bench.h"
 
 namespace odradek::tests::registration_test {
@@ -173,7 +174,7 @@ TEST_CASE("controller: brokers that fall silent together are fenced one by one (
 {
     for (bool const fixed : {true, false}) {
         Cluster cluster;
-        cluster.switches.one_broker_fenced_per_event = fixed;
+        cluster.switches[rule::one_broker_fenced_per_event] = fixed;
         cluster.restart();
         cluster.bring_up(3);
         TopicPartition const orders = cluster.create_on({{1, 2, 3}});

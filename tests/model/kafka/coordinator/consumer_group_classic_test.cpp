@@ -4,6 +4,8 @@
 
 #include "tests/model/kafka/coordinator/consumer_group_bench.h"
 
+#include "model/base/switches/rules/open.h"
+
 namespace odradek::tests::consumer_group_classic_test {
 
 using namespace odradek;
@@ -65,7 +67,7 @@ TEST_CASE("an evicted classic member can rejoin while it still owns partitions")
     }
     SUBCASE("unless a switch requires it to revoke them first")
     {
-        members.switches.forgotten_member_owns_nothing = true;
+        members.switches[rule::forgotten_member_owns_nothing] = true;
         CHECK(join() == Error::unknown_member_id);
         again.protocols.front().metadata.owned.clear();
         CHECK(join() == Error::none);

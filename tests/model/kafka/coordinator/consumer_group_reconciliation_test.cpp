@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "model/base/switches/rules/consumer_groups.h"
+
 namespace odradek::tests::consumer_group_reconciliation_test {
 
 using namespace odradek::kafka;
@@ -159,7 +161,7 @@ TEST_CASE("a member gives back first, moves on to the next epoch, and gets what 
 TEST_CASE("without the rule that partitions are released first, two members have the same")
 {
     ProtocolSwitches switches;
-    switches.released_before_assigned = false;
+    switches[rule::released_before_assigned] = false;
     MemberProgress const next = next_of(cases[3], switches);
     CHECK(next.state == stable);
     CHECK(next.assigned == of({1, 2, 3, 4}));

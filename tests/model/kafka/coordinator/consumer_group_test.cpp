@@ -7,6 +7,8 @@
 #include "model/base/messages/groups/consumer_group_describe.h"
 #include "model/base/messages/groups/describe_groups.h"
 #include "model/base/messages/groups/offset_commit.h"
+#include "model/base/switches/rules/consumer_groups.h"
+#include "model/base/switches/rules/open.h"
 #include "tests/model/kafka/coordinator/consumer_group_bench.h"
 
 namespace odradek::tests::consumer_group_test {
@@ -158,7 +160,7 @@ TEST_CASE("whoever could not be written in time as a member, or as none, is wait
     SUBCASE("in Kafka") {}
     SUBCASE("unless every member has a session")
     {
-        members.switches.every_member_has_a_session = mended = true;
+        members.switches[rule::every_member_has_a_session] = mended = true;
     }
     auto const stays = [&](std::string const& waited_for) {
         for (int i = 0; i < 12; ++i) {
@@ -201,7 +203,7 @@ TEST_CASE("who does not give back in time is no member any more")
     }
     SUBCASE("but for that, everybody waits for ever")
     {
-        members.switches.rebalance_timeout_enforced = false;
+        members.switches[rule::rebalance_timeout_enforced] = false;
         members.beat("a", 1);
         members.fail_over();
         pass_a_minute();

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "model/base/switches/rules/open.h"
 #include "model/base/words/group.h"
 #include "tests/model/kafka/coordinator/group_bench.h"
 
@@ -157,7 +158,7 @@ TEST_CASE("a static member that is back goes on with what it had, and its former
     }());
     groups.replicate();
     CHECK(groups.reply<SyncGroupResponse>(synced).error == Error::none);
-    groups.switches.commits_in_order = true;
+    groups.switches[rule::commits_in_order] = true;
     auto const commits = [&groups](std::string const& member, std::int64_t number) {
         OffsetCommitRequest request{
             "g", 1, member, "one", {{{orders, 3}, Offset{5}, Epoch{1}, ""}}};

@@ -11,6 +11,7 @@
 #include "model/base/messages/transactions/end_txn.h"
 #include "model/base/messages/transactions/init_producer_id.h"
 #include "model/base/messages/transactions/write_txn_markers.h"
+#include "model/base/switches/rules/transactions.h"
 #include "model/base/words/matter.h"
 #include "tests/model/bench.h"
 #include "tests/model/small_image.h"
@@ -299,7 +300,7 @@ TEST_CASE("an end that is asked for again is answered like the first one (KIP-89
 TEST_CASE("with its last epoch a producer gets a new id, and waits until its coordinator has it")
 {
     Transactions transactions(TransactionVersion::tv2);
-    transactions.switches.few_epochs = true;
+    transactions.switches[rule::few_epochs] = true;
     auto as = transactions.working();
     while (as.producer_id == ProducerId{100}) {
         RequestId const ending = transactions.end_txn(as, true);
@@ -325,7 +326,7 @@ TEST_CASE(
         CAPTURE(to_string(version));
         Transactions transactions(TransactionVersion::tv2);
         transactions.switches = default_switches(version);
-        transactions.switches.few_epochs = true;
+        transactions.switches[rule::few_epochs] = true;
         auto as = transactions.working();
         ProducerId next = as.producer_id;
         while (next == as.producer_id) {
@@ -356,7 +357,7 @@ TEST_CASE("who is fenced with its last epoch can end no transaction any more, bu
         CAPTURE(to_string(version));
         Transactions transactions(TransactionVersion::tv2);
         transactions.switches = default_switches(version);
-        transactions.switches.few_epochs = true;
+        transactions.switches[rule::few_epochs] = true;
         auto as = transactions.working();
         auto const end = [&](bool committed) {
             RequestId const ending = transactions.end_txn(as, committed);

@@ -8,6 +8,7 @@
 
 #include "model/base/messages/transactions/add_partitions_to_txn.h"
 #include "model/base/messages/transactions/init_producer_id.h"
+#include "model/base/switches/rules/transactions.h"
 #include "model/kafka/transaction/transaction_coordinator.h"
 #include "model/kafka/transaction/transaction_rules.h"
 #include "tests/model/kafka/coordinator/group_bench.h"
@@ -66,7 +67,7 @@ struct TransactionalId : test::GroupBench {
 
 TEST_CASE_FIXTURE(TransactionalId, "InitProducerId replaces a producer ID that has no epochs left")
 {
-    switches.few_epochs = true;
+    switches[rule::few_epochs] = true;
     auto last = init();
     for (int epoch = 1; epoch < last_epoch(true); ++epoch)
         last = init(last);

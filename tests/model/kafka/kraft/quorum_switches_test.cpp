@@ -4,6 +4,7 @@
 
 #include "model/base/messages/quorum/add_raft_voter.h"
 #include "model/base/messages/quorum/remove_raft_voter.h"
+#include "model/base/switches/rules/kraft.h"
 #include "tests/model/kafka/kraft/quorum_world.h"
 
 namespace odradek::kafka::test {
@@ -12,10 +13,8 @@ using namespace sim::literals;
 
 namespace {
 
-using Rule = bool ProtocolSwitches::*;
-
 struct Proof {
-    Rule rule;
+    SwitchId rule;
     std::string_view law;
     QuorumWorld::Options options{};
     std::function<void(QuorumWorld&)> story{};
@@ -35,7 +34,7 @@ void prove(Proof const& proof)
             options.change = [&](RaftConfig& config) {
                 if (proof.options.change)
                     proof.options.change(config);
-                config.switches.*proof.rule = on;
+                config.switches[proof.rule] = on;
             };
             QuorumWorld world(options);
             proof.story(world);
@@ -73,7 +72,7 @@ Offset end_of(QuorumWorld const& world, int i) { return world.node(i).raft.log()
 
 TEST_CASE("pre-vote off: a voter that is cut off from the leader alone deposes it")
 {
-    prove({.rule = &ProtocolSwitches::pre_vote,
+    prove({.rule = rule::pre_vote,
            .law = "healthy-leader-not-deposed",
            .story = [](QuorumWorld& world) {
                warm_up(world);
@@ -87,7 +86,7 @@ TEST_CASE("pre-vote off: a voter that is cut off from the leader alone deposes i
 
 TEST_CASE("pre-vote-refused-by-followers off: followers encourage who is cut off")
 {
-    prove({.rule = &ProtocolSwitches::pre_vote_refused_by_followers,
+    prove({.rule = rule::pre_vote_refused_by_followers,
            .law = "healthy-leader-not-deposed",
            .options = {.habits = {.count_every = Duration{0}}},
            .story = [](QuorumWorld& world) {
@@ -102,7 +101,7 @@ TEST_CASE("pre-vote-refused-by-followers off: followers encourage who is cut off
 
 TEST_CASE("check-quorum off: a leader that is cut off goes on appending")
 {
-    prove({.rule = &ProtocolSwitches::check_quorum,
+    prove({.rule = rule::check_quorum,
            .law = "deposed-leader-steps-down",
            .story =
                [](QuorumWorld& world) {
@@ -117,7 +116,7 @@ TEST_CASE("check-quorum off: a leader that is cut off goes on appending")
 
 TEST_CASE("check-quorum-not-alone off: the only voter resigns since nobody fetches from it")
 {
-    prove({.rule = &ProtocolSwitches::check_quorum_not_alone,
+    prove({.rule = rule::check_quorum_not_alone,
            .law = "lone-voter-keeps-leading",
            .options = {.voters = 1},
            .story =
@@ -130,7 +129,7 @@ TEST_CASE("check-quorum-not-alone off: the only voter resigns since nobody fetch
 
 TEST_CASE("resigned-after-restart off: an epoch begins twice")
 {
-    prove({.rule = &ProtocolSwitches::resigned_after_restart,
+    prove({.rule = rule::resigned_after_restart,
            .law = "controller-unique-per-epoch",
            .story =
                [](QuorumWorld& world) {
@@ -145,7 +144,7 @@ TEST_CASE("resigned-after-restart off: an epoch begins twice")
 
 TEST_CASE("flush-before-fetch off: what a majority had said to have is gone after a loss of power")
 {
-    prove({.rule = &ProtocolSwitches::flush_before_fetch,
+    prove({.rule = rule::flush_before_fetch,
            .law = "metadata-committed-kept",
            .options = {.flush = 20_ms},
            .story = [](QuorumWorld& world) {
@@ -162,7 +161,7 @@ TEST_CASE("flush-before-fetch off: what a majority had said to have is gone afte
 // A's new epoch. If A says that they are committed and dies, B is elected by C and cuts them off.
 TEST_CASE("commit-in-own-epoch off: records of an earlier epoch are committed and overwritten")
 {
-    prove({.rule = &ProtocolSwitches::commit_in_own_epoch,
+    prove({.rule = rule::commit_in_own_epoch,
            .law = "metadata-committed-kept",
            .options = {.change = [](RaftConfig& config) { config.fetch_max_bytes = 1; }},
            .story = [](QuorumWorld& world) {
@@ -197,7 +196,7 @@ TEST_CASE("commit-in-own-epoch off: records of an earlier epoch are committed an
 
 TEST_CASE("leader-counts-if-voter off: a leader that is removed counts its own log")
 {
-    prove({.rule = &ProtocolSwitches::leader_counts_if_voter,
+    prove({.rule = rule::leader_counts_if_voter,
            .law = "majority-reached-hw",
            .options = {.kraft_version = 1},
            .story =
@@ -226,7 +225,7 @@ TEST_CASE("leader-counts-if-voter off: a leader that is removed counts its own l
 TEST_CASE(
     "unknown-voters-accepted off: a voter that does not know yet that it is one elects nobody")
 {
-    prove({.rule = &ProtocolSwitches::unknown_voters_accepted,
+    prove({.rule = rule::unknown_voters_accepted,
            .law = "quorum-led-after-settle",
            .options = {.voters = 1, .observers = 2, .kraft_version = 1},
            .story =
@@ -246,7 +245,7 @@ TEST_CASE(
 
 TEST_CASE("voter-directory off: a voter with an empty disk elects who lacks what was committed")
 {
-    prove({.rule = &ProtocolSwitches::voter_directory,
+    prove({.rule = rule::voter_directory,
            .law = "metadata-committed-kept",
            .options = {.kraft_version = 1},
            .story =
@@ -271,7 +270,7 @@ TEST_CASE("voter-directory off: a voter with an empty disk elects who lacks what
 
 TEST_CASE("snapshot-fsync off: a log begins behind a snapshot that is not there")
 {
-    prove({.rule = &ProtocolSwitches::snapshot_fsync,
+    prove({.rule = rule::snapshot_fsync,
            .law = "snapshot-at-log-start",
            .options = {.habits = {.snapshot_every = 20},
                        .change =
@@ -301,7 +300,7 @@ TEST_CASE("snapshot-fsync off: a log begins behind a snapshot that is not there"
 
 TEST_CASE("flush-before-commit off: what the only voter said to be committed is gone")
 {
-    prove({.rule = &ProtocolSwitches::flush_before_commit,
+    prove({.rule = rule::flush_before_commit,
            .law = "metadata-committed-kept",
            .options = {.voters = 1, .observers = 1},
            .story = [](QuorumWorld& world) {

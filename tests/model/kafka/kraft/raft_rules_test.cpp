@@ -8,6 +8,7 @@
 #include "model/base/messages/quorum/begin_quorum_epoch.h"
 #include "model/base/messages/quorum/remove_raft_voter.h"
 #include "model/base/messages/quorum/vote.h"
+#include "model/base/switches/rules/kraft.h"
 #include "model/check/metadata/quorum.h"
 #include "model/kafka/kraft/quorum_high_watermark.h"
 #include "model/kafka/kraft/raft_client.h"
@@ -234,7 +235,7 @@ TEST_CASE("durable-vote off: a voter that starts again votes twice, and vote-onc
 {
     for (bool const on : {true, false}) {
         RaftConfig config = Replica::config(3, 0, {4, 1});
-        config.switches.durable_vote = on;
+        config.switches[rule::durable_vote] = on;
         Replica replica(3);
         auto const restart = [&] {
             ++replica.bench.incarnation;

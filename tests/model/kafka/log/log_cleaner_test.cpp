@@ -9,6 +9,7 @@
 #include <doctest/doctest.h>
 
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/storage.h"
 #include "model/kafka/log/cleaning.h"
 #include "tests/model/kafka/log/cleaned_log.h"
 #include "tests/model/kafka/log/log_shelf.h"
@@ -202,7 +203,7 @@ TEST_CASE("what is not committed is not cleaned (KAFKA-13194)")
     log.shelf.log.set_high_watermark(middle);
     CHECK(log.look().first_uncleanable == segments[1].base());
     ProtocolSwitches without;
-    without.compaction_below_high_watermark = false;
+    without[rule::compaction_below_high_watermark] = false;
     CHECK(log.look(without).first_uncleanable == segments.back().base());
 }
 

@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 
+#include "model/base/switches/rules/storage.h"
 #include "model/kafka/log/log.h"
 #include "tests/model/kafka/log/log_shelf.h"
 
@@ -36,10 +37,10 @@ std::vector<BatchRef> read(Shelf& shelf, std::int64_t from, Offset bound)
     return batches;
 }
 
-ProtocolSwitches without(bool ProtocolSwitches::*fix)
+ProtocolSwitches without(SwitchId fix)
 {
     ProtocolSwitches switches;
-    switches.*fix = false;
+    switches[fix] = false;
     return switches;
 }
 
@@ -52,7 +53,7 @@ TEST_CASE("nobody reads above the high watermark, though a segment begins there 
         CAPTURE(fixed);
         Shelf shelf;
         if (!fixed)
-            shelf.log.follow(without(&ProtocolSwitches::high_watermark_follows_roll));
+            shelf.log.follow(without(rule::high_watermark_follows_roll));
         fill(shelf, 10, topic);
         shelf.log.set_high_watermark(Offset{100});
         fill(shelf, 1, topic);
@@ -71,7 +72,7 @@ TEST_CASE("a log that begins anew has its high watermark there (KAFKA-9491)")
         CAPTURE(fixed);
         Shelf shelf;
         if (!fixed)
-            shelf.log.follow(without(&ProtocolSwitches::high_watermark_follows_full_cut));
+            shelf.log.follow(without(rule::high_watermark_follows_full_cut));
         fill(shelf, 2, topic);
         shelf.log.set_high_watermark(Offset{10});
         shelf.log.truncate_fully_and_start_at(shelf.env, Offset{50}, topic, shelf.out);
@@ -88,7 +89,7 @@ TEST_CASE("a producer is remembered when retention has taken all that it wrote (
         CAPTURE(fixed);
         Shelf shelf;
         if (!fixed)
-            shelf.log.follow(without(&ProtocolSwitches::producers_outlive_records));
+            shelf.log.follow(without(rule::producers_outlive_records));
         shelf.append({.records = 1, .producer = ProducerId{7}, .sequence = 0}, 0, topic);
         shelf.log.set_high_watermark(Offset{1});
         shelf.env.wall = shelf.env.wall + 60_s;
@@ -104,7 +105,7 @@ TEST_CASE("epochs that are cut are on the disk before they take the old ones' pl
         CAPTURE(fixed);
         Shelf shelf;
         if (!fixed)
-            shelf.log.follow(without(&ProtocolSwitches::leader_epochs_fsynced));
+            shelf.log.follow(without(rule::leader_epochs_fsynced));
         fill(shelf, 2, topic, 0);
         fill(shelf, 2, topic, 1);
         shelf.flush();

@@ -8,6 +8,8 @@
 
 #include "model/base/observations/replicas.h"
 #include "model/base/record_bytes/crc32c.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/storage.h"
 #include "model/kafka/log/log.h"
 #include "model/kafka/log/producer_snapshot.h"
 #include "tests/model/kafka/log/log_shelf.h"
@@ -280,7 +282,7 @@ TEST_CASE("a segment that lost whole batches leaves a hole, unless recovery stop
         shelf.disk.truncate(shelf.env.now, shelf.chance, first,
                             shelf.disk.extents(first).size() - 3);
         ProtocolSwitches switches;
-        switches.recovery_stops_at_a_gap = mended;
+        switches[rule::recovery_stops_at_a_gap] = mended;
         shelf.reopen(LastShutdown::unclean, {.recovery_point = Offset{recovery_point}}, topic,
                      switches);
         return shelf.log.end();
@@ -300,7 +302,7 @@ TEST_CASE("what recovery has read is no more durable than before (KAFKA-10101)")
         for (int i = 0; i < 5; ++i)
             shelf.append({});
         ProtocolSwitches switches;
-        switches.recovery_point_after_flush = fix;
+        switches[rule::recovery_point_after_flush] = fix;
         shelf.reopen(LastShutdown::unclean, Log::Checkpoints{}, topic_config(), switches);
         CHECK(shelf.log.recovery_point() == Offset{fix ? 0 : 5});
     }
@@ -493,7 +495,7 @@ TEST_CASE("retention by time takes whole segments from the oldest on, below the 
     {
         shelf.env.wall = Instant{} + 5000_s;
         ProtocolSwitches switches;
-        switches.retention_below_high_watermark = false;
+        switches[rule::retention_below_high_watermark] = false;
         CHECK(shelf.retain(topic, switches).size() == 3);
         CHECK(shelf.log.start() == Offset{35});
     }

@@ -4,6 +4,7 @@
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/produce.h"
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/broker.h"
 #include "model/kafka/log/log_dirs.h"
 
 #include <doctest/doctest.h>
@@ -185,7 +186,7 @@ TEST_CASE("while a directory is offline, what may be in it is not made anew (KAF
     for (bool const fix : {true, false}) {
         CAPTURE(fix);
         ProtocolSwitches switches;
-        switches.no_recreate_while_dir_offline = fix;
+        switches[rule::no_recreate_while_dir_offline] = fix;
         Jbod broker(switches);
         broker.produce_to(1);
         DirectoryId const lost = broker.id_of(1);
@@ -248,7 +249,7 @@ TEST_CASE("a life that never loaded its logs does not call them clean (KAFKA-153
     for (bool const fix : {true, false}) {
         CAPTURE(fix);
         ProtocolSwitches switches;
-        switches.clean_marker_needs_loaded_logs = fix;
+        switches[rule::clean_marker_needs_loaded_logs] = fix;
         Bench broker(1, broker_config(), switches);
         broker.manager =
             ReplicaManager(BrokerId{1}, sim::share<BrokerConfig>(broker_config()), switches);
@@ -269,7 +270,7 @@ TEST_CASE("a directory of which a last flush failed is not called clean, the oth
     for (bool const fix : {true, false}) {
         CAPTURE(fix);
         ProtocolSwitches switches;
-        switches.clean_marker_needs_flushed_logs = fix;
+        switches[rule::clean_marker_needs_flushed_logs] = fix;
         Jbod broker(switches);
         broker.produce_to(0);
         broker.produce_to(1);

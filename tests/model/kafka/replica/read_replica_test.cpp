@@ -2,6 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "model/base/messages/fetch.h"
+#include "model/base/switches/rules/broker.h"
 #include "model/kafka/replica/fetch/replica_selector.h"
 #include "tests/model/kafka/replica/replica_bench.h"
 
@@ -143,7 +144,7 @@ TEST_CASE("a follower that is not in sync is not named (KAFKA-14372)")
     for (bool const fix : {true, false}) {
         CAPTURE(fix);
         ProtocolSwitches switches;
-        switches.preferred_replica_in_isr = fix;
+        switches[rule::preferred_replica_in_isr] = fix;
         Leader leader(switches);
         leader.apply({.partition_epoch = 1, .isr = {1, 3}});
         CHECK((leader.consume(0, "b").preferred_read_replica == BrokerId{2}) == !fix);
@@ -155,7 +156,7 @@ TEST_CASE("a fenced broker is not named (KAFKA-15390)")
     for (bool const fix : {true, false}) {
         CAPTURE(fix);
         ProtocolSwitches switches;
-        switches.preferred_replica_unfenced = fix;
+        switches[rule::preferred_replica_unfenced] = fix;
         Leader leader(switches);
         leader.set_brokers(in_racks(true));
         CHECK((leader.consume(0, "b").preferred_read_replica == BrokerId{2}) == !fix);

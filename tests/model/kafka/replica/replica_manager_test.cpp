@@ -2,6 +2,7 @@
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/produce.h"
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/replication.h"
 #include "model/kafka/replica/replica_manager.h"
 
 #include <doctest/doctest.h>
@@ -107,7 +108,7 @@ TEST_CASE("an ISR that falls below min.insync.replicas leaves a waiting produce 
 TEST_CASE("replicated, but in too few when it is decided: NOT_ENOUGH_REPLICAS_AFTER_APPEND")
 {
     ProtocolSwitches switches;
-    switches.high_watermark_stands_below_min_isr = false;
+    switches[rule::high_watermark_stands_below_min_isr] = false;
     Bench bench(1, broker_config(), switches);
     PartitionState registration = state({.isr = {1, 2}});
     sim::own(registration.topic).flush_messages = 1;

@@ -7,6 +7,9 @@
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/list_offsets.h"
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/broker.h"
+#include "model/base/switches/rules/open.h"
+#include "model/base/switches/rules/storage.h"
 #include "tests/model/kafka/replica/replica_bench.h"
 
 namespace odradek::tests::replica_offsets_test {
@@ -145,7 +148,7 @@ TEST_CASE("list offsets: after an election nothing beyond the high watermark is 
 
 TEST_CASE("list offsets: without tiers the local start is the start, and nothing is tiered")
 {
-    Bench bench(1);
+    Bench bench(1, broker_config(), default_switches({4, 2}));
     bench.apply({.isr = {1}});
     bench.produce(1, BatchSpec{.records = 2});
     CHECK(bench.list_offsets(-1, earliest_local_timestamp).offset == Offset{0});
@@ -200,7 +203,7 @@ TEST_CASE("delete records: the log starts later, and only what is committed may 
     bench.apply_all({compacted});
     CHECK(deleted(bench, delete_records(bench, 10)).error == Error::policy_violation);
     ProtocolSwitches since_42;
-    since_42.deletes_where_nothing_cleans = true;
+    since_42[rule::deletes_where_nothing_cleans] = true;
     Bench later(1, broker_config(), since_42);
     later.set_brokers(alone);
     later.apply({.isr = {1}});
@@ -286,7 +289,7 @@ TEST_CASE("delete records: an empty log begins where its leader's first batch do
     for (bool const spans : {true, false}) {
         CAPTURE(spans);
         ProtocolSwitches switches;
-        switches.first_batch_spans_log_start = spans;
+        switches[rule::first_batch_spans_log_start] = spans;
         Bench bench(2, broker_config(), switches);
         bench.apply({.leader = 1});
         bench.connect(bench.connected.at(0));
@@ -326,7 +329,7 @@ TEST_CASE("delete records: where a log starts is known after a crash only once i
                            Row{"mended", true, 0_s, true}}) {
         CAPTURE(row.what);
         ProtocolSwitches switches;
-        switches.log_start_written_at_once = row.at_once;
+        switches[rule::log_start_written_at_once] = row.at_once;
         Bench bench(1, broker_config(), switches);
         bench.apply({.isr = {1}});
         bench.produce(1, BatchSpec{.records = 10});

@@ -6,6 +6,7 @@
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/list_offsets.h"
 #include "model/base/observations/replicas.h"
+#include "model/base/switches/rules/replication.h"
 #include "tests/model/kafka/replica/replica_bench.h"
 
 namespace odradek::tests::replication_switches_test {
@@ -21,14 +22,14 @@ struct With {
     bool fixed;
     ProtocolSwitches switches;
 };
-std::vector<With> both(bool ProtocolSwitches::*field, Truncation truncation = Truncation::kip_320)
+std::vector<With> both(SwitchId id, Truncation truncation = Truncation::kip_320)
 {
     std::vector<With> rows(2);
     for (bool const fixed : {false, true}) {
         With& row = rows[fixed ? 1 : 0];
         row.fixed = fixed;
         row.switches.truncation = truncation;
-        row.switches.*field = fixed;
+        row.switches[id] = fixed;
     }
     return rows;
 }
@@ -79,7 +80,7 @@ void follow(Bench& bench, std::vector<BatchRef> batches, std::int64_t high_water
 
 TEST_CASE("epoch-start-persisted: an epoch without a record is known, or not")
 {
-    for (With const& row : both(&ProtocolSwitches::epoch_start_persisted)) {
+    for (With const& row : both(rule::epoch_start_persisted)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);
@@ -92,7 +93,7 @@ TEST_CASE("epoch-start-persisted: an epoch without a record is known, or not")
 
 TEST_CASE("trim-epoch-cache-at-end: an epoch that the leader does not know goes, or stays")
 {
-    for (With const& row : both(&ProtocolSwitches::trim_epoch_cache_at_end)) {
+    for (With const& row : both(rule::trim_epoch_cache_at_end)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(2, broker_config(), switches);
@@ -115,16 +116,16 @@ TEST_CASE(
         bench.fetch(fetch);
         return bench.log().high_watermark();
     };
-    for (With const& row : both(&ProtocolSwitches::no_position_from_diverging_fetch))
+    for (With const& row : both(rule::no_position_from_diverging_fetch))
         CHECK(high_watermark(row.switches, {.from = 2, .epoch = 2, .last_epoch = 1}) ==
               Offset{row.fixed ? 0 : 2});
-    for (With const& row : both(&ProtocolSwitches::no_position_from_failed_fetch))
+    for (With const& row : both(rule::no_position_from_failed_fetch))
         CHECK(high_watermark(row.switches, {.from = 9, .epoch = 2}) == Offset{row.fixed ? 0 : 2});
 }
 
 TEST_CASE("no-high-watermark-while-diverging: the log is cut first, or the high watermark raised")
 {
-    for (With const& row : both(&ProtocolSwitches::no_high_watermark_while_diverging)) {
+    for (With const& row : both(rule::no_high_watermark_while_diverging)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(2, broker_config(), switches);
@@ -137,7 +138,7 @@ TEST_CASE("no-high-watermark-while-diverging: the log is cut first, or the high 
 
 TEST_CASE("last-fetched-epoch-kept: an answer without records changes nothing, or forgets")
 {
-    for (With const& row : both(&ProtocolSwitches::last_fetched_epoch_kept)) {
+    for (With const& row : both(rule::last_fetched_epoch_kept)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(2, broker_config(), switches);
@@ -151,7 +152,7 @@ TEST_CASE("last-fetched-epoch-kept: an answer without records changes nothing, o
 
 TEST_CASE("recheck-before-truncating: who leads now does not cut its log on an old word, or does")
 {
-    for (With const& row : both(&ProtocolSwitches::recheck_before_truncating)) {
+    for (With const& row : both(rule::recheck_before_truncating)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(2, broker_config(), switches);
@@ -165,7 +166,7 @@ TEST_CASE("recheck-before-truncating: who leads now does not cut its log on an o
 
 TEST_CASE("append-only-own-epoch: records of a later epoch are left alone, or taken")
 {
-    for (With const& row : both(&ProtocolSwitches::append_only_own_epoch)) {
+    for (With const& row : both(rule::append_only_own_epoch)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(2, broker_config(), switches);
@@ -176,7 +177,7 @@ TEST_CASE("append-only-own-epoch: records of a later epoch are left alone, or ta
 
 TEST_CASE("recover-epoch-zero: a log of epoch 0 knows it after a crash, or is cut")
 {
-    for (With const& row : both(&ProtocolSwitches::recover_epoch_zero)) {
+    for (With const& row : both(rule::recover_epoch_zero)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(2, broker_config(), switches);
@@ -191,7 +192,7 @@ TEST_CASE("recover-epoch-zero: a log of epoch 0 knows it after a crash, or is cu
 
 TEST_CASE("out-of-range-keeps-log: a leader that has outgrown us is followed, or we start over")
 {
-    for (With const& row : both(&ProtocolSwitches::out_of_range_keeps_log)) {
+    for (With const& row : both(rule::out_of_range_keeps_log)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(2, broker_config(), switches);
@@ -205,7 +206,7 @@ TEST_CASE("out-of-range-keeps-log: a leader that has outgrown us is followed, or
 
 TEST_CASE("follower-ahead-not-fatal: what is too much is cut, or the broker halts")
 {
-    for (With const& row : both(&ProtocolSwitches::follower_ahead_not_fatal)) {
+    for (With const& row : both(rule::follower_ahead_not_fatal)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(2, broker_config(), switches);
@@ -219,7 +220,7 @@ TEST_CASE("follower-ahead-not-fatal: what is too much is cut, or the broker halt
 
 TEST_CASE("isr-join-at-epoch-start, isr-join-at-high-watermark: two bars, or one")
 {
-    for (With const& row : both(&ProtocolSwitches::isr_join_at_epoch_start)) {
+    for (With const& row : both(rule::isr_join_at_epoch_start)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);
@@ -229,7 +230,7 @@ TEST_CASE("isr-join-at-epoch-start, isr-join-at-high-watermark: two bars, or one
         bench.fetch({.replica = 2, .from = 3, .epoch = 2, .max_wait = 0_ms});
         CHECK(bench.sent.empty() == fixed);
     }
-    for (With const& row : both(&ProtocolSwitches::isr_join_at_high_watermark)) {
+    for (With const& row : both(rule::isr_join_at_high_watermark)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);
@@ -242,7 +243,7 @@ TEST_CASE("isr-join-at-epoch-start, isr-join-at-high-watermark: two bars, or one
 
 TEST_CASE("hw-by-maximal-isr: a replica that is proposed holds the high watermark, or does not")
 {
-    for (With const& row : both(&ProtocolSwitches::high_watermark_by_maximal_isr)) {
+    for (With const& row : both(rule::high_watermark_by_maximal_isr)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);
@@ -257,7 +258,7 @@ TEST_CASE("hw-by-maximal-isr: a replica that is proposed holds the high watermar
 
 TEST_CASE("isr-change-pending-till-answered: the next change waits, or is forgotten unsent")
 {
-    for (With const& row : both(&ProtocolSwitches::isr_change_pending_till_answered)) {
+    for (With const& row : both(rule::isr_change_pending_till_answered)) {
         bool const fixed = row.fixed;
         Bench bench(1, broker_config(), row.switches);
         bench.apply({.isr = {1}});
@@ -276,7 +277,7 @@ TEST_CASE("isr-change-pending-till-answered: the next change waits, or is forgot
 TEST_CASE(
     "equal-epoch-completes-isr-change: an answer that changes nothing ends it, or nothing does")
 {
-    for (With const& row : both(&ProtocolSwitches::equal_epoch_completes_isr_change)) {
+    for (With const& row : both(rule::equal_epoch_completes_isr_change)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);
@@ -289,7 +290,7 @@ TEST_CASE(
 
 TEST_CASE("hw-after-isr-change: a smaller ISR moves the high watermark, or the next fetch does")
 {
-    for (With const& row : both(&ProtocolSwitches::high_watermark_after_isr_change)) {
+    for (With const& row : both(rule::high_watermark_after_isr_change)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);
@@ -303,7 +304,7 @@ TEST_CASE("hw-after-isr-change: a smaller ISR moves the high watermark, or the n
 
 TEST_CASE("leader-checks-eligibility: who is fenced is not proposed, or is")
 {
-    for (With const& row : both(&ProtocolSwitches::leader_checks_eligibility)) {
+    for (With const& row : both(rule::leader_checks_eligibility)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);
@@ -318,7 +319,7 @@ TEST_CASE("leader-checks-eligibility: who is fenced is not proposed, or is")
 
 TEST_CASE("leader-checks-broker-epoch: a fetch names the life of its broker, or nothing does")
 {
-    for (With const& row : both(&ProtocolSwitches::leader_checks_broker_epoch)) {
+    for (With const& row : both(rule::leader_checks_broker_epoch)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench two(2, broker_config(), switches);
@@ -337,7 +338,7 @@ TEST_CASE("leader-checks-broker-epoch: a fetch names the life of its broker, or 
 
 TEST_CASE("isr-change-from-one-snapshot: a member is named in the life that fetched, or in another")
 {
-    for (With const& row : both(&ProtocolSwitches::isr_change_from_one_snapshot)) {
+    for (With const& row : both(rule::isr_change_from_one_snapshot)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);
@@ -356,7 +357,7 @@ TEST_CASE("isr-change-from-one-snapshot: a member is named in the life that fetc
 
 TEST_CASE("hw-stands-below-min-isr: the high watermark stands, or goes on with the leader alone")
 {
-    for (With const& row : both(&ProtocolSwitches::high_watermark_stands_below_min_isr)) {
+    for (With const& row : both(rule::high_watermark_stands_below_min_isr)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);
@@ -368,7 +369,7 @@ TEST_CASE("hw-stands-below-min-isr: the high watermark stands, or goes on with t
 
 TEST_CASE("hw-ignores-ineligible: who is shutting down holds nothing up, or does")
 {
-    for (With const& row : both(&ProtocolSwitches::high_watermark_ignores_ineligible)) {
+    for (With const& row : both(rule::high_watermark_ignores_ineligible)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);
@@ -385,7 +386,7 @@ TEST_CASE("hw-ignores-ineligible: who is shutting down holds nothing up, or does
 
 TEST_CASE("demoted-while-shutting-down: metadata makes a follower of who leaves, or not")
 {
-    for (With const& row : both(&ProtocolSwitches::demoted_while_shutting_down)) {
+    for (With const& row : both(rule::demoted_while_shutting_down)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);
@@ -398,7 +399,7 @@ TEST_CASE("demoted-while-shutting-down: metadata makes a follower of who leaves,
 
 TEST_CASE("latest-offset-waits-for-epoch-start: an end that may go back is not told, or is")
 {
-    for (With const& row : both(&ProtocolSwitches::latest_offset_waits_for_epoch_start)) {
+    for (With const& row : both(rule::latest_offset_waits_for_epoch_start)) {
         bool const fixed = row.fixed;
         ProtocolSwitches const& switches = row.switches;
         Bench bench(1, broker_config(), switches);

@@ -6,6 +6,7 @@
 
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/offsets_for_leader_epoch.h"
+#include "model/base/switches/rules/replication.h"
 #include "model/kafka/replica/fetch/replica_fetcher.h"
 #include "tests/model/kafka/replica/replica_bench.h"
 
@@ -250,7 +251,7 @@ TEST_CASE("an answer about epochs that was asked for in an older epoch does not 
     for (bool const fixed : {false, true}) {
         CAPTURE(fixed);
         ProtocolSwitches switches = by(Truncation::kip_320_truncating);
-        switches.epoch_answer_matches_current = fixed;
+        switches[rule::epoch_answer_matches_current] = fixed;
         Bench bench(2, broker_config(), switches);
         fill(bench, {1, 1});
         bench.apply({.leader = 1, .epoch = 2, .partition_epoch = 1});
@@ -271,7 +272,7 @@ TEST_CASE("before KAFKA-7164 who missed epochs of the same leader goes on as if 
     for (bool const fixed : {false, true}) {
         CAPTURE(fixed);
         ProtocolSwitches switches = by(Truncation::kip_279);
-        switches.truncate_in_each_epoch = fixed;
+        switches[rule::truncate_in_each_epoch] = fixed;
         Bench bench(2, broker_config(), switches);
         fill(bench, {1, 1});
         bench.apply({.leader = 1, .epoch = 3, .partition_epoch = 2});

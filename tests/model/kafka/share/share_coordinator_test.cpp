@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string>
 
+#include "model/base/switches/rules/share_coordinator.h"
 #include "model/kafka/share/coordinator/state_records.h"
 #include "tests/model/kafka/coordinator/coordinator_bench.h"
 
@@ -49,7 +50,7 @@ TEST_CASE_FIXTURE(Initializing, "a rejected append does not roll back unreplicat
 
 TEST_CASE_FIXTURE(Initializing, "a write without a start offset keeps it, even if it may fall")
 {
-    switches.share_stored_start_never_falls = false;
+    switches[rule::share_stored_start_never_falls] = false;
     send(ShareStateOperation::write, no_offset);
     CHECK(stored_start() == Offset{3});
     send(ShareStateOperation::write, Offset{2});

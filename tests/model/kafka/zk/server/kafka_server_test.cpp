@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "model/base/messages/metadata.h"
+#include "model/base/switches/rules/zookeeper_brokers.h"
 #include "model/kafka/metadata/zk_data.h"
 #include "model/kafka/replica/partition.h"
 #include "tests/model/kafka/zk/server/kafka_server_bench.h"
@@ -126,7 +127,8 @@ TEST_CASE("server: it tries a controlled shutdown three times, 5 s apart, and th
 TEST_CASE("stops-without-zookeeper off: a broker does not stop while ZooKeeper is away")
 {
     for (bool const rule : {true, false}) {
-        Cluster broker([&](ProtocolSwitches& rules) { rules.stops_without_zookeeper = rule; });
+        Cluster broker(
+            [&](ProtocolSwitches& rules) { rules[rule::stops_without_zookeeper] = rule; });
         broker.introduce();
         broker.cut();
         broker.shut_down();
@@ -199,7 +201,8 @@ TEST_CASE("server: another topic of the same name is refused until the old one i
 TEST_CASE("control-names-broker-epoch off: a broker applies a request with a stale epoch")
 {
     for (bool const rule : {true, false}) {
-        Cluster broker([&](ProtocolSwitches& rules) { rules.control_names_broker_epoch = rule; });
+        Cluster broker(
+            [&](ProtocolSwitches& rules) { rules[rule::control_names_broker_epoch] = rule; });
         REQUIRE(broker.lead(0) == Error::none);
         StopReplicaRequest late{broker.header(), {{orders_0, Epoch{-2}, true}}};
         late.from.broker_epoch.value -= 1;
@@ -211,7 +214,8 @@ TEST_CASE("control-names-broker-epoch off: a broker applies a request with a sta
 TEST_CASE("later-broker-epoch-accepted off: a request with a newer broker epoch is rejected")
 {
     for (bool const rule : {true, false}) {
-        Cluster broker([&](ProtocolSwitches& rules) { rules.later_broker_epoch_accepted = rule; });
+        Cluster broker(
+            [&](ProtocolSwitches& rules) { rules[rule::later_broker_epoch_accepted] = rule; });
         LeaderAndIsrRequest early = broker.leadership("orders", orders, 0, broker.self, 0);
         early.from.broker_epoch.value += 1;
         CHECK(broker.answer(early).error == (rule ? Error::none : Error::stale_broker_epoch));
@@ -222,7 +226,8 @@ TEST_CASE("later-broker-epoch-accepted off: a request with a newer broker epoch 
 TEST_CASE("controller-epochs-compared off: a broker obeys a controller that was deposed")
 {
     for (bool const rule : {true, false}) {
-        Cluster broker([&](ProtocolSwitches& rules) { rules.controller_epochs_compared = rule; });
+        Cluster broker(
+            [&](ProtocolSwitches& rules) { rules[rule::controller_epochs_compared] = rule; });
         UpdateMetadataRequest const old =
             broker.metadata({broker.leadership("orders", orders, 0, other, 0)});
         broker.controller_epoch = broker.controller_epoch.next();
@@ -236,7 +241,7 @@ TEST_CASE("stop-replica-names-leader-epoch off: a replica that follows again is 
 {
     for (bool const rule : {true, false}) {
         Cluster broker(
-            [&](ProtocolSwitches& rules) { rules.stop_replica_names_leader_epoch = rule; });
+            [&](ProtocolSwitches& rules) { rules[rule::stop_replica_names_leader_epoch] = rule; });
         broker.introduce();
         REQUIRE(broker.follow(5) == Error::none);
         CHECK(broker.stop(4, false) == (rule ? Error::fenced_leader_epoch : Error::none));
@@ -249,7 +254,8 @@ TEST_CASE("stop-replica-names-leader-epoch off: a replica that follows again is 
 TEST_CASE("stop-replica-in-same-epoch off: a replica stays when a reassignment is called off")
 {
     for (bool const rule : {true, false}) {
-        Cluster broker([&](ProtocolSwitches& rules) { rules.stop_replica_in_same_epoch = rule; });
+        Cluster broker(
+            [&](ProtocolSwitches& rules) { rules[rule::stop_replica_in_same_epoch] = rule; });
         broker.introduce();
         REQUIRE(broker.follow(5) == Error::none);
         CHECK(broker.stop(5, true) == (rule ? Error::none : Error::fenced_leader_epoch));
@@ -277,7 +283,7 @@ TEST_CASE("server: without ZooKeeper, new logs wait and existing ones accept wri
 TEST_CASE("epoch-taken-with-log off: LeaderAndIsr cannot be retried if log creation failed")
 {
     for (bool const rule : {true, false}) {
-        Cluster broker([&](ProtocolSwitches& rules) { rules.epoch_taken_with_log = rule; });
+        Cluster broker([&](ProtocolSwitches& rules) { rules[rule::epoch_taken_with_log] = rule; });
         // The session ends while the topic's configuration is read.
         broker.rewrite_response = [](Message& message) {
             if (!holds_alternative<zookeeper::ClientResponse>(message))
@@ -299,7 +305,7 @@ TEST_CASE("registers-over-former-session off: a broker runs, and is not register
 {
     for (bool const rule : {true, false}) {
         Cluster broker(
-            [&](ProtocolSwitches& rules) { rules.registers_over_former_session = rule; });
+            [&](ProtocolSwitches& rules) { rules[rule::registers_over_former_session] = rule; });
         zookeeper::Stat const former = broker.zookeeper.find(own_znode)->stat;
         broker.cut();
         broker.pass(40_s);

@@ -6,6 +6,8 @@
 
 #include <doctest/doctest.h>
 
+#include "model/base/switches/rules/zk_controller.h"
+
 namespace odradek::tests::controller_switches_test {
 
 using namespace odradek::kafka;
@@ -16,12 +18,12 @@ namespace {
 
 constexpr TopicPartition orders_0{TopicId{1}, 0};
 
-template <bool ProtocolSwitches::*rule>
+template <SwitchId id>
 ControllerWorld::Options with(bool on, int brokers = 3)
 {
     ControllerWorld::Options options;
     options.brokers = brokers;
-    options.change = [on](ProtocolSwitches& switches) { switches.*rule = on; };
+    options.change = [on](ProtocolSwitches& switches) { switches[id] = on; };
     return options;
 }
 
@@ -64,7 +66,7 @@ TEST_CASE("controller-writes-fenced: what a deposed controller writes is refused
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
-        ControllerWorld world(with<&ProtocolSwitches::controller_writes_fenced>(on));
+        ControllerWorld world(with<rule::controller_writes_fenced>(on));
         world.create_topic("orders", {{1, 2, 3}});
         world.settle();
         int const zombie = world.controller();
@@ -85,7 +87,7 @@ TEST_CASE("brokers-told-before-leaders: a new controller sends UpdateMetadata fi
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
-        ControllerWorld::Options options = with<&ProtocolSwitches::brokers_told_before_leaders>(on);
+        ControllerWorld::Options options = with<rule::brokers_told_before_leaders>(on);
         options.starts = false;
         ControllerWorld world(options);
         for (int i = 1; i <= 3; ++i)
@@ -104,7 +106,7 @@ TEST_CASE("former-reassignments-forgotten: a re-elected controller drops old rea
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
-        ControllerWorld world(with<&ProtocolSwitches::former_reassignments_forgotten>(on, 4));
+        ControllerWorld world(with<rule::former_reassignments_forgotten>(on, 4));
         world.create_topic("orders", {{1, 2}});
         world.settle();
         int const first = world.controller();
@@ -124,7 +126,7 @@ TEST_CASE("quick-restart-noticed: a broker that is back at once is told what it 
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
-        ControllerWorld world(with<&ProtocolSwitches::quick_restart_noticed>(on));
+        ControllerWorld world(with<rule::quick_restart_noticed>(on));
         int const bounces = follower_of(world);
         world.create_topic("orders", {{bounces, world.controller()}});
         world.settle();
@@ -141,7 +143,7 @@ TEST_CASE("leaving-broker-told: a broker that shuts down learns the new leader")
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
-        ControllerWorld world(with<&ProtocolSwitches::leaving_broker_told>(on));
+        ControllerWorld world(with<rule::leaving_broker_told>(on));
         int const leaves = follower_of(world);
         world.create_topic("orders", {{leaves, world.controller()}});
         world.settle();
@@ -156,7 +158,7 @@ TEST_CASE("every-death-told: the failure of a broker without partitions is propa
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
-        ControllerWorld world(with<&ProtocolSwitches::every_death_told>(on));
+        ControllerWorld world(with<rule::every_death_told>(on));
         world.crash(follower_of(world));
         world.run_for(30_s);
         CHECK(world.broker(world.controller()).live.size() == (on ? 2 : 3));
@@ -167,7 +169,7 @@ TEST_CASE("raised-epoch-remembered: UpdateMetadata has the bumped leader epoch")
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
-        ControllerWorld world(with<&ProtocolSwitches::raised_epoch_remembered>(on));
+        ControllerWorld world(with<rule::raised_epoch_remembered>(on));
         world.create_topic("orders", {{1, 2}});
         world.settle();
         AlterPartitionReassignmentsRequest const move{
@@ -186,7 +188,7 @@ TEST_CASE("isr-written-already-is-success: a leader whose answer was lost learns
 {
     for (bool const on : {true, false}) {
         CAPTURE(on);
-        ControllerWorld world(with<&ProtocolSwitches::isr_written_already_is_success>(on));
+        ControllerWorld world(with<rule::isr_written_already_is_success>(on));
         world.create_topic("orders", {{1, 2, 3}});
         world.settle();
         world.ask_controller(proposal(world, 1, {1, 2}, 0));
