@@ -148,10 +148,14 @@ void fill_log_directories(BrokerConfig& config, ConfigValues const& values)
 
 }  // namespace
 
+ConfigValues BrokerConfig::values() const { return {version, Scope::broker, overrides}; }
+
 BrokerConfig resolve_broker_config(KafkaVersion version, ConfigMap const& overrides)
 {
     ConfigValues const values{version, Scope::broker, overrides};
     BrokerConfig config{};
+    config.version = version;
+    config.overrides = overrides;
     fill<Scope::broker, ServerKeys>(config, values);
     fill<Scope::broker, ReplicationKeys>(config, values);
     fill<Scope::broker, LogKeys>(config, values);

@@ -22,6 +22,8 @@
 
 namespace odradek::kafka {
 
+class ConfigValues;
+
 // cleanup.policy. Both flags can be set.
 struct CleanupPolicy {
     bool compacts{false};
@@ -185,12 +187,8 @@ KEYED(GroupKeys, group_initial_rebalance_delay, group_min_session_timeout,
 // Keys that apply only in ZooKeeper mode, before 4.0.
 struct ZooKeeperKeys {
     sim::Duration zookeeper_session_timeout;
-    std::int32_t zookeeper_max_in_flight_requests;
-    std::int32_t controlled_shutdown_max_retries;
-    sim::Duration controlled_shutdown_retry_backoff;
 };
-KEYED(ZooKeeperKeys, zookeeper_session_timeout, zookeeper_max_in_flight_requests,
-      controlled_shutdown_max_retries, controlled_shutdown_retry_backoff)
+KEYED(ZooKeeperKeys, zookeeper_session_timeout)
 
 // The number of segments at which a broker runs out of file descriptors, or of memory mappings for
 // indexes. 0 means no limit.
@@ -209,6 +207,12 @@ struct BrokerConfig : sim::Shared,
                       TieredKeys,
                       ShareKeys,
                       ZooKeeperKeys {
+    // Finds any key by its name. Prefer this to a new field, which recompiles most of the program,
+    // unless the key is read for each request.
+    ConfigValues values() const;
+    KafkaVersion version;
+    ConfigMap overrides;
+
     // The defaults for topics and groups.
     sim::Ref<TopicConfig> topic;
     GroupConfig group;

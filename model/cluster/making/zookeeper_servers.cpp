@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/base/config/reconfiguration.h"
+#include "model/base/config/values.h"
 #include "model/cluster/external/initial_state.h"
 #include "model/cluster/making/kraft_servers.h"
 #include "model/cluster/making/machines.h"
@@ -42,7 +43,8 @@ zookeeper::Client::Config ensemble_client(BrokerConfig const& config,
     zookeeper::Client::Config client;
     client.servers = ensemble;
     client.session_timeout = config.zookeeper_session_timeout;
-    client.max_in_flight = config.zookeeper_max_in_flight_requests;
+    client.max_in_flight =
+        static_cast<std::int32_t>(config.values().number("zookeeper.max.in.flight.requests"));
     return client;
 }
 

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "model/base/config/values.h"
 #include "model/base/messages/any.h"
 #include "model/base/process/owners.h"
 #include "model/base/switches/rules/zookeeper_brokers.h"
@@ -29,8 +30,10 @@ KafkaServer::KafkaServer(zookeeper::Client::Config zookeeper, KafkaController co
       broker_(with_zookeeper(std::move(broker))),
       registration_(broker_.config().switches[rule::registers_over_former_session]),
       admin_(controller_.config(), controller_.version(), broker_.config().switches),
-      shutdown_({.max_retries = broker_.config().broker->controlled_shutdown_max_retries,
-                 .retry_backoff = broker_.config().broker->controlled_shutdown_retry_backoff}),
+      shutdown_({.max_retries = static_cast<std::int32_t>(
+                     broker_.config().broker->values().number("controlled.shutdown.max.retries")),
+                 .retry_backoff = broker_.config().broker->values().time(
+                     "controlled.shutdown.retry.backoff.ms")}),
       kraft_(std::move(kraft))
 {
 }
